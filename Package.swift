@@ -308,8 +308,7 @@ let package = Package(
                 "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
-        // The typed results of all commands, and their JSON. Swift makes memberwise initialisers internal, so the files
-        // that build results import it with `@testable`. That saves writing out some 200 initialisers.
+        // The typed results of all commands, and their JSON.
         module("Results", ["JSON", "Quantities", "Wording"]),
         // A user's request: the cluster, the effort, the gate and the goal.
         module(

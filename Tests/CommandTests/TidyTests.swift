@@ -139,6 +139,15 @@ struct TidyTests {
         }
     }
 
+    @Test("Only tests bypass access control")
+    func testableImports() {
+        for file in TidyTests.files where file.isSource {
+            for (number, text) in file.code where text.contains("@testable") {
+                Issue.record("\(file.path):\(number): @testable")
+            }
+        }
+    }
+
     @Test("No to-do markers are left")
     func leftovers() {
         // The strings are split, so that this file does not match them.

@@ -1,4 +1,4 @@
-@testable package import Results
+package import Results
 
 /// The result of a command, with the fixes that `--patch` writes.
 package struct Answer<Result: CommandResult> {

@@ -1,8 +1,7 @@
 import Capacity
+import Results
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// Whether today's keys fit into the servers after a change.
 struct DataFit {

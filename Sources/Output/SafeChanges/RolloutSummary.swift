@@ -1,8 +1,7 @@
+import Results
 import RolloutSimulation
 package import Rollouts
 import Wording
-
-@testable import Results
 
 extension RolloutResult {
     init(_ effects: RolloutEffects, restartedPods: Int, shards: Int) {

@@ -2,10 +2,9 @@ import Foundation
 package import Recording
 import RedisCluster
 package import Replay
+package import Results
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: the servers' views of themselves
 /// and each other, which servers responded, and hence which slots accepted writes.

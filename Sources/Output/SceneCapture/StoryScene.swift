@@ -1,8 +1,7 @@
 package import ClusterModel
 import RedisCluster
+package import Results
 import SystemModel
-
-@testable package import Results
 
 /// The data for a story's picture: the initial placement, and each change with its time.
 ///

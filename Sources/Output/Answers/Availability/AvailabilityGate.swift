@@ -1,12 +1,11 @@
 import Availability
 import Capacity
 import Requests
+import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {

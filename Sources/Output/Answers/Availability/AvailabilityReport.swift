@@ -2,11 +2,10 @@ import Assessment
 import Availability
 import ModelFile
 import Requests
+import Results
 import Statistics
 import Survival
 import SystemModel
-
-@testable import Results
 
 /// Builds the result of `availability`.
 struct AvailabilityReport {

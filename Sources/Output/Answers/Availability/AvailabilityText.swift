@@ -1,11 +1,10 @@
 import Availability
 import DiscreteEvent
+import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The sentences of `availability`.
 struct AvailabilityText {

@@ -1,13 +1,12 @@
 import Assessment
 import Capacity
 import ClusterModel
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 extension BreakingPoint.Cause {
     /// The limits whose ID as a cause differs from their name.

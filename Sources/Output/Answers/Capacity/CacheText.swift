@@ -1,8 +1,7 @@
 import Capacity
+import Results
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The answers for the owner of a cache: when keys are evicted, how long they live, and whether a full server fits.
 struct CacheText {

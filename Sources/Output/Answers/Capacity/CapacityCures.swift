@@ -2,13 +2,12 @@ import Assessment
 import Capacity
 import DiscreteEvent
 import RedisCluster
+import Results
 import RolloutSimulation
 import Rollouts
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// More memory and more shards, side by side, for a cluster whose servers run out of memory.
 struct CapacityCures {

@@ -3,13 +3,12 @@ import Capacity
 import Dataset
 import ModelFile
 import Planning
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The result of `capacity`, before formatting.
 struct CapacityReport {

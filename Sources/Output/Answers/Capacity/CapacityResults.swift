@@ -1,8 +1,7 @@
 import Capacity
+import Results
 import Statistics
 import SystemModel
-
-@testable import Results
 
 /// Converts the sizing to a result.
 extension CapacityReport {

@@ -2,12 +2,11 @@ import Findings
 package import JSON
 package import ModelFile
 package import Requests
+package import Results
 package import SavedText
 import Scenarios
 import Survival
 import SystemModel
-
-@testable package import Results
 
 /// The findings of a model, and how it was read.
 package struct CheckAnswer {

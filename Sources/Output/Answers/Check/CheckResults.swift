@@ -1,7 +1,6 @@
 import ModelFile
+import Results
 import SavedText
-
-@testable import Results
 
 extension CheckResult {
     init(_ report: CheckReport, roles: RoleNotice, command: String) {

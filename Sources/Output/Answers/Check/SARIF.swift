@@ -1,9 +1,8 @@
 import JSON
 import ModelFile
+import Results
 import SavedText
 import Wording
-
-@testable import Results
 
 /// Writes findings as SARIF 2.1.0, for tools that annotate source lines, such as GitHub and GitLab.
 enum SARIF {

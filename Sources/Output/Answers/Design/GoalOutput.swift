@@ -2,9 +2,8 @@ import Design
 import Foundation
 import PatchFolders
 import Requests
+package import Results
 import Wording
-
-@testable package import Results
 
 extension GoalRequest {
     package func answer() throws -> GoalOutput {

@@ -7,12 +7,11 @@ import ModelFile
 import PatchFolders
 import Patching
 import Requests
+import Results
 import Runbook
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// `capacity --goal` without a cluster.
 struct NewCluster {

@@ -6,11 +6,10 @@ import ModelFile
 import PatchFolders
 import Planning
 import Requests
+import Results
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// `capacity --goal` with a cluster: the plan for that goal, proven by the gate with a new seed.
 struct SmallestChange {
@@ -40,7 +39,7 @@ struct SmallestChange {
     func answer() throws -> GoalOutput {
         var answer = GoalOutput(gate)
         var gate = gate
-        var model = loaded.model
+        let model = loaded.model
         answer.result.header = envelope.header
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance

@@ -5,11 +5,10 @@ import FieldChanges
 import Findings
 import ModelFile
 import Requests
+import Results
 import SafeChanges
 import Survival
 import SystemModel
-
-@testable import Results
 
 /// One version of one cluster.
 struct DiffSide {

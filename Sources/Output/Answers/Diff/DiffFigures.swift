@@ -1,7 +1,6 @@
+import Results
 import Survival
 import Wording
-
-@testable import Results
 
 /// The rows of the table in which `diff` and `what-if` show two versions side by side. The comparison has decided
 /// already what is better or worse.

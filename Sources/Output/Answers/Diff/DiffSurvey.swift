@@ -8,12 +8,11 @@ import JSON
 import Kubernetes
 import ModelFile
 package import Requests
+package import Results
 import Rollouts
 package import SafeChanges
 import SavedText
 import SystemModel
-
-@testable package import Results
 
 /// Reads and simulates the two sides of `diff`.
 package struct DiffSurvey {

@@ -1,8 +1,7 @@
 import Assessment
+package import Results
 import Survival
 import Wording
-
-@testable package import Results
 
 /// The events that differ between two overviews of a cluster.
 package struct OverviewDifference {

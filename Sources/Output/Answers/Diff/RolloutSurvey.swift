@@ -4,13 +4,12 @@ import Findings
 import Kubernetes
 import ModelFile
 import Requests
+import Results
 import Rollouts
 import SafeChanges
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// `diff` for manifests that are applied on top of a dump.
 ///

@@ -1,7 +1,6 @@
 import Capacity
+import Results
 import Wording
-
-@testable import Results
 
 /// The limits and breaking points that differ between two versions of a cluster by more than 10 %.
 extension DiffResult.Size {

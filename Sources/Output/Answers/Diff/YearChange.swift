@@ -1,8 +1,7 @@
 import Assessment
 import Availability
+import Results
 import Statistics
-
-@testable import Results
 
 /// Compares the forecasts of a year.
 struct YearChange {

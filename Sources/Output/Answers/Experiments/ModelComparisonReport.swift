@@ -1,8 +1,7 @@
 import Experiments
 import Patching
+import Results
 import SystemModel
-
-@testable import Results
 
 /// One scenario under two models.
 struct ModelComparison {

@@ -18,11 +18,10 @@ package struct ModelComparisonRequest {
     ///   - options: its input has a path for each model.
     ///   - names: the two models as the user named them.
     ///   - scenario: nil for every scenario that both models have.
-    package init(_ options: StudyOptions, names: (first: String, second: String), scenario: String?) {
+    package init(_ options: StudyOptions, names: (String, String), scenario: String?) {
         self.options = options
         self.scenario = scenario
-        first = names.first
-        second = names.second
+        (first, second) = names
     }
 
     package func answer(statistics: [Statistic], plan: RunCountPlan) throws -> Answer<ModelComparisonResult> {

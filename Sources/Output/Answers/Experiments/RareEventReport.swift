@@ -1,10 +1,9 @@
 package import Experiments
 package import ModelFile
 package import Requests
+package import Results
 import Statistics
 package import SystemModel
-
-@testable package import Results
 
 /// A rare event's probability, with everything needed to reproduce it.
 struct RareEventReport {

@@ -1,11 +1,10 @@
 import Experiments
 import JSON
 import Quantities
+package import Results
 import Scenarios
 import Statistics
 import SystemModel
-
-@testable package import Results
 
 /// A sweep with everything needed to reproduce it.
 package struct SweepReport {

@@ -1,7 +1,6 @@
 import Experiments
+import Results
 import SystemModel
-
-@testable import Results
 
 /// Expectations with their verdicts.
 enum VerdictReport {

@@ -2,10 +2,9 @@ import Experiments
 import Kubernetes
 import Quantities
 import Requests
+import Results
 import Statistics
 import SystemModel
-
-@testable import Results
 
 /// The data of a forecast's charts: the distribution of downtime, example runs and a placement.
 extension ForecastReport {

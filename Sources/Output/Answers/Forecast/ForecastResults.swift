@@ -4,11 +4,10 @@ import Experiments
 import Planning
 import Quantities
 import RedisCluster
+package import Results
 import Statistics
 import Studies
 import SystemModel
-
-@testable package import Results
 
 /// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.
 extension ForecastReport {

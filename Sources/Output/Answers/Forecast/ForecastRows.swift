@@ -2,9 +2,8 @@ import ClusterModel
 import Experiments
 package import JSON
 import Quantities
+package import Results
 import Statistics
-
-@testable package import Results
 
 /// A forecast's rows: CSV, and the samples of JSON and YAML. Each row is made when it is written, because there may be
 /// millions.

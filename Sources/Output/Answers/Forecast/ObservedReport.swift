@@ -1,9 +1,8 @@
 import Experiments
 import Quantities
+import Results
 import Statistics
 import SystemModel
-
-@testable import Results
 
 /// Compares the observations of a real incident with the forecast.
 struct ObservedReport {

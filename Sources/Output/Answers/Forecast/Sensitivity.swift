@@ -1,9 +1,8 @@
 import Experiments
 import ModelFile
 import Requests
+import Results
 import Statistics
-
-@testable import Results
 
 /// Finds the estimate that affects a forecast most, by halving and doubling each one in turn.
 struct Sensitivity {

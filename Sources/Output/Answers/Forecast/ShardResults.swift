@@ -1,6 +1,5 @@
+import Results
 import Studies
-
-@testable import Results
 
 extension ShardRecovery {
     /// - Parameters:

@@ -2,10 +2,9 @@ import ClusterModel
 package import ModelFile
 import Quantities
 package import Requests
+package import Results
 import SceneCapture
 package import SystemModel
-
-@testable package import Results
 
 /// The timeline of one run, line by line.
 struct TimelineReport {

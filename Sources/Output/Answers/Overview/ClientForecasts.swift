@@ -1,11 +1,10 @@
 import Assessment
 import Clients
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
-
-@testable import Results
 
 /// The brief forecasts of client libraries that other answers include.
 struct ClientForecasts {

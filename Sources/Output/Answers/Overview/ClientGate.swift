@@ -1,12 +1,11 @@
 import Assessment
 import Clients
 import Requests
+import Results
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// `--fail-on clients:LIMIT`: no client of a library in use waits longer than that in a planned event.
 struct ClientGate {

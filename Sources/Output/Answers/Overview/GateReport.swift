@@ -1,13 +1,12 @@
 import Assessment
 import Availability
 import ClusterModel
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The conditions of a gate, as results list them.
 struct GateReport {

@@ -1,10 +1,9 @@
 import Capacity
 import Kubernetes
+import Results
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// Describes the facts that the input does not show, and the commands that add them.
 struct MissingEvidenceText {

@@ -1,10 +1,9 @@
 import Assessment
 import ClusterModel
+import Results
 import SceneCapture
 import Survival
 import SystemModel
-
-@testable import Results
 
 extension ClusterOverview.Topology {
     init(_ state: ClusterState) {

@@ -5,13 +5,12 @@ import Dataset
 import Indirection
 import ModelFile
 import Requests
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {

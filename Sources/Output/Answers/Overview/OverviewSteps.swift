@@ -4,12 +4,11 @@ import Findings
 import ModelFile
 import Planning
 import Requests
+import Results
 import Studies
 import Survival
 import Synchronization
 import SystemModel
-
-@testable import Results
 
 /// The simulations of an overview. Those that the table of events needs come first, and the others run side by side.
 extension OverviewSurvey {

@@ -2,11 +2,10 @@ import Assessment
 import ModelFile
 import Planning
 package import Requests
+package import Results
 import Studies
 import Survival
 import SystemModel
-
-@testable package import Results
 
 /// Reads and assesses the clusters of an input, for `rehearse CLUSTER` and `diff`.
 package struct OverviewSurvey: Sendable {

@@ -1,7 +1,6 @@
+import Results
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The settings of the cloud, of DNS and of NFS that a forecast assumes, because the input does not show them.
 struct PlatformAssumptions {

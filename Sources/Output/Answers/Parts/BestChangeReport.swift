@@ -1,7 +1,6 @@
 import Requests
+import Results
 import Studies
-
-@testable import Results
 
 /// The end of a result: the most helpful change, its figure before and after, and where to find more.
 struct BestChangeReport {

@@ -1,10 +1,9 @@
 import Assessment
+import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 extension RoleDrift {
     init(_ drift: Drift, _ model: SystemModel) {

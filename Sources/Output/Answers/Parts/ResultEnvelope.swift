@@ -1,8 +1,7 @@
 import ModelFile
 import Requests
+import Results
 import SystemModel
-
-@testable import Results
 
 /// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations
 /// and its validation.

@@ -1,8 +1,7 @@
 import Assessment
+import Results
 import Statistics
 import Studies
-
-@testable import Results
 
 // Conversions from the simulation's numbers to those of results, which are rounded and have times in ms.
 

@@ -1,12 +1,11 @@
 import Assessment
 import ModelFile
 import Requests
+import Results
 import Runbook
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The roles and their source, shown before every answer that depends on them.
 struct RoleNotice {

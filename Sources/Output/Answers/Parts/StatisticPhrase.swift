@@ -1,8 +1,7 @@
 import JSON
 import Quantities
+import Results
 import Statistics
-
-@testable import Results
 
 extension Estimate {
     /// The interval, clamped to the possible values of an amount, a time or a fraction. Student's interval goes below 0

@@ -1,6 +1,5 @@
 import Kubernetes
-
-@testable import Results
+import Results
 
 /// Which scheduler was used, and why.
 struct SchedulerRules {

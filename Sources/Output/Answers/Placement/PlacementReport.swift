@@ -1,11 +1,10 @@
 import Kubernetes
 import ModelFile
+import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The result of `place`: where the pods can be scheduled, and the consequences for masters and replicas.
 ///

@@ -1,6 +1,5 @@
+import Results
 import SystemModel
-
-@testable import Results
 
 extension ServerPlacement {
     /// - Parameters:

@@ -5,14 +5,13 @@ import PatchFolders
 import Planning
 import RedisCluster
 import Requests
+import Results
 import Rollouts
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// A plan as results list it.
 struct PlanReport {

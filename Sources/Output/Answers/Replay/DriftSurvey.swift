@@ -2,10 +2,9 @@ import ModelFile
 package import Recording
 package import Replay
 package import Requests
+package import Results
 package import SystemModel
 import Wording
-
-@testable package import Results
 
 /// Collects the differences between the user's model and the recorded clusters.
 package struct DriftSurvey {

@@ -1,9 +1,8 @@
 import RedisCluster
 package import Replay
+package import Results
 package import SceneCapture
 import Statistics
-
-@testable package import Results
 
 /// Recordings compared with their simulation, as JSON and YAML. Described in docs/schemas; names and units are a
 /// stable interface.

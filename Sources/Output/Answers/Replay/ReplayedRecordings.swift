@@ -1,9 +1,8 @@
 import Recording
 import RedisCluster
 import Replay
+import Results
 import SystemModel
-
-@testable import Results
 
 extension ReplayedRecording {
     init(path: String, _ replay: RecordingReplay) {

@@ -5,13 +5,12 @@ import ModelFile
 import Planning
 import RedisCluster
 package import Requests
+package import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The output of `advise`: the overview's events, the rules behind their verdicts, and its plan step by step.
 struct AdviceReport {

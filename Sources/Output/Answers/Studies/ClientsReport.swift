@@ -2,6 +2,7 @@ import Assessment
 import Clients
 import ModelFile
 package import Requests
+package import Results
 import SavedText
 import Scenarios
 import Statistics
@@ -9,8 +10,6 @@ import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The result of `clients`.
 struct ClientsReport {

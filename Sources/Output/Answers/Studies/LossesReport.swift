@@ -1,11 +1,10 @@
 import ModelFile
 package import Requests
+package import Results
 import Statistics
 import Studies
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The result of `losses`.
 struct LossesReport {

@@ -2,12 +2,11 @@ import Assessment
 import ClusterModel
 import Experiments
 import Planning
+import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
-
-@testable import Results
 
 extension MaintenanceResult.Operation {
     /// Nil for a fault that is not maintenance.

@@ -3,6 +3,7 @@ import Kubernetes
 import ModelFile
 package import Planning
 package import Requests
+package import Results
 import Runbook
 import SavedText
 import Statistics
@@ -10,8 +11,6 @@ import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The result of `maintenance`: the overview's maintenance events for each worker, with and without the plan's steps
 /// `hook` and `pdb`.

@@ -4,13 +4,12 @@ import ModelFile
 import Planning
 import RedisCluster
 package import Requests
+package import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The result of `restart`.
 struct RestartReport {

@@ -2,12 +2,11 @@ import Assessment
 import ModelFile
 import RedisCluster
 package import Requests
+package import Results
 import Statistics
 import Studies
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// The result of `tradeoff`.
 struct TradeoffReport {

@@ -4,12 +4,11 @@ import Capacity
 import ModelFile
 import Planning
 import Requests
+import Results
 import SavedText
 import Survival
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The cluster with the settings and the steps of one alternative.
 struct AlternativeCluster {

@@ -1,11 +1,10 @@
 import Assessment
 import Capacity
 import ClusterModel
+import Results
 import Statistics
 import Survival
 import SystemModel
-
-@testable import Results
 
 /// The runs of a scenario as a line of the overview, so that `diff` can compare it.
 struct ScenarioEvent {

@@ -5,12 +5,11 @@ import ModelFile
 import Parallelism
 import Quantities
 import RedisCluster
+import Results
 import Statistics
 import Studies
 import SystemModel
 import Wording
-
-@testable import Results
 
 /// The effects of a change that are not downtime. No gate judges them, because they are what the user weighs.
 struct TradeOffs {

@@ -3,13 +3,12 @@ import Assessment
 import Capacity
 import ModelFile
 package import Requests
+package import Results
 import SavedText
 import Studies
 import Survival
 import SystemModel
 import Wording
-
-@testable package import Results
 
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
 package struct WhatIfSurvey {

@@ -5,4 +5,10 @@ package struct DataTable {
     package let header: [String]
     package let rows: Int
     package let row: (Int) -> [JSONValue]
+
+    package init(header: [String], rows: Int, row: @escaping (Int) -> [JSONValue]) {
+        self.header = header
+        self.rows = rows
+        self.row = row
+    }
 }

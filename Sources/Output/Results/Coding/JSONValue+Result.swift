@@ -6,7 +6,7 @@ extension JSONValue {
     package init(_ result: some CommandResult) { self = .object(Self.members(of: result)) }
 
     /// The fields of a result, in order.
-    static func members<Result: CommandResult>(of result: Result) -> [(name: String, value: JSONValue)] {
+    package static func members<Result: CommandResult>(of result: Result) -> [(name: String, value: JSONValue)] {
         guard case .object(let members) = JSONValue(encoding: result) else { return [] }
         return members.map { name, value in
             guard case .list(let rows) = value, Result.rowLists.contains(name) else { return (name, value) }
@@ -14,15 +14,15 @@ extension JSONValue {
         }
     }
 
-    static func integer(_ value: Int) -> JSONValue { .number(String(value)) }
+    package static func integer(_ value: Int) -> JSONValue { .number(String(value)) }
 
     /// A number with at most `decimals` decimal places; null if it is not finite.
-    static func rounded(_ value: Double, decimals: Int) -> JSONValue {
+    package static func rounded(_ value: Double, decimals: Int) -> JSONValue {
         value.isFinite ? .number(Digits.shortest(value, decimals)) : .null
     }
 
     /// Nanoseconds as milliseconds with three decimals.
-    static func milliseconds(_ nanoseconds: Double) -> JSONValue { .rounded(nanoseconds / 1e6, decimals: 3) }
+    package static func milliseconds(_ nanoseconds: Double) -> JSONValue { .rounded(nanoseconds / 1e6, decimals: 3) }
 
-    static func milliseconds(_ nanoseconds: Int64) -> JSONValue { milliseconds(Double(nanoseconds)) }
+    package static func milliseconds(_ nanoseconds: Int64) -> JSONValue { milliseconds(Double(nanoseconds)) }
 }

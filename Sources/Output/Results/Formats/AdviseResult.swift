@@ -10,6 +10,13 @@ package struct AdviseResult: CommandResult {
         package var outage: DurationSummary
         /// The usual reason why the cluster does not recover.
         package var why: String?
+
+        package init(fault: String, aftermath: AftermathShares, outage: DurationSummary, why: String? = nil) {
+            self.fault = fault
+            self.aftermath = aftermath
+            self.outage = outage
+            self.why = why
+        }
     }
 
     /// The placement after the plan.
@@ -18,6 +25,11 @@ package struct AdviseResult: CommandResult {
         package var title: String
         /// The worker and the role of each server.
         package var servers: [AssumedPlacement.Server]
+
+        package init(title: String, servers: [AssumedPlacement.Server]) {
+            self.title = title
+            self.servers = servers
+        }
     }
 
     /// The operator's action after the loss of a worker.
@@ -25,6 +37,11 @@ package struct AdviseResult: CommandResult {
         /// The worker that is lost.
         package var machine: String
         package var intervention: OperatorAction
+
+        package init(machine: String, intervention: OperatorAction) {
+            self.machine = machine
+            self.intervention = intervention
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -56,4 +73,29 @@ package struct AdviseResult: CommandResult {
     package var rescue: Rescue?
     @OmittedIfNil package var plan: PlanSummary?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, dangerous: [String], survivesAnyMachine: Double? = nil,
+        dangerousZones: [String]? = nil, survivesAnyZone: Double? = nil, placement: AssumedPlacement,
+        machines: [PermanentLoss], zones: [ZoneLoss]? = nil, servers: [PermanentLoss], faults: [Fault],
+        proposals: [ProposedChange], proposed: Proposed? = nil, rescue: Rescue? = nil, plan: PlanSummary? = nil,
+        provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.dangerous = dangerous
+        self.survivesAnyMachine = survivesAnyMachine
+        self.dangerousZones = dangerousZones
+        self.survivesAnyZone = survivesAnyZone
+        self.placement = placement
+        self.machines = machines
+        self.zones = zones
+        self.servers = servers
+        self.faults = faults
+        self.proposals = proposals
+        self.proposed = proposed
+        self.rescue = rescue
+        self.plan = plan
+        self.provenance = provenance
+    }
 }

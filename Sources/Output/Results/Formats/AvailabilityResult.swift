@@ -8,6 +8,11 @@ package struct AvailabilityResult: CommandResult {
         package var worker: Exposure
         /// The exposure to the loss of a zone.
         package var zone: Exposure
+
+        package init(worker: Exposure, zone: Exposure) {
+            self.worker = worker
+            self.zone = zone
+        }
     }
 
     package struct Exposure: Codable, Sendable {
@@ -19,6 +24,13 @@ package struct AvailabilityResult: CommandResult {
         package var high: Double?
         /// The verdict for this loss with today's roles.
         package var today: VerdictValue
+
+        package init(value: Double? = nil, low: Double? = nil, high: Double? = nil, today: VerdictValue) {
+            self.value = value
+            self.low = low
+            self.high = high
+            self.today = today
+        }
     }
 
     package struct Outages: Codable, Sendable {
@@ -28,6 +40,12 @@ package struct AvailabilityResult: CommandResult {
         package var lastingPerYear: RateRange
         /// The probability that a year has a lasting outage.
         package var yearsWithLasting: RateRange
+
+        package init(perYear: RateRange, lastingPerYear: RateRange, yearsWithLasting: RateRange) {
+            self.perYear = perYear
+            self.lastingPerYear = lastingPerYear
+            self.yearsWithLasting = yearsWithLasting
+        }
     }
 
     package struct Objective: Codable, Sendable {
@@ -43,6 +61,18 @@ package struct AvailabilityResult: CommandResult {
         package var budgetUsed: Double
         /// The verdict that a gate on this target would give.
         @OmittedIfNil package var verdict: OverviewResult.Condition.Outcome?
+
+        package init(
+            target: Double, budgetMinutes: Double, year: RateRange, month: RateRange, budgetUsed: Double,
+            verdict: OverviewResult.Condition.Outcome? = nil
+        ) {
+            self.target = target
+            self.budgetMinutes = budgetMinutes
+            self.year = year
+            self.month = month
+            self.budgetUsed = budgetUsed
+            self.verdict = verdict
+        }
     }
 
     /// The smallest layout in which no assignment of roles makes a worker or zone fatal.
@@ -51,6 +81,11 @@ package struct AvailabilityResult: CommandResult {
         package var places: Int
         /// The number of servers in each of them.
         package var serversEach: Int
+
+        package init(places: Int, serversEach: Int) {
+            self.places = places
+            self.serversEach = serversEach
+        }
     }
 
     /// The year after all fixes.
@@ -63,6 +98,15 @@ package struct AvailabilityResult: CommandResult {
         package var downtimeMinutes: Double
         /// The probability of meeting the objective in a year.
         package var sloYear: Double?
+
+        package init(
+            workerExposure: Double, zoneExposure: Double? = nil, downtimeMinutes: Double, sloYear: Double? = nil
+        ) {
+            self.workerExposure = workerExposure
+            self.zoneExposure = zoneExposure
+            self.downtimeMinutes = downtimeMinutes
+            self.sloYear = sloYear
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -98,4 +142,33 @@ package struct AvailabilityResult: CommandResult {
     /// The folder of `--patch`.
     @OmittedIfNil package var patch: String?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, years: Int, exposure: Exposures, outages: Outages,
+        downtimeMinutes: RateRange, availability: RateRange, causes: [DowntimeByCause], slo: Objective? = nil,
+        rates: [YearlyRate], settings: [YearSetting], missing: [EvidenceGap], safeLayout: SafeLayout? = nil,
+        fixes: [ClusterOverview.Fix], withFixes: Improvement? = nil, plan: PlanSummary? = nil,
+        typicalYear: YearTimeline, gate: OverviewResult.Gate? = nil, patch: String? = nil, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.years = years
+        self.exposure = exposure
+        self.outages = outages
+        self.downtimeMinutes = downtimeMinutes
+        self.availability = availability
+        self.causes = causes
+        self.slo = slo
+        self.rates = rates
+        self.settings = settings
+        self.missing = missing
+        self.safeLayout = safeLayout
+        self.fixes = fixes
+        self.withFixes = withFixes
+        self.plan = plan
+        self.typicalYear = typicalYear
+        self.gate = gate
+        self.patch = patch
+        self.provenance = provenance
+    }
 }

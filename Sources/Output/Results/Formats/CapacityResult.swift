@@ -11,6 +11,13 @@ package struct CapacityResult: CommandResult {
         package var request: Double
         /// The memory limit, in bytes.
         package var limit: Double
+
+        package init(server: String, state: String, request: Double, limit: Double) {
+            self.server = server
+            self.state = state
+            self.request = request
+            self.limit = limit
+        }
     }
 
     package struct Expectations: Codable, Sendable {
@@ -22,6 +29,15 @@ package struct CapacityResult: CommandResult {
         package var timeout: Double?
         /// The required availability, as a fraction.
         package var availability: Double?
+
+        package init(
+            quantile: Double? = nil, latency: Double? = nil, timeout: Double? = nil, availability: Double? = nil
+        ) {
+            self.quantile = quantile
+            self.latency = latency
+            self.timeout = timeout
+            self.availability = availability
+        }
     }
 
     package struct Workload: Codable, Sendable {
@@ -41,6 +57,20 @@ package struct CapacityResult: CommandResult {
         package var expectations: Expectations
         /// The earlier date of the stated figures, if they were projected from there to `asOf`.
         @OmittedIfNil package var grownSince: String?
+
+        package init(
+            asOf: String? = nil, keys: Double, readsPerSecond: Double, writesPerSecond: Double,
+            connectionsPerServer: Double, pipelining: Double, expectations: Expectations, grownSince: String? = nil
+        ) {
+            self.asOf = asOf
+            self.keys = keys
+            self.readsPerSecond = readsPerSecond
+            self.writesPerSecond = writesPerSecond
+            self.connectionsPerServer = connectionsPerServer
+            self.pipelining = pipelining
+            self.expectations = expectations
+            self.grownSince = grownSince
+        }
     }
 
     package struct Storage: Codable, Sendable {
@@ -50,6 +80,12 @@ package struct CapacityResult: CommandResult {
         package var commitsPerSecond: Double?
         /// The bytes written to storage per second.
         package var writtenPerSecond: Double?
+
+        package init(nfs: Bool, commitsPerSecond: Double? = nil, writtenPerSecond: Double? = nil) {
+            self.nfs = nfs
+            self.commitsPerSecond = commitsPerSecond
+            self.writtenPerSecond = writtenPerSecond
+        }
     }
 
     package struct ResponseTimes: Codable, Sendable {
@@ -58,6 +94,11 @@ package struct CapacityResult: CommandResult {
             package var seconds: Double?
             /// The 95 % confidence interval.
             package var interval: Bounds
+
+            package init(seconds: Double? = nil, interval: Bounds) {
+                self.seconds = seconds
+                self.interval = interval
+            }
         }
 
         /// `now`, `one child writes` or `all children write`.
@@ -76,6 +117,21 @@ package struct CapacityResult: CommandResult {
         package var requests: Int
         /// The simulated time, in seconds.
         package var simulatedSeconds: Double?
+
+        package init(
+            situation: String, quantiles: OrderedMap<Quantile>, failedShare: Double? = nil,
+            longestFreeze: Double? = nil, commitsPerSecond: Double? = nil, storageBusy: Double? = nil, requests: Int,
+            simulatedSeconds: Double? = nil
+        ) {
+            self.situation = situation
+            self.quantiles = quantiles
+            self.failedShare = failedShare
+            self.longestFreeze = longestFreeze
+            self.commitsPerSecond = commitsPerSecond
+            self.storageBusy = storageBusy
+            self.requests = requests
+            self.simulatedSeconds = simulatedSeconds
+        }
     }
 
     /// The number of such pods that the scheduler can place.
@@ -87,6 +143,12 @@ package struct CapacityResult: CommandResult {
             package var most: Int
             /// The reason why the next pod stays Pending; nil if no limit was reached.
             package var reason: String?
+
+            package init(least: Int, most: Int, reason: String? = nil) {
+                self.least = least
+                self.most = most
+                self.reason = reason
+            }
         }
 
         /// The worker that is lost; nil if all are up.
@@ -95,6 +157,12 @@ package struct CapacityResult: CommandResult {
         package var asTheyAre: Count
         /// The pods that fit with more volumes.
         package var withVolumes: Count
+
+        package init(lost: String? = nil, asTheyAre: Count, withVolumes: Count) {
+            self.lost = lost
+            self.asTheyAre = asTheyAre
+            self.withVolumes = withVolumes
+        }
     }
 
     /// The error of a formula on a real server.
@@ -111,6 +179,18 @@ package struct CapacityResult: CommandResult {
         package var predicted: Double?
         /// The formula's error, as a percentage.
         package var errorPercent: Double?
+
+        package init(
+            formula: String, case: String, unit: String, measured: Double? = nil, predicted: Double? = nil,
+            errorPercent: Double? = nil
+        ) {
+            self.formula = formula
+            self.case = `case`
+            self.unit = unit
+            self.measured = measured
+            self.predicted = predicted
+            self.errorPercent = errorPercent
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -178,4 +258,53 @@ package struct CapacityResult: CommandResult {
     /// True if the command was stopped early; otherwise omitted.
     @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, model: String, path: String, set: [String], engine: String, seed: UInt64,
+        replications: Int, verdict: String, fits: Bool? = nil, unknown: [String], memoryNeeded: MemoryNeeded? = nil,
+        demand: Workload, limits: [CapacityLimit], servers: [ServerUsage], workers: [WorkerUsage], storage: Storage,
+        answers: [ResponseTimes], pods: [PodFit], checkedAgainst: String, checks: [FormulaCheck], advice: ChangeAdvice,
+        coreLimit: Double? = nil, later: FutureCapacity? = nil, sizes: [ResourceSize]? = nil,
+        trends: [ResourceTrend]? = nil, losses: [LoadAfterLoss]? = nil, unsolved: [String]? = nil,
+        breakingPoints: [EventLimit]? = nil, failingEvents: [String]? = nil, cures: [CapacityCure]? = nil,
+        cache: CacheSummary? = nil, notes: [String]? = nil, gate: OverviewResult.Gate? = nil, patch: String? = nil,
+        interrupted: Bool? = nil, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.model = model
+        self.path = path
+        self.set = set
+        self.engine = engine
+        self.seed = seed
+        self.replications = replications
+        self.verdict = verdict
+        self.fits = fits
+        self.unknown = unknown
+        self.memoryNeeded = memoryNeeded
+        self.demand = demand
+        self.limits = limits
+        self.servers = servers
+        self.workers = workers
+        self.storage = storage
+        self.answers = answers
+        self.pods = pods
+        self.checkedAgainst = checkedAgainst
+        self.checks = checks
+        self.advice = advice
+        self.coreLimit = coreLimit
+        self.later = later
+        self.sizes = sizes
+        self.trends = trends
+        self.losses = losses
+        self.unsolved = unsolved
+        self.breakingPoints = breakingPoints
+        self.failingEvents = failingEvents
+        self.cures = cures
+        self.cache = cache
+        self.notes = notes
+        self.gate = gate
+        self.patch = patch
+        self.interrupted = interrupted
+        self.provenance = provenance
+    }
 }

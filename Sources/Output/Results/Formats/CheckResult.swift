@@ -22,6 +22,18 @@ package struct CheckResult: CommandResult {
         package var advice: String
         /// Whether the finding is specific to this model.
         package var scope: Scope?
+
+        package init(
+            severity: Severity, object: String, finding: String, headline: String? = nil, advice: String,
+            scope: Scope? = nil
+        ) {
+            self.severity = severity
+            self.object = object
+            self.finding = finding
+            self.headline = headline
+            self.advice = advice
+            self.scope = scope
+        }
     }
 
     package struct Line: Codable, Sendable {
@@ -31,6 +43,12 @@ package struct CheckResult: CommandResult {
         package var text: String
         /// The position in the input, as `FILE:LINE:COLUMN`.
         @OmittedIfNil package var place: String?
+
+        package init(subject: String, text: String, place: String? = nil) {
+            self.subject = subject
+            self.text = text
+            self.place = place
+        }
     }
 
     package struct IgnoredField: Codable, Sendable {
@@ -40,6 +58,12 @@ package struct CheckResult: CommandResult {
         package var count: Int
         /// The place of the first occurrence.
         package var first: String
+
+        package init(field: String, count: Int, first: String) {
+            self.field = field
+            self.count = count
+            self.first = first
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -65,4 +89,22 @@ package struct CheckResult: CommandResult {
     /// The result of `--fail-on problem` or `warning`. A condition's `id` is the rule of a finding, `unknown` if the
     /// input may hide one, or the severity if there is neither.
     @OmittedIfNil package var gate: OverviewResult.Gate?
+
+    package init(
+        header: ResultHeader, model: String, findings: [Finding], understood: [Line], assumed: [Line], guessed: [Line],
+        ignored: [IgnoredField], scenarios: [ScenariosResult.Scenario], scenarioErrors: [String],
+        command: String? = nil, gate: OverviewResult.Gate? = nil
+    ) {
+        self.header = header
+        self.model = model
+        self.findings = findings
+        self.understood = understood
+        self.assumed = assumed
+        self.guessed = guessed
+        self.ignored = ignored
+        self.scenarios = scenarios
+        self.scenarioErrors = scenarioErrors
+        self.command = command
+        self.gate = gate
+    }
 }

@@ -12,6 +12,11 @@ package struct ClientsResult: CommandResult {
             package var measured: Double?
             /// The simulated median, in ms.
             package var forecast: Double?
+
+            package init(measured: Double? = nil, forecast: Double? = nil) {
+                self.measured = measured
+                self.forecast = forecast
+            }
         }
 
         /// The library's version.
@@ -20,6 +25,12 @@ package struct ClientsResult: CommandResult {
         package var trials: Int
         /// The median recovery time.
         package var p50: Medians
+
+        package init(version: String, trials: Int, p50: Medians) {
+            self.version = version
+            self.trials = trials
+            self.p50 = p50
+        }
     }
 
     package struct Client: Codable, Sendable {
@@ -40,6 +51,22 @@ package struct ClientsResult: CommandResult {
         @OmittedIfNil package var cure: ClientCure?
         /// The real library was run with these settings through planned events on Kubernetes.
         @OmittedIfNil package var runOnKubernetes: Bool?
+
+        package init(
+            client: String, access: Access, words: String? = nil, summary: String, source: String,
+            measured: Nullable<Validation>? = nil, back: DurationSummary, cure: ClientCure? = nil,
+            runOnKubernetes: Bool? = nil
+        ) {
+            self.client = client
+            self.access = access
+            self.words = words
+            self.summary = summary
+            self.source = source
+            self.measured = measured
+            self.back = back
+            self.cure = cure
+            self.runOnKubernetes = runOnKubernetes
+        }
     }
 
     /// A row of a fault other than the first. The row without a client is that of the servers.
@@ -56,6 +83,18 @@ package struct ClientsResult: CommandResult {
         /// The time in ms from the fault to the first success, on all slots, after the last command that failed or took
         /// more than 100 ms.
         package var back: DurationSummary
+
+        package init(
+            scenario: String, horizon: Double, client: String? = nil, access: Access? = nil, words: String? = nil,
+            back: DurationSummary
+        ) {
+            self.scenario = scenario
+            self.horizon = horizon
+            self.client = client
+            self.access = access
+            self.words = words
+            self.back = back
+        }
     }
 
     /// The waits of one kind of client.
@@ -64,6 +103,11 @@ package struct ClientsResult: CommandResult {
         package var longest: DurationSummary
         /// The mean number of errors of one client in one run.
         package var errors: Double
+
+        package init(longest: DurationSummary, errors: Double) {
+            self.longest = longest
+            self.errors = errors
+        }
     }
 
     package struct PlannedClient: Codable, Sendable {
@@ -73,6 +117,12 @@ package struct ClientsResult: CommandResult {
         package var busy: Waits
         /// The durations of the commands of a client that writes to each shard every 20 s.
         package var quiet: Waits
+
+        package init(client: String, busy: Waits, quiet: Waits) {
+            self.client = client
+            self.busy = busy
+            self.quiet = quiet
+        }
     }
 
     /// An event in which pods are stopped on purpose.
@@ -83,6 +133,12 @@ package struct ClientsResult: CommandResult {
         package var downtime: DurationSummary
         /// The waits of each client library, with a Service as its seed.
         package var clients: [PlannedClient]
+
+        package init(scenario: String, downtime: DurationSummary, clients: [PlannedClient]) {
+            self.scenario = scenario
+            self.downtime = downtime
+            self.clients = clients
+        }
     }
 
     /// The advised settings of a library that is slow without them.
@@ -93,6 +149,12 @@ package struct ClientsResult: CommandResult {
         package var language: String
         /// The lines that create the client.
         package var code: [String]
+
+        package init(client: String, language: String, code: [String]) {
+            self.client = client
+            self.language = language
+            self.code = code
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -112,4 +174,22 @@ package struct ClientsResult: CommandResult {
     @OmittedIfNil package var settings: [Settings]?
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, scenario: String, horizon: Double, servers: DurationSummary? = nil,
+        clients: [Client], others: [OtherRow]? = nil, planned: [PlannedEvent]? = nil, settings: [Settings]? = nil,
+        advice: ChangeAdvice, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.scenario = scenario
+        self.horizon = horizon
+        self.servers = servers
+        self.clients = clients
+        self.others = others
+        self.planned = planned
+        self.settings = settings
+        self.advice = advice
+        self.provenance = provenance
+    }
 }

@@ -16,77 +16,15 @@ package struct ClusterOverview: Codable, Sendable {
         package var unknown: Int
         /// Accepted risks, which the other counts leave out.
         @OmittedIfNil package var accepted: Int?
-    }
 
-    package struct Event: Codable, Sendable {
-        /// The way in which the downtime ends.
-        package enum Ending: String, CaseIterable, Codable, Sendable {
-            case alone, afterAction, withTheFault
-            /// The drain or the rolling restart hangs.
-            case never
+        package init(down: Int, warn: Int, close: Int, ok: Int, unknown: Int, accepted: Int? = nil) {
+            self.down = down
+            self.warn = warn
+            self.close = close
+            self.ok = ok
+            self.unknown = unknown
+            self.accepted = accepted
         }
-
-        /// The event's ID for `--fail-on`.
-        package var id: String
-        /// The display text.
-        package var words: String
-        /// The worst worker or zone.
-        package var subject: String?
-        /// All workers or zones with a similar result.
-        package var subjects: [String]
-        /// The number of subjects with a similar result.
-        package var alike: Int
-        /// The total number of subjects.
-        package var of: Int
-        package var status: Status
-        @Inline package var verdict: VerdictValue
-        /// The runs in which the cluster survives.
-        package var survived: ShareValue
-        /// The downtime, in ms.
-        package var downtime: DurationSummary
-        /// The way in which the downtime ends. It is `never` if kubectl hangs.
-        package var ends: Ending
-        /// The downtime that `status` allows, in ms. The `verdict` has no such limit.
-        package var limit: Double
-        /// The runs that recover, but leave some master without a replica in sync.
-        package var withoutReplica: ShareValue
-        /// The runs that recover, but leave some pod waiting for a worker.
-        package var withoutPod: ShareValue
-        /// The runs that lose some shard's keys, whether or not the cluster recovers.
-        package var withoutKeys: ShareValue?
-        /// The most shards that lose all their keys in a run; nil if none does.
-        @OmittedIfNil package var lostShards: Int?
-        /// True if it is a WARN only because it leaves a layout in which the loss of a worker or zone is fatal.
-        @OmittedIfNil package var onlyDrifts: Bool?
-        /// True if other roles could change the verdict.
-        package var dependsOnRoles: Bool
-        package var then: OperatorAction?
-        /// The result after the step that helps.
-        @OmittedIfNil package var fix: EventWithFix?
-        /// The median time until every server is back in sync, in ms.
-        @OmittedIfNil package var restoredAfter: Double?
-        /// The number of subjects that were not simulated, because similar ones were.
-        @OmittedIfNil package var notSimulated: Int?
-        /// The state that it leaves, or the action that ends it, as a clause.
-        @OmittedIfNil package var consequence: String?
-        @OmittedIfNil package var drift: RoleDrift?
-        /// The median run. It is present only with `--report FILE.html` and up to 24 servers.
-        @OmittedIfNil package var example: Example?
-        /// The user's reason, which may be empty, if the risk is accepted.
-        @OmittedIfNil package var accepted: String?
-    }
-
-    package struct EventWithFix: Codable, Sendable {
-        /// The number of the step that helps.
-        package var step: Int
-        /// The runs in which the cluster survives with the fix.
-        package var survived: ShareValue
-        /// The downtime with the fix, in ms.
-        package var downtime: DurationSummary
-        /// The event's status after the whole plan.
-        @OmittedIfNil package var status: Status?
-        /// The problem that is left, or the reason why the downtime may exceed the limit, as a clause.
-        @OmittedIfNil package var remark: String?
     }
 
     /// The verdict for all faults of one kind.
@@ -102,6 +40,18 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var status: Status?
         /// The user's reason, which may be empty, if the remark's risk is accepted.
         @OmittedIfNil package var accepted: String?
+
+        package init(
+            id: String, verdict: VerdictValue, simulated: Bool, remark: String? = nil, status: Status? = nil,
+            accepted: String? = nil
+        ) {
+            self.id = id
+            self.verdict = verdict
+            self.simulated = simulated
+            self.remark = remark
+            self.status = status
+            self.accepted = accepted
+        }
     }
 
     /// The loss of one worker or zone.
@@ -111,6 +61,12 @@ package struct ClusterOverview: Codable, Sendable {
         @Inline package var verdict: VerdictValue
         /// The probability that all slots accept writes again, with their keys.
         package var survival: Double
+
+        package init(name: String, verdict: VerdictValue, survival: Double) {
+            self.name = name
+            self.verdict = verdict
+            self.survival = survival
+        }
     }
 
     package struct Fix: Codable, Sendable {
@@ -129,6 +85,20 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var key: String?
         /// Why the plan needs it, in a sentence.
         @OmittedIfNil package var benefit: String?
+
+        package init(
+            id: Int, title: String, price: String? = nil, condition: String? = nil, apply: [String],
+            saves: Saving? = nil, key: String? = nil, benefit: String? = nil
+        ) {
+            self.id = id
+            self.title = title
+            self.price = price
+            self.condition = condition
+            self.apply = apply
+            self.saves = saves
+            self.key = key
+            self.benefit = benefit
+        }
     }
 
     /// The write downtime that consecutive steps save on top of the earlier ones. It is stored on the last of them.
@@ -137,6 +107,11 @@ package struct ClusterOverview: Codable, Sendable {
         package var minutesPerYear: Double
         /// The numbers of the steps that share the saving.
         package var steps: [Int]
+
+        package init(minutesPerYear: Double, steps: [Int]) {
+            self.minutesPerYear = minutesPerYear
+            self.steps = steps
+        }
     }
 
     package struct Application: Codable, Sendable {
@@ -145,6 +120,12 @@ package struct ClusterOverview: Codable, Sendable {
         /// The time until the client writes again, in ms.
         package var back: DurationSummary
         @OmittedIfNil package var cure: ClientCure?
+
+        package init(client: String, back: DurationSummary, cure: ClientCure? = nil) {
+            self.client = client
+            self.back = back
+            self.cure = cure
+        }
     }
 
     /// The applications' connections, as CLIENT LIST shows them.
@@ -155,6 +136,12 @@ package struct ClusterOverview: Codable, Sendable {
         package var withoutModel: [String]
         /// The number of connections that name no library.
         package var unidentified: Int
+
+        package init(libraries: [String], withoutModel: [String], unidentified: Int) {
+            self.libraries = libraries
+            self.withoutModel = withoutModel
+            self.unidentified = unidentified
+        }
     }
 
     package struct Growth: Codable, Sendable {
@@ -168,6 +155,16 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var resource: String?
         /// False if nothing enforces the limit, as with a memory request or the size of an NFS volume.
         @OmittedIfNil package var enforced: Bool?
+
+        package init(
+            what: String, factor: Double? = nil, months: Double? = nil, resource: String? = nil, enforced: Bool? = nil
+        ) {
+            self.what = what
+            self.factor = factor
+            self.months = months
+            self.resource = resource
+            self.enforced = enforced
+        }
     }
 
     /// The cluster's name.
@@ -231,4 +228,51 @@ package struct ClusterOverview: Codable, Sendable {
     /// The same after the plan; nil if it has no steps.
     @OmittedIfNil package var restartWaitsAfterPlan: [ClientWait]?
     @OmittedIfNil package var connections: Connections?
+
+    package init(
+        name: String, headline: String, platform: ResultHeader.Platform, roles: RoleSource, counts: Counts,
+        masters: Int, servers: Int, machines: Int, events: [Event], fixes: [Fix], applications: [Application],
+        growth: Growth? = nil, guesses: Int, complete: Bool, verdicts: [Kind]? = nil, workers: [Loss]? = nil,
+        zones: [Loss]? = nil, missing: [EvidenceGap]? = nil, assumed: [EvidenceGap]? = nil,
+        crashDowntime: Bounds? = nil, year: YearSummary? = nil, problems: [String]? = nil, slo: Objective? = nil,
+        topology: Topology? = nil, limits: [Growth]? = nil, breakingPoints: [EventLimit]? = nil,
+        plan: PlanSummary? = nil, cache: String? = nil, acceptedLostKeys: String? = nil, keepGreen: String? = nil,
+        emptyWorkers: Int? = nil, restartWaits: [ClientWait]? = nil, restartWaitsAfterPlan: [ClientWait]? = nil,
+        connections: Connections? = nil
+    ) {
+        self.name = name
+        self.headline = headline
+        self.platform = platform
+        self.roles = roles
+        self.counts = counts
+        self.masters = masters
+        self.servers = servers
+        self.machines = machines
+        self.events = events
+        self.fixes = fixes
+        self.applications = applications
+        self.growth = growth
+        self.guesses = guesses
+        self.complete = complete
+        self.verdicts = verdicts
+        self.workers = workers
+        self.zones = zones
+        self.missing = missing
+        self.assumed = assumed
+        self.crashDowntime = crashDowntime
+        self.year = year
+        self.problems = problems
+        self.slo = slo
+        self.topology = topology
+        self.limits = limits
+        self.breakingPoints = breakingPoints
+        self.plan = plan
+        self.cache = cache
+        self.acceptedLostKeys = acceptedLostKeys
+        self.keepGreen = keepGreen
+        self.emptyWorkers = emptyWorkers
+        self.restartWaits = restartWaits
+        self.restartWaitsAfterPlan = restartWaitsAfterPlan
+        self.connections = connections
+    }
 }

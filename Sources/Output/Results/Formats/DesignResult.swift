@@ -10,37 +10,63 @@ package struct DesignResult: CommandResult {
         /// Whether this is the cheapest design or a safer one.
         package var role: Role
         /// The number of shards.
-        package var shards = 0
+        package var shards: Int
         /// The number of replicas of each master.
-        package var replicasPerMaster = 0
+        package var replicasPerMaster: Int
         /// The number of workers.
-        package var workers = 0
+        package var workers: Int
         /// The number of zones.
-        package var zones = 0
+        package var zones: Int
         /// The value of `cluster-node-timeout`, in ms.
-        package var nodeTimeoutMs = 0
+        package var nodeTimeoutMs: Int
         /// The allocatable cores that each worker needs.
-        package var workerCores = 0
+        package var workerCores: Int
         /// The allocatable memory that each worker needs, in GiB.
-        package var workerGiB = 0
+        package var workerGiB: Int
         /// Each server's memory request, in Kubernetes' units.
-        package var memoryRequest = ""
+        package var memoryRequest: String
         /// Each server's memory limit, in Kubernetes' units.
-        package var memoryLimit = ""
+        package var memoryLimit: String
         /// Each server's `maxmemory`, in Kubernetes' units.
-        package var maxmemory = ""
+        package var maxmemory: String
         /// Each server's CPU request, in Kubernetes' units.
-        package var cpuRequest = ""
+        package var cpuRequest: String
         /// The size of each server's volume, in Kubernetes' units.
-        package var volume = ""
+        package var volume: String
         /// True if the design has a preStop hook that runs CLUSTER FAILOVER.
-        package var hook = false
+        package var hook: Bool
         /// True if the design has a PodDisruptionBudget.
-        package var disruptionBudget = false
+        package var disruptionBudget: Bool
         /// True if the design has a failback job.
-        package var failback = false
+        package var failback: Bool
         /// The gate's results for the design's files.
-        package var conditions: [OverviewResult.Condition] = []
+        package var conditions: [OverviewResult.Condition]
+
+        package init(
+            role: Role, shards: Int = 0, replicasPerMaster: Int = 0, workers: Int = 0, zones: Int = 0,
+            nodeTimeoutMs: Int = 0, workerCores: Int = 0, workerGiB: Int = 0, memoryRequest: String = "",
+            memoryLimit: String = "", maxmemory: String = "", cpuRequest: String = "", volume: String = "",
+            hook: Bool = false, disruptionBudget: Bool = false, failback: Bool = false,
+            conditions: [OverviewResult.Condition] = []
+        ) {
+            self.role = role
+            self.shards = shards
+            self.replicasPerMaster = replicasPerMaster
+            self.workers = workers
+            self.zones = zones
+            self.nodeTimeoutMs = nodeTimeoutMs
+            self.workerCores = workerCores
+            self.workerGiB = workerGiB
+            self.memoryRequest = memoryRequest
+            self.memoryLimit = memoryLimit
+            self.maxmemory = maxmemory
+            self.cpuRequest = cpuRequest
+            self.volume = volume
+            self.hook = hook
+            self.disruptionBudget = disruptionBudget
+            self.failback = failback
+            self.conditions = conditions
+        }
     }
 
     package struct Rejection: Codable, Sendable {
@@ -50,6 +76,12 @@ package struct DesignResult: CommandResult {
         package var reason: String
         /// The ID of the condition that it misses; nil if it can't hold the workload.
         package var condition: String?
+
+        package init(subject: String, reason: String, condition: String? = nil) {
+            self.subject = subject
+            self.reason = reason
+            self.condition = condition
+        }
     }
 
     package struct Change: Codable, Sendable {
@@ -57,6 +89,11 @@ package struct DesignResult: CommandResult {
         package var title: String
         /// Commands or YAML.
         package var apply: [String]
+
+        package init(title: String, apply: [String]) {
+            self.title = title
+            self.apply = apply
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -67,26 +104,49 @@ package struct DesignResult: CommandResult {
     /// The conditions of `--goal`.
     package var goal: [String]
     /// Whether the goal is met.
-    package var outcome = Outcome.unmet
+    package var outcome: Outcome
     /// True if the search was interrupted, so that the answer is the best one so far.
     @OmittedIfNil package var interrupted: Bool?
     /// The result in one line.
-    package var answer = ""
+    package var answer: String
     /// The designs for a new cluster.
-    package var designs: [Design] = []
+    package var designs: [Design]
     /// The changes to an existing cluster, in order.
-    package var changes: [Change] = []
+    package var changes: [Change]
     /// The choices that fail.
-    package var rejected: [Rejection] = []
+    package var rejected: [Rejection]
     /// The reason why nothing meets the goal.
     package var obstacle: Rejection?
     /// The conditions for the answer's files, or for an existing cluster that no change helps.
     package var gate: OverviewResult.Gate?
     /// Explanations of the answer.
-    package var notes: [String] = []
+    package var notes: [String]
     /// The folder of `--patch`, if it was written.
     package var patch: String?
     @InlineIfPresent package var provenance: ResultProvenance?
+
+    package init(
+        header: ResultHeader, seed: UInt64, proofSeed: UInt64? = nil, goal: [String], outcome: Outcome = .unmet,
+        interrupted: Bool? = nil, answer: String = "", designs: [Design] = [], changes: [Change] = [],
+        rejected: [Rejection] = [], obstacle: Rejection? = nil, gate: OverviewResult.Gate? = nil, notes: [String] = [],
+        patch: String? = nil, provenance: ResultProvenance? = nil
+    ) {
+        self.header = header
+        self.seed = seed
+        self.proofSeed = proofSeed
+        self.goal = goal
+        self.outcome = outcome
+        self.interrupted = interrupted
+        self.answer = answer
+        self.designs = designs
+        self.changes = changes
+        self.rejected = rejected
+        self.obstacle = obstacle
+        self.gate = gate
+        self.notes = notes
+        self.patch = patch
+        self.provenance = provenance
+    }
 }
 
 extension DesignResult {

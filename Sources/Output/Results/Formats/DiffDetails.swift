@@ -16,6 +16,16 @@ extension DiffResult {
             @OmittedIfNil package var detail: String?
             /// Whether the overview calls the event DOWN.
             @OmittedIfNil package var isDown: Bool?
+
+            package init(
+                text: String, value: Double? = nil, effect: String? = nil, detail: String? = nil, isDown: Bool? = nil
+            ) {
+                self.text = text
+                self.value = value
+                self.effect = effect
+                self.detail = detail
+                self.isDown = isDown
+            }
         }
 
         package static let firstLimitID: String = "firstLimit"
@@ -35,6 +45,19 @@ extension DiffResult {
         package var differs: Bool
         /// The direction of the change; nil if it has none.
         @OmittedIfNil package var verdict: Change.Direction?
+
+        package init(
+            id: String, kind: Kind, words: String, before: Cell, after: Cell, differs: Bool,
+            verdict: Change.Direction? = nil
+        ) {
+            self.id = id
+            self.kind = kind
+            self.words = words
+            self.before = before
+            self.after = after
+            self.differs = differs
+            self.verdict = verdict
+        }
     }
 
     /// The change that `what-if` was asked about.
@@ -46,12 +69,18 @@ extension DiffResult {
             @OmittedIfNil package var before: String?
             /// The new value, or the title of a step.
             package var after: String
+
+            package init(name: String, before: String? = nil, after: String) {
+                self.name = name
+                self.before = before
+                self.after = after
+            }
         }
 
         /// The words that tell it from the other alternatives; empty if the question has no change.
         package var label: String
         /// The words that all of several alternatives have.
-        package var shared: [String] = []
+        package var shared: [String]
         /// Each change as it was understood.
         package var settings: [Setting]
         /// The choices that Rehearse made, as clauses.
@@ -60,13 +89,28 @@ extension DiffResult {
         package var events: [String]
         /// The events that get worse besides those that were asked about, from a few runs. They leave the gate
         /// undecided.
-        package var otherRegressions: [Change] = []
+        package var otherRegressions: [Change]
         /// The facts that the input lacks to decide some event, as clauses.
-        package var missing: [String] = []
+        package var missing: [String]
         /// The reason why the changed cluster can't run. Nothing is simulated then.
         @OmittedIfNil package var obstacle: String?
         /// A command that helps to get past that obstacle.
         @OmittedIfNil package var next: String?
+
+        package init(
+            label: String, shared: [String] = [], settings: [Setting], assumptions: [String], events: [String],
+            otherRegressions: [Change] = [], missing: [String] = [], obstacle: String? = nil, next: String? = nil
+        ) {
+            self.label = label
+            self.shared = shared
+            self.settings = settings
+            self.assumptions = assumptions
+            self.events = events
+            self.otherRegressions = otherRegressions
+            self.missing = missing
+            self.obstacle = obstacle
+            self.next = next
+        }
     }
 }
 

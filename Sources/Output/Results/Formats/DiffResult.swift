@@ -43,6 +43,36 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var fields: [Field]?
         /// The change that `what-if` has made.
         @OmittedIfNil package var alternative: Alternative?
+
+        package init(
+            name: String, headline: String, rest: String, changes: [Change], unchanged: Int, stillDown: Int,
+            newFindings: [CheckResult.Finding]? = nil, resolvedFindings: [CheckResult.Finding]? = nil,
+            year: [YearFigure]? = nil, unknown: [String]? = nil, notes: [String]? = nil, affectsServers: Bool? = nil,
+            rollout: RolloutResult? = nil, clientsAfter: OverviewResult.Condition? = nil, plan: RolloutResult? = nil,
+            noPlan: String? = nil, sizes: [Size]? = nil, figures: [Figure]? = nil, fields: [Field]? = nil,
+            alternative: Alternative? = nil
+        ) {
+            self.name = name
+            self.headline = headline
+            self.rest = rest
+            self.changes = changes
+            self.unchanged = unchanged
+            self.stillDown = stillDown
+            self.newFindings = newFindings
+            self.resolvedFindings = resolvedFindings
+            self.year = year
+            self.unknown = unknown
+            self.notes = notes
+            self.affectsServers = affectsServers
+            self.rollout = rollout
+            self.clientsAfter = clientsAfter
+            self.plan = plan
+            self.noPlan = noPlan
+            self.sizes = sizes
+            self.figures = figures
+            self.fields = fields
+            self.alternative = alternative
+        }
     }
 
     package struct Field: Codable, Sendable {
@@ -60,6 +90,17 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var id: String?
         /// The reason in that line.
         @OmittedIfNil package var vouched: String?
+
+        package init(
+            object: String, path: String, class: Class, reason: String, id: String? = nil, vouched: String? = nil
+        ) {
+            self.object = object
+            self.path = path
+            self.class = `class`
+            self.reason = reason
+            self.id = id
+            self.vouched = vouched
+        }
     }
 
     package struct Size: Codable, Sendable {
@@ -73,6 +114,14 @@ package struct DiffResult: CommandResult {
         package var after: String
         /// The direction of the change; nil unless a hard limit is exceeded on one side.
         package var verdict: Change.Direction?
+
+        package init(id: String, words: String, before: String, after: String, verdict: Change.Direction? = nil) {
+            self.id = id
+            self.words = words
+            self.before = before
+            self.after = after
+            self.verdict = verdict
+        }
     }
 
     package struct Change: Codable, Sendable {
@@ -94,6 +143,20 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var becomesUndecided: Bool?
         /// The reason for accepting the risk of this event, which then fails no gate.
         @OmittedIfNil package var accepted: String?
+
+        package init(
+            id: String, words: String, verdict: Direction, before: String, after: String, undecided: Bool? = nil,
+            becomesUndecided: Bool? = nil, accepted: String? = nil
+        ) {
+            self.id = id
+            self.words = words
+            self.verdict = verdict
+            self.before = before
+            self.after = after
+            self.undecided = undecided
+            self.becomesUndecided = becomesUndecided
+            self.accepted = accepted
+        }
     }
 
     package struct YearFigure: Codable, Sendable {
@@ -109,6 +172,13 @@ package struct DiffResult: CommandResult {
         package var after: Double
         /// The direction of the change; nil if the difference is too small to count.
         package var verdict: Change.Direction?
+
+        package init(id: Name, before: Double, after: Double, verdict: Change.Direction? = nil) {
+            self.id = id
+            self.before = before
+            self.after = after
+            self.verdict = verdict
+        }
     }
 
     /// The name and version of the format.
@@ -139,4 +209,25 @@ package struct DiffResult: CommandResult {
     /// a harm of the rollout, a limit, `rollout` for its downtime, `cannotRun`, or `worse` if nothing is worse.
     @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var basis: ResultBasis
+
+    package init(
+        format: String, version: String, roles: RoleSource? = nil, command: String, seed: UInt64, replications: Int,
+        old: String, new: String, answer: String, clusters: [Cluster], gone: [String], added: [String],
+        gate: OverviewResult.Gate? = nil, basis: ResultBasis
+    ) {
+        self.format = format
+        self.version = version
+        self.roles = roles
+        self.command = command
+        self.seed = seed
+        self.replications = replications
+        self.old = old
+        self.new = new
+        self.answer = answer
+        self.clusters = clusters
+        self.gone = gone
+        self.added = added
+        self.gate = gate
+        self.basis = basis
+    }
 }

@@ -7,6 +7,11 @@ package struct LossesResult: CommandResult {
         package var p50: Double?
         /// The 99th percentile.
         package var p99: Double?
+
+        package init(p50: Double? = nil, p99: Double? = nil) {
+            self.p50 = p50
+            self.p99 = p99
+        }
     }
 
     package struct LostWrites: Codable, Sendable {
@@ -14,6 +19,11 @@ package struct LossesResult: CommandResult {
         package var mean: EstimateValue
         /// The 99th percentile.
         package var p99: EstimateValue
+
+        package init(mean: EstimateValue, p99: EstimateValue) {
+            self.mean = mean
+            self.p99 = p99
+        }
     }
 
     package struct Row: Codable, Sendable {
@@ -31,6 +41,19 @@ package struct LossesResult: CommandResult {
         package var wholeShard: ShareValue
         /// The time in ms in which some slot's writes are refused or, with `wait`, not confirmed.
         package var unavailable: DurationSummary
+
+        package init(
+            fault: String, protection: String, words: String? = nil, lost: LostWrites, anyLost: ShareValue,
+            wholeShard: ShareValue, unavailable: DurationSummary
+        ) {
+            self.fault = fault
+            self.protection = protection
+            self.words = words
+            self.lost = lost
+            self.anyLost = anyLost
+            self.wholeShard = wholeShard
+            self.unavailable = unavailable
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -43,4 +66,17 @@ package struct LossesResult: CommandResult {
     package var rows: [Row]
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, load: Double, waitLatency: WaitLatency, rows: [Row],
+        advice: ChangeAdvice, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.load = load
+        self.waitLatency = waitLatency
+        self.rows = rows
+        self.advice = advice
+        self.provenance = provenance
+    }
 }

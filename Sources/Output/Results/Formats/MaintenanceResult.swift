@@ -16,6 +16,12 @@ package struct MaintenanceResult: CommandResult {
         package var unserved: EstimateValue
         /// This pod's part of the mean of `anySlot`, in ms.
         package var caused: EstimateValue
+
+        package init(pod: String, unserved: EstimateValue, caused: EstimateValue) {
+            self.pod = pod
+            self.unserved = unserved
+            self.caused = caused
+        }
     }
 
     package struct Operation: Codable, Sendable {
@@ -41,6 +47,25 @@ package struct MaintenanceResult: CommandResult {
         /// The downtime by pod.
         package var pods: [Pod]
         @OmittedIfNil package var drift: RoleDrift?
+
+        package init(
+            work: String, name: String, failoverFirst: Bool, budget: Bool, end: End, anySlot: DurationSummary,
+            worstSlot: DurationSummary, takes: DurationSummary? = nil, remains: String? = nil,
+            aftermath: AftermathShares, pods: [Pod], drift: RoleDrift? = nil
+        ) {
+            self.work = work
+            self.name = name
+            self.failoverFirst = failoverFirst
+            self.budget = budget
+            self.end = end
+            self.anySlot = anySlot
+            self.worstSlot = worstSlot
+            self.takes = takes
+            self.remains = remains
+            self.aftermath = aftermath
+            self.pods = pods
+            self.drift = drift
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -51,4 +76,16 @@ package struct MaintenanceResult: CommandResult {
     package var hook: [String]
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, works: [Operation], hook: [String], advice: ChangeAdvice,
+        provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.works = works
+        self.hook = hook
+        self.advice = advice
+        self.provenance = provenance
+    }
 }

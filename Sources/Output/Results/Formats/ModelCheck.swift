@@ -7,6 +7,12 @@ package struct ModelCheck: Codable, Sendable {
         package var model: String
         /// The cluster's value.
         package var cluster: String
+
+        package init(setting: String, model: String, cluster: String) {
+            self.setting = setting
+            self.model = model
+            self.cluster = cluster
+        }
     }
 
     package struct Stage: Codable, Sendable {
@@ -14,6 +20,11 @@ package struct ModelCheck: Codable, Sendable {
         package var stage: String
         /// The forecast, in ms after the fault.
         package var predicted: ReplayedRecording.Prediction
+
+        package init(stage: String, predicted: ReplayedRecording.Prediction) {
+            self.stage = stage
+            self.predicted = predicted
+        }
     }
 
     /// The settings in which the model differs from the cluster.
@@ -27,4 +38,15 @@ package struct ModelCheck: Codable, Sendable {
     /// The forecast of the model as it is written, for the first recording that differs from it; nil if none does, or
     /// if its faults can't be repeated in the model.
     package var forecast: [Stage]?
+
+    package init(
+        differences: [Difference], unknown: [String], suggested: [String], overridden: [String],
+        forecast: [Stage]? = nil
+    ) {
+        self.differences = differences
+        self.unknown = unknown
+        self.suggested = suggested
+        self.overridden = overridden
+        self.forecast = forecast
+    }
 }

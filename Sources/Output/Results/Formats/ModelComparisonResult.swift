@@ -11,6 +11,13 @@ package struct ModelComparisonResult: CommandResult {
         package var first: String?
         /// The value in the second model.
         package var second: String?
+
+        package init(section: String, name: String, first: String? = nil, second: String? = nil) {
+            self.section = section
+            self.name = name
+            self.first = first
+            self.second = second
+        }
     }
 
     package struct Statistic: Codable, Sendable {
@@ -20,6 +27,15 @@ package struct ModelComparisonResult: CommandResult {
         package var second: EstimateValue
         package var unit: StatisticUnit
         package var difference: DifferenceValue?
+
+        package init(
+            first: EstimateValue, second: EstimateValue, unit: StatisticUnit, difference: DifferenceValue? = nil
+        ) {
+            self.first = first
+            self.second = second
+            self.unit = unit
+            self.difference = difference
+        }
     }
 
     package struct Scenario: Codable, Sendable {
@@ -35,6 +51,18 @@ package struct ModelComparisonResult: CommandResult {
         package var statistics: OrderedMap<Statistic>
         /// One for each model, if a precision was requested.
         @OmittedIfNil package var precision: [PrecisionOutcome]?
+
+        package init(
+            scenario: String, question: String, replications: [Int], differences: [Difference],
+            statistics: OrderedMap<Statistic>, precision: [PrecisionOutcome]? = nil
+        ) {
+            self.scenario = scenario
+            self.question = question
+            self.replications = replications
+            self.differences = differences
+            self.statistics = statistics
+            self.precision = precision
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -49,4 +77,17 @@ package struct ModelComparisonResult: CommandResult {
     /// The scenarios that both models have.
     package var scenarios: [Scenario]
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, first: String, second: String, seed: UInt64, differences: [Difference],
+        scenarios: [Scenario], provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.first = first
+        self.second = second
+        self.seed = seed
+        self.differences = differences
+        self.scenarios = scenarios
+        self.provenance = provenance
+    }
 }

@@ -8,6 +8,12 @@ extension ClusterOverview {
             package var zone: String?
             /// The servers on this worker.
             package var servers: [ServerPlacement.Server]
+
+            package init(name: String, zone: String? = nil, servers: [ServerPlacement.Server]) {
+                self.name = name
+                self.zone = zone
+                self.servers = servers
+            }
         }
 
         package struct NFS: Codable, Sendable {
@@ -17,6 +23,12 @@ extension ClusterOverview {
             package var redundant: Bool
             /// True if the user has stated whether it is redundant.
             package var stated: Bool
+
+            package init(name: String? = nil, redundant: Bool, stated: Bool) {
+                self.name = name
+                self.redundant = redundant
+                self.stated = stated
+            }
         }
 
         /// False if the input does not show the placement. The workers then have the most likely one.
@@ -25,6 +37,12 @@ extension ClusterOverview {
         package var workers: [Worker]
         /// The server or service that has the servers' files, if they are on NFS.
         @OmittedIfNil package var nfs: NFS?
+
+        package init(observed: Bool, workers: [Worker], nfs: NFS? = nil) {
+            self.observed = observed
+            self.workers = workers
+            self.nfs = nfs
+        }
     }
 
     /// The availability objective of `--slo` or of a gate, and whether the forecast meets it.
@@ -37,6 +55,15 @@ extension ClusterOverview {
         package var found: String
         /// The mean availability; nil if the cluster does not work today.
         package var availability: RateRange?
+
+        package init(
+            target: Double, verdict: OverviewResult.Condition.Outcome, found: String, availability: RateRange? = nil
+        ) {
+            self.target = target
+            self.verdict = verdict
+            self.found = found
+            self.availability = availability
+        }
     }
 
     /// The run of an event with the median downtime, step by step. The fields are those of a timeline.
@@ -48,6 +75,13 @@ extension ClusterOverview {
         /// The events, in order of time.
         package var story: [StoryEvent]
         package var scene: Scene
+
+        package init(horizon: Double, downtime: Double? = nil, story: [StoryEvent], scene: Scene) {
+            self.horizon = horizon
+            self.downtime = downtime
+            self.story = story
+            self.scene = scene
+        }
     }
 }
 

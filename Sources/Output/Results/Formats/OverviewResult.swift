@@ -7,6 +7,11 @@ package struct OverviewResult: CommandResult {
         package var passed: Bool
         /// The result of each condition.
         package var conditions: [Condition]
+
+        package init(passed: Bool, conditions: [Condition]) {
+            self.passed = passed
+            self.conditions = conditions
+        }
     }
 
     package struct SlowRun: Codable, Sendable {
@@ -18,6 +23,13 @@ package struct OverviewResult: CommandResult {
         package var downtime: Double?
         /// The command that shows it step by step.
         package var command: String?
+
+        package init(run: Int, subject: String? = nil, downtime: Double? = nil, command: String? = nil) {
+            self.run = run
+            self.subject = subject
+            self.downtime = downtime
+            self.command = command
+        }
     }
 
     package struct Condition: Codable, Sendable {
@@ -77,6 +89,22 @@ package struct OverviewResult: CommandResult {
     /// The folder of `--patch`.
     @OmittedIfNil package var patch: String?
     @Inline package var basis: ResultBasis
+
+    package init(
+        header: ResultHeader, command: String, seed: UInt64, replications: Int, complete: Bool, answer: String,
+        clusters: [ClusterOverview], gate: Gate? = nil, patch: String? = nil, basis: ResultBasis
+    ) {
+        self.header = header
+        self.command = command
+        self.seed = seed
+        self.replications = replications
+        self.complete = complete
+        self.answer = answer
+        self.clusters = clusters
+        self.gate = gate
+        self.patch = patch
+        self.basis = basis
+    }
 }
 
 /// The inputs and assumptions of a format whose first release did not have them.

@@ -12,6 +12,13 @@ package struct PlaceResult: CommandResult {
         @OmittedIfNil package var interval: Bounds?
         /// The display text.
         @OmittedIfNil package var words: String?
+
+        package init(value: Double, fraction: Nullable<String>? = nil, interval: Bounds? = nil, words: String? = nil) {
+            self.value = value
+            self.fraction = fraction
+            self.interval = interval
+            self.words = words
+        }
     }
 
     package struct Zone: Codable, Sendable {
@@ -23,6 +30,13 @@ package struct PlaceResult: CommandResult {
         package var value: String
         /// The names of its workers.
         package var machines: [String]
+
+        package init(kind: String, label: String, value: String, machines: [String]) {
+            self.kind = kind
+            self.label = label
+            self.value = value
+            self.machines = machines
+        }
     }
 
     package struct Outcome: Codable, Sendable {
@@ -32,6 +46,12 @@ package struct PlaceResult: CommandResult {
         package var probability: Probability
         /// The indices of the pods that are never created. The other pods without a worker are Pending.
         @OmittedIfNil package var notCreated: [Int]?
+
+        package init(nodes: [String?], probability: Probability, notCreated: [Int]? = nil) {
+            self.nodes = nodes
+            self.probability = probability
+            self.notCreated = notCreated
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -69,4 +89,29 @@ package struct PlaceResult: CommandResult {
     /// The reasons why pods stay Pending.
     @OmittedIfNil package var pending: [String]?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, model: String, set: [String], answer: String, today: ServerPlacement? = nil,
+        statefulSet: String, kubernetes: String, exact: Bool, trials: Int? = nil, seed: UInt64? = nil,
+        probabilities: OrderedMap<Probability>, zones: [Zone]? = nil, placements: [Outcome], pods: [String]? = nil,
+        controller: String? = nil, pending: [String]? = nil, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.model = model
+        self.set = set
+        self.answer = answer
+        self.today = today
+        self.statefulSet = statefulSet
+        self.kubernetes = kubernetes
+        self.exact = exact
+        self.trials = trials
+        self.seed = seed
+        self.probabilities = probabilities
+        self.zones = zones
+        self.placements = placements
+        self.pods = pods
+        self.controller = controller
+        self.pending = pending
+        self.provenance = provenance
+    }
 }

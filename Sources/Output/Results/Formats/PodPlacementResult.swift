@@ -15,6 +15,18 @@ package struct PodPlacementResult: CommandResult {
         package var total: Int
         /// The result of each filter plugin, such as `NodeResourcesFit`.
         package var filters: OrderedMap<String>
+
+        package init(
+            node: String, feasible: Bool, reasons: [String], scores: OrderedMap<Int>, total: Int,
+            filters: OrderedMap<String>
+        ) {
+            self.node = node
+            self.feasible = feasible
+            self.reasons = reasons
+            self.scores = scores
+            self.total = total
+            self.filters = filters
+        }
     }
 
     /// The name and version of the format.
@@ -35,4 +47,19 @@ package struct PodPlacementResult: CommandResult {
     package var tied: [String]
     /// The reason why no worker fits, if none does.
     package var unschedulable: String?
+
+    package init(
+        format: String, pod: String, kubernetes: String, kubernetesReason: String, weights: OrderedMap<Int>,
+        nodes: [Node], chosen: String? = nil, tied: [String], unschedulable: String? = nil
+    ) {
+        self.format = format
+        self.pod = pod
+        self.kubernetes = kubernetes
+        self.kubernetesReason = kubernetesReason
+        self.weights = weights
+        self.nodes = nodes
+        self.chosen = chosen
+        self.tied = tied
+        self.unschedulable = unschedulable
+    }
 }

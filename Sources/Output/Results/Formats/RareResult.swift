@@ -11,6 +11,12 @@ package struct RareResult: CommandResult {
         package var unusually: Direction
         /// The number of extra draws of such a delay.
         package var draws: Double?
+
+        package init(delay: String, unusually: Direction, draws: Double? = nil) {
+            self.delay = delay
+            self.unusually = unusually
+            self.draws = draws
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -47,4 +53,30 @@ package struct RareResult: CommandResult {
     /// The delays that are unusual in the runs with the event, the strongest first.
     package var causes: [Cause]
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, model: String, scenario: String, set: [String], seed: UInt64, event: String,
+        replications: Int, hits: Int, effectiveHits: Double? = nil, searched: Int, probability: Numeral? = nil,
+        interval: [Numeral?], trusted: Bool, meanLikelihoodRatio: Double? = nil, likelihoodRatioInterval: Bounds? = nil,
+        unseenAtMost: Numeral? = nil, causes: [Cause], provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.model = model
+        self.scenario = scenario
+        self.set = set
+        self.seed = seed
+        self.event = event
+        self.replications = replications
+        self.hits = hits
+        self.effectiveHits = effectiveHits
+        self.searched = searched
+        self.probability = probability
+        self.interval = interval
+        self.trusted = trusted
+        self.meanLikelihoodRatio = meanLikelihoodRatio
+        self.likelihoodRatioInterval = likelihoodRatioInterval
+        self.unseenAtMost = unseenAtMost
+        self.causes = causes
+        self.provenance = provenance
+    }
 }

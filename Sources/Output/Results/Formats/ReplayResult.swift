@@ -13,6 +13,11 @@ package struct ReplayResult: CommandResult {
         package var ifOnly: String
         /// The fraction by which it reduces the mean continuous ranked probability score of all transitions.
         package var gain: Double?
+
+        package init(ifOnly: String, gain: Double? = nil) {
+            self.ifOnly = ifOnly
+            self.gain = gain
+        }
     }
 
     /// The observed time minus the predicted one, in ms.
@@ -21,6 +26,11 @@ package struct ReplayResult: CommandResult {
         package var median: Double?
         /// The 95 % confidence interval.
         package var interval: Bounds?
+
+        package init(median: Double? = nil, interval: Bounds? = nil) {
+            self.median = median
+            self.interval = interval
+        }
 
         package var value: Double? { median }
     }
@@ -50,6 +60,26 @@ package struct ReplayResult: CommandResult {
         package var observedMedian: Double?
         /// The median of the forecast, in ms after the fault.
         package var predictedMedian: Double?
+
+        package init(
+            stage: String, words: String? = nil, reached: Int, expected: Double? = nil,
+            occurrenceProbability: Double? = nil, compared: Int, distance: Double? = nil, limit: Double? = nil,
+            pValue: Double? = nil, error: TimingError? = nil, observedMedian: Double? = nil,
+            predictedMedian: Double? = nil
+        ) {
+            self.stage = stage
+            self.words = words
+            self.reached = reached
+            self.expected = expected
+            self.occurrenceProbability = occurrenceProbability
+            self.compared = compared
+            self.distance = distance
+            self.limit = limit
+            self.pValue = pValue
+            self.error = error
+            self.observedMedian = observedMedian
+            self.predictedMedian = predictedMedian
+        }
     }
 
     /// The fraction of transitions that came within the middle `nominal` of their predictions.
@@ -64,6 +94,15 @@ package struct ReplayResult: CommandResult {
         package var count: Int
         /// The equivalent number of independent transitions.
         package var worth: Double?
+
+        package init(nominal: Double, covered: Double? = nil, interval: Bounds? = nil, count: Int, worth: Double? = nil)
+        {
+            self.nominal = nominal
+            self.covered = covered
+            self.interval = interval
+            self.count = count
+            self.worth = worth
+        }
 
         package var value: Double? { covered }
     }
@@ -82,6 +121,19 @@ package struct ReplayResult: CommandResult {
         package var limit: Double?
         package var error: TimingError?
         package var bands: [Band]
+
+        package init(
+            kind: String, words: String? = nil, count: Int, distance: Double? = nil, limit: Double? = nil,
+            error: TimingError? = nil, bands: [Band]
+        ) {
+            self.kind = kind
+            self.words = words
+            self.count = count
+            self.distance = distance
+            self.limit = limit
+            self.error = error
+            self.bands = bands
+        }
     }
 
     /// The fields of `Scene.SlotRange`, in the order in which this format has them.
@@ -95,6 +147,13 @@ package struct ReplayResult: CommandResult {
         /// The reply to a write: `OK`, `CLUSTERDOWN`, `LOADING`, `NOREPLICAS`, `MOVED`, `connection refused`, `no route
         /// to host`, or `no answer` for a second or more.
         package var clients: String
+
+        package init(shard: Int, slots: String, master: String? = nil, clients: String) {
+            self.shard = shard
+            self.slots = slots
+            self.master = master
+            self.clients = clients
+        }
 
     }
 
@@ -119,6 +178,23 @@ package struct ReplayResult: CommandResult {
         package var story: [StoryEvent]
         /// The changes, in order of time.
         package var changes: [SceneChange]
+
+        package init(
+            horizon: Double, recovered: Bool, anySlotUnserved: Double, promotions: Int, before: [InitialNodeLine],
+            machines: [Scene.Machine], servers: [Scene.Server], slots: [SlotRange], story: [StoryEvent],
+            changes: [SceneChange]
+        ) {
+            self.horizon = horizon
+            self.recovered = recovered
+            self.anySlotUnserved = anySlotUnserved
+            self.promotions = promotions
+            self.before = before
+            self.machines = machines
+            self.servers = servers
+            self.slots = slots
+            self.story = story
+            self.changes = changes
+        }
 
         package var scene: Scene {
             let slots = slots.map {
@@ -157,4 +233,29 @@ package struct ReplayResult: CommandResult {
     /// The result of `--fail-on`, if it was given.
     @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, verdict: Verdict, reasons: [String], pointsTo: Explanation? = nil, environment: String,
+        seed: UInt64, replications: Int, complete: Bool, unreadable: Int, recordings: [ReplayedRecording],
+        stages: [Stage], transitions: [TransitionKind], bands: [Band], scene: Timeline? = nil,
+        modelCheck: ModelCheck? = nil, gate: OverviewResult.Gate? = nil, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.verdict = verdict
+        self.reasons = reasons
+        self.pointsTo = pointsTo
+        self.environment = environment
+        self.seed = seed
+        self.replications = replications
+        self.complete = complete
+        self.unreadable = unreadable
+        self.recordings = recordings
+        self.stages = stages
+        self.transitions = transitions
+        self.bands = bands
+        self.scene = scene
+        self.modelCheck = modelCheck
+        self.gate = gate
+        self.provenance = provenance
+    }
 }

@@ -10,6 +10,12 @@ package struct ReplayedRecording: Codable, Sendable {
         package var seen: String
         /// The behaviour that the protocol requires.
         package var expected: String
+
+        package init(time: Double, seen: String, expected: String) {
+            self.time = time
+            self.seen = seen
+            self.expected = expected
+        }
     }
 
     /// An observation that occurs in no run.
@@ -18,6 +24,11 @@ package struct ReplayedRecording: Codable, Sendable {
         package var time: Double
         /// The observation, as text.
         package var seen: String
+
+        package init(time: Double, seen: String) {
+            self.time = time
+            self.seen = seen
+        }
     }
 
     /// A note that the user typed while recording.
@@ -26,6 +37,11 @@ package struct ReplayedRecording: Codable, Sendable {
         package var time: Double
         /// The text of the note.
         package var text: String
+
+        package init(time: Double, text: String) {
+            self.time = time
+            self.text = text
+        }
     }
 
     package struct Prediction: Codable, Sendable {
@@ -37,6 +53,13 @@ package struct ReplayedRecording: Codable, Sendable {
         package var p50: Double?
         /// The 95th percentile.
         package var p95: Double?
+
+        package init(share: Double? = nil, p5: Double? = nil, p50: Double? = nil, p95: Double? = nil) {
+            self.share = share
+            self.p5 = p5
+            self.p50 = p50
+            self.p95 = p95
+        }
     }
 
     /// An observation that came between `after` and `before`, and its rank among the predictions.
@@ -50,6 +73,13 @@ package struct ReplayedRecording: Codable, Sendable {
         package var rank: Double?
         /// The forecast, in ms after the fault.
         package var predicted: Prediction
+
+        package init(after: Double? = nil, before: Double? = nil, rank: Double? = nil, predicted: Prediction) {
+            self.after = after
+            self.before = before
+            self.rank = rank
+            self.predicted = predicted
+        }
     }
 
     package struct Stage: Codable, Sendable {
@@ -58,6 +88,12 @@ package struct ReplayedRecording: Codable, Sendable {
         /// The display text.
         package var words: String?
         @Inline package var timing: Timing
+
+        package init(stage: String, words: String? = nil, timing: Timing) {
+            self.stage = stage
+            self.words = words
+            self.timing = timing
+        }
     }
 
     package struct Transition: Codable, Sendable {
@@ -70,6 +106,14 @@ package struct ReplayedRecording: Codable, Sendable {
         /// Its index among the repetitions of this transition, from 0.
         package var occurrence: Int
         @Inline package var timing: Timing
+
+        package init(kind: String, observer: String, subject: String, occurrence: Int, timing: Timing) {
+            self.kind = kind
+            self.observer = observer
+            self.subject = subject
+            self.occurrence = occurrence
+            self.timing = timing
+        }
     }
 
     /// The recording's file.
@@ -118,4 +162,37 @@ package struct ReplayedRecording: Codable, Sendable {
     package var stages: [Stage]
     /// The changes of state that each server saw.
     package var transitions: [Transition]
+
+    package init(
+        path: String, engine: String, masters: Int, nodes: [String], nodeTimeout: Int,
+        nodeTimeoutSource: TimeoutSource? = nil, noted: Bool, done: [String], victims: [String], caveats: [String],
+        repeatable: Bool? = nil, pingsKnown: Bool, horizon: Double? = nil, lateness: Double? = nil, replications: Int,
+        violation: Violation? = nil, unpredicted: Unpredicted? = nil, typed: [Note]? = nil,
+        timingSurprise: Double? = nil, occurrenceSurprise: Double? = nil, missing: [String], stages: [Stage],
+        transitions: [Transition]
+    ) {
+        self.path = path
+        self.engine = engine
+        self.masters = masters
+        self.nodes = nodes
+        self.nodeTimeout = nodeTimeout
+        self.nodeTimeoutSource = nodeTimeoutSource
+        self.noted = noted
+        self.done = done
+        self.victims = victims
+        self.caveats = caveats
+        self.repeatable = repeatable
+        self.pingsKnown = pingsKnown
+        self.horizon = horizon
+        self.lateness = lateness
+        self.replications = replications
+        self.violation = violation
+        self.unpredicted = unpredicted
+        self.typed = typed
+        self.timingSurprise = timingSurprise
+        self.occurrenceSurprise = occurrenceSurprise
+        self.missing = missing
+        self.stages = stages
+        self.transitions = transitions
+    }
 }

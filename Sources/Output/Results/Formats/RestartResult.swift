@@ -7,12 +7,22 @@ package struct RestartResult: CommandResult {
         package var promoted: ShareValue
         /// The downtime, in ms.
         package var outage: DurationSummary
+
+        package init(promoted: ShareValue, outage: DurationSummary) {
+            self.promoted = promoted
+            self.outage = outage
+        }
     }
 
     package struct Point: Codable, Sendable {
         /// The time for which the master is down, in ms.
         package var away: Double
         @Inline package var outcome: Outcome
+
+        package init(away: Double, outcome: Outcome) {
+            self.away = away
+            self.outcome = outcome
+        }
     }
 
     package struct Curve: Codable, Sendable {
@@ -24,6 +34,13 @@ package struct RestartResult: CommandResult {
         package var crossing: EstimateValue?
         /// The outcome for each length of absence.
         package var points: [Point]
+
+        package init(returns: String, words: String? = nil, crossing: EstimateValue? = nil, points: [Point]) {
+            self.returns = returns
+            self.words = words
+            self.crossing = crossing
+            self.points = points
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -36,4 +53,17 @@ package struct RestartResult: CommandResult {
     package var crashed: Outcome?
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, curves: [Curve], asModelled: Outcome? = nil, crashed: Outcome? = nil,
+        advice: ChangeAdvice, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.curves = curves
+        self.asModelled = asModelled
+        self.crashed = crashed
+        self.advice = advice
+        self.provenance = provenance
+    }
 }

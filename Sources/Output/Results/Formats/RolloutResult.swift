@@ -10,19 +10,29 @@ package struct RolloutResult: Codable, Sendable {
         /// A predicate, such as "loses all keys of 3 shards".
         package var words: String
         /// A rolling restart without the change does this kind of harm too.
-        package var ofAnyRestart: Bool = false
+        package var ofAnyRestart: Bool
         /// The fraction of the keys that a smaller `maxmemory` evicts, if that is the whole harm.
         @OmittedIfNil package var evictedFraction: Double?
         /// The reason why it does not fail the gate; nil if it does.
         @OmittedIfNil package var accepted: String?
+
+        package init(
+            id: Name, words: String, ofAnyRestart: Bool = false, evictedFraction: Double? = nil, accepted: String? = nil
+        ) {
+            self.id = id
+            self.words = words
+            self.ofAnyRestart = ofAnyRestart
+            self.evictedFraction = evictedFraction
+            self.accepted = accepted
+        }
     }
 
     /// The result as sentences.
-    package var summary: String = ""
+    package var summary: String
     /// The number of pods that restart.
     package var restartedPods: Int
     /// No pod restarts now, and the figures are those of the next rolling restart.
-    package var atNextRestart: Bool = false
+    package var atNextRestart: Bool
     /// The median duration; nil if it never finishes, or was not simulated.
     package var seconds: Double?
     /// The part of the duration in which slots move.
@@ -37,9 +47,29 @@ package struct RolloutResult: Codable, Sendable {
     /// Whether these are all libraries in use or only some, according to CLIENT LIST or `--client`. Nil for stand-ins.
     @OmittedIfNil package var coversAllClients: Bool?
     /// The number of shards that lose all their keys.
-    package var lostShards: Int = 0
+    package var lostShards: Int
     /// Whether the old version can be rolled out again without a loss of data; nil if that is not known.
     package var canRollBack: Bool?
     /// The results that fail `--fail-on worse`.
-    package var harms: [Damage] = []
+    package var harms: [Damage]
+
+    package init(
+        summary: String = "", restartedPods: Int, atNextRestart: Bool = false, seconds: Double? = nil,
+        reshardingSeconds: Double? = nil, downtimeSeconds: Double? = nil, exposureSeconds: Double? = nil,
+        clients: [ClientWait]? = nil, coversAllClients: Bool? = nil, lostShards: Int = 0, canRollBack: Bool? = nil,
+        harms: [Damage] = []
+    ) {
+        self.summary = summary
+        self.restartedPods = restartedPods
+        self.atNextRestart = atNextRestart
+        self.seconds = seconds
+        self.reshardingSeconds = reshardingSeconds
+        self.downtimeSeconds = downtimeSeconds
+        self.exposureSeconds = exposureSeconds
+        self.clients = clients
+        self.coversAllClients = coversAllClients
+        self.lostShards = lostShards
+        self.canRollBack = canRollBack
+        self.harms = harms
+    }
 }

@@ -15,6 +15,18 @@ package struct RunResult: CommandResult {
         package var undrained: ShareValue
         /// The runs that lose some shard's keys, whether or not the cluster recovers.
         package var withoutKeys: ShareValue?
+
+        package init(
+            promoted: ShareValue, recovered: ShareValue, withoutReplica: ShareValue, withoutPod: ShareValue,
+            undrained: ShareValue, withoutKeys: ShareValue? = nil
+        ) {
+            self.promoted = promoted
+            self.recovered = recovered
+            self.withoutReplica = withoutReplica
+            self.withoutPod = withoutPod
+            self.undrained = undrained
+            self.withoutKeys = withoutKeys
+        }
     }
 
     package struct Outages: Codable, Sendable {
@@ -22,6 +34,11 @@ package struct RunResult: CommandResult {
         package var anySlot: Downtime
         /// The total downtime of the worst slot, in ms.
         package var worstSlot: Downtime
+
+        package init(anySlot: Downtime, worstSlot: Downtime) {
+            self.anySlot = anySlot
+            self.worstSlot = worstSlot
+        }
     }
 
     /// A reason why the cluster does not recover.
@@ -29,12 +46,22 @@ package struct RunResult: CommandResult {
         /// The reason, as text.
         package var why: String
         @Inline package var share: ShareValue
+
+        package init(why: String, share: ShareValue) {
+            self.why = why
+            self.share = share
+        }
     }
 
     package struct MilestoneTimes: Codable, Sendable {
         /// The number of runs that reach the milestone.
         package var count: Int
         @Inline package var spread: Spread
+
+        package init(count: Int, spread: Spread) {
+            self.count = count
+            self.spread = spread
+        }
     }
 
     /// A single run, such as the one with the median downtime.
@@ -53,6 +80,19 @@ package struct RunResult: CommandResult {
         package var milestones: OrderedMap<Double>
         /// The periods in which some slot refuses writes, as `[from, to]` in ms.
         package var unserved: [Bounds]
+
+        package init(
+            case: String, replication: Int, anySlotUnserved: Double, unended: Bool, recovered: Bool,
+            milestones: OrderedMap<Double>, unserved: [Bounds]
+        ) {
+            self.case = `case`
+            self.replication = replication
+            self.anySlotUnserved = anySlotUnserved
+            self.unended = unended
+            self.recovered = recovered
+            self.milestones = milestones
+            self.unserved = unserved
+        }
     }
 
     package struct RelatedQuestion: Codable, Sendable {
@@ -60,6 +100,11 @@ package struct RunResult: CommandResult {
         package var question: String
         /// The command that answers it.
         package var command: String
+
+        package init(question: String, command: String) {
+            self.question = question
+            self.command = command
+        }
     }
 
     /// The most frequent problem at the end: `count` of the `of` runs that were examined have it.
@@ -73,6 +118,13 @@ package struct RunResult: CommandResult {
         /// The number of runs with any problem; omitted if all have one.
         @OmittedIfNil package var wrong: Int?
 
+        package init(sentence: String, count: Int, of: Int, wrong: Int? = nil) {
+            self.sentence = sentence
+            self.count = count
+            self.of = of
+            self.wrong = wrong
+        }
+
     }
 
     /// A rolling restart or a drain.
@@ -81,6 +133,11 @@ package struct RunResult: CommandResult {
         package var name: String
         /// The duration of the operation, in ms.
         package var takes: DurationSummary
+
+        package init(name: String, takes: DurationSummary) {
+            self.name = name
+            self.takes = takes
+        }
     }
 
     package struct Keys: Codable, Sendable {
@@ -90,6 +147,12 @@ package struct RunResult: CommandResult {
         package var writesPerSecond: Double
         /// The number of shards.
         package var shards: Int
+
+        package init(count: Double, writesPerSecond: Double, shards: Int) {
+            self.count = count
+            self.writesPerSecond = writesPerSecond
+            self.shards = shards
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -168,6 +231,60 @@ package struct RunResult: CommandResult {
     /// True if the command was stopped early; otherwise omitted.
     @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, model: String, scenario: String, seed: UInt64, replications: Int, engine: String,
+        question: String, parameters: OrderedMap<String>, set: [String], horizon: Double, defaultLimit: Double? = nil,
+        probabilities: Probabilities, outage: Outages, obstacles: [Obstacle], shards: ShardDowntime? = nil,
+        figures: FigureSpreads, milestones: OrderedMap<MilestoneTimes>, cases: [Example],
+        placement: ServerPlacement? = nil, related: [RelatedQuestion], remains: Remains? = nil, work: Operation? = nil,
+        end: FinalPlacement? = nil, drift: RoleDrift? = nil, advice: ChangeAdvice, picture: Scene? = nil,
+        intervention: OperatorAction? = nil, precision: PrecisionOutcome? = nil,
+        expectations: [ExpectationOutcome]? = nil, observed: ObservedIncident? = nil,
+        sensitivity: SensitivityTable? = nil, minReplicas: Int? = nil, keys: Keys? = nil, drawn: Bool? = nil,
+        stagesMean: String? = nil, caveats: [String]? = nil, noFailover: String? = nil, interrupted: Bool? = nil,
+        provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.model = model
+        self.scenario = scenario
+        self.seed = seed
+        self.replications = replications
+        self.engine = engine
+        self.question = question
+        self.parameters = parameters
+        self.set = set
+        self.horizon = horizon
+        self.defaultLimit = defaultLimit
+        self.probabilities = probabilities
+        self.outage = outage
+        self.obstacles = obstacles
+        self.shards = shards
+        self.figures = figures
+        self.milestones = milestones
+        self.cases = cases
+        self.placement = placement
+        self.related = related
+        self.remains = remains
+        self.work = work
+        self.end = end
+        self.drift = drift
+        self.advice = advice
+        self.picture = picture
+        self.intervention = intervention
+        self.precision = precision
+        self.expectations = expectations
+        self.observed = observed
+        self.sensitivity = sensitivity
+        self.minReplicas = minReplicas
+        self.keys = keys
+        self.drawn = drawn
+        self.stagesMean = stagesMean
+        self.caveats = caveats
+        self.noFailover = noFailover
+        self.interrupted = interrupted
+        self.provenance = provenance
+    }
 }
 
 extension [RunResult.Example] {

@@ -17,6 +17,14 @@ package struct ScenariosResult: CommandResult {
         package var choices: [String]
         /// The parameter's meaning.
         package var description: String
+
+        package init(name: String, type: Kind, value: String, choices: [String], description: String) {
+            self.name = name
+            self.type = type
+            self.value = value
+            self.choices = choices
+            self.description = description
+        }
     }
 
     package struct Scenario: Codable, Sendable {
@@ -26,6 +34,12 @@ package struct ScenariosResult: CommandResult {
         package var question: String
         /// The parameters that `--set scenario.NAME=VALUE` changes.
         package var parameters: [Parameter]
+
+        package init(name: String, question: String, parameters: [Parameter]) {
+            self.name = name
+            self.question = question
+            self.parameters = parameters
+        }
     }
 
     /// The name and version of the format.
@@ -40,4 +54,16 @@ package struct ScenariosResult: CommandResult {
     package var scenarioErrors: [String]?
     /// The command that reproduces the result.
     package var command: String?
+
+    package init(
+        format: String, version: String? = nil, model: String, scenarios: [Scenario], scenarioErrors: [String]? = nil,
+        command: String? = nil
+    ) {
+        self.format = format
+        self.version = version
+        self.model = model
+        self.scenarios = scenarios
+        self.scenarioErrors = scenarioErrors
+        self.command = command
+    }
 }

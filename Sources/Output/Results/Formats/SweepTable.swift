@@ -10,6 +10,15 @@ package struct SweepTable: CommandResult {
         package var unit: StatisticUnit
         /// The difference from the baseline.
         package var difference: DifferenceValue?
+
+        package init(
+            value: Double? = nil, interval: Bounds? = nil, unit: StatisticUnit, difference: DifferenceValue? = nil
+        ) {
+            self.value = value
+            self.interval = interval
+            self.unit = unit
+            self.difference = difference
+        }
     }
 
     package struct Alternative: Codable, Sendable {
@@ -23,6 +32,18 @@ package struct SweepTable: CommandResult {
         package var expectations: [ExpectationOutcome]
         /// The statistics by name, such as `outage.anySlot p50`.
         package var statistics: OrderedMap<Statistic>
+
+        package init(
+            set: OrderedMap<String>, replications: Int, complete: Bool, precision: PrecisionOutcome? = nil,
+            expectations: [ExpectationOutcome], statistics: OrderedMap<Statistic>
+        ) {
+            self.set = set
+            self.replications = replications
+            self.complete = complete
+            self.precision = precision
+            self.expectations = expectations
+            self.statistics = statistics
+        }
     }
 
     @Inline package var header: ResultHeader
@@ -51,4 +72,25 @@ package struct SweepTable: CommandResult {
     /// The result for each combination of values.
     package var alternatives: [Alternative]
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, model: String, scenario: String, seed: UInt64, engine: String, question: String,
+        set: [String], vary: OrderedMap<[String]>, meanings: OrderedMap<String?>, digest: String, complete: Bool,
+        baseline: String, alternatives: [Alternative], provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.model = model
+        self.scenario = scenario
+        self.seed = seed
+        self.engine = engine
+        self.question = question
+        self.set = set
+        self.vary = vary
+        self.meanings = meanings
+        self.digest = digest
+        self.complete = complete
+        self.baseline = baseline
+        self.alternatives = alternatives
+        self.provenance = provenance
+    }
 }

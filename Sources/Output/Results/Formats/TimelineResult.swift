@@ -33,4 +33,30 @@ package struct TimelineResult: CommandResult {
     package var story: [StoryEvent]
     @InlineIfPresent package var scene: Scene?
     @InlineIfPresent package var provenance: ResultProvenance?
+
+    package init(
+        header: ResultHeader, model: String, scenario: String, seed: UInt64, replication: Int, horizon: Double? = nil,
+        recovered: Bool, obstacle: String? = nil, missing: [String], shardsEmptied: Int? = nil,
+        anySlotUnserved: Double? = nil, elections: Int? = nil, promotions: Int? = nil, fatalMachines: [String]? = nil,
+        before: [InitialNodeLine], story: [StoryEvent], scene: Scene? = nil, provenance: ResultProvenance? = nil
+    ) {
+        self.header = header
+        self.model = model
+        self.scenario = scenario
+        self.seed = seed
+        self.replication = replication
+        self.horizon = horizon
+        self.recovered = recovered
+        self.obstacle = obstacle
+        self.missing = missing
+        self.shardsEmptied = shardsEmptied
+        self.anySlotUnserved = anySlotUnserved
+        self.elections = elections
+        self.promotions = promotions
+        self.fatalMachines = fatalMachines
+        self.before = before
+        self.story = story
+        self.scene = scene
+        self.provenance = provenance
+    }
 }

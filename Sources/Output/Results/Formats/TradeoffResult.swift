@@ -13,6 +13,17 @@ package struct TradeoffResult: CommandResult {
         package var probability: EstimateValue
         /// The number of false failovers that they cause per month.
         package var perMonth: EstimateValue
+
+        package init(
+            cause: String, words: String? = nil, eventsPerMonth: Double, probability: EstimateValue,
+            perMonth: EstimateValue
+        ) {
+            self.cause = cause
+            self.words = words
+            self.eventsPerMonth = eventsPerMonth
+            self.probability = probability
+            self.perMonth = perMonth
+        }
     }
 
     package struct Point: Codable, Sendable {
@@ -27,6 +38,17 @@ package struct TradeoffResult: CommandResult {
         package var falseFailoversPerMonth: EstimateValue
         /// The false failovers by cause.
         package var causes: [Cause]
+
+        package init(
+            timeout: Int, outage: DurationSummary, promoted: ShareValue, falseFailoversPerMonth: EstimateValue,
+            causes: [Cause]
+        ) {
+            self.timeout = timeout
+            self.outage = outage
+            self.promoted = promoted
+            self.falseFailoversPerMonth = falseFailoversPerMonth
+            self.causes = causes
+        }
 
     }
 
@@ -44,4 +66,18 @@ package struct TradeoffResult: CommandResult {
     package var points: [Point]
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
+
+    package init(
+        header: ResultHeader, study: StudySummary, modelTimeout: Int, knee: Int? = nil, shortestQuiet: Int? = nil,
+        points: [Point], advice: ChangeAdvice, provenance: ResultProvenance
+    ) {
+        self.header = header
+        self.study = study
+        self.modelTimeout = modelTimeout
+        self.knee = knee
+        self.shortestQuiet = shortestQuiet
+        self.points = points
+        self.advice = advice
+        self.provenance = provenance
+    }
 }

@@ -7,6 +7,11 @@ package struct ChangeAdvice: Codable, Sendable {
     /// `bestChange` back, add CLUSTER NODES or `--set cluster.replicas-per-master=1`.
     @OmittedIfNil package var conditionalChange: AdvisedChange?
 
+    package init(bestChange: AdvisedChange? = nil, conditionalChange: AdvisedChange? = nil) {
+        self.bestChange = bestChange
+        self.conditionalChange = conditionalChange
+    }
+
     package var change: AdvisedChange? { bestChange ?? conditionalChange }
 }
 
@@ -34,6 +39,22 @@ package struct AdvisedChange: Codable, Sendable {
     @OmittedIfNil package var outage: Nullable<Double>?
     /// The scene of the same run with the change. Only `run` has it.
     @OmittedIfNil package var picture: Scene?
+
+    package init(
+        onlyIf: String? = nil, title: String, measure: String, unit: Unit, before: EstimateValue, after: EstimateValue,
+        apply: [String], command: String? = nil, outage: Nullable<Double>? = nil, picture: Scene? = nil
+    ) {
+        self.onlyIf = onlyIf
+        self.title = title
+        self.measure = measure
+        self.unit = unit
+        self.before = before
+        self.after = after
+        self.apply = apply
+        self.command = command
+        self.outage = outage
+        self.picture = picture
+    }
 }
 
 /// The commands with which an operator ends a fault that does not end by itself.
@@ -46,6 +67,12 @@ package struct OperatorAction: Codable, Sendable {
         package var title: String
         /// The commands to run; empty if none helps.
         package var commands: [String]
+
+        package init(subject: String, title: String, commands: [String]) {
+            self.subject = subject
+            self.title = title
+            self.commands = commands
+        }
     }
 
     /// The action in one line.
@@ -65,4 +92,18 @@ package struct OperatorAction: Codable, Sendable {
     /// The action for each worker or zone, if the event can hit any of several. `commands` is then a script that
     /// chooses among them by the variable AFFECTED.
     @OmittedIfNil package var bySubject: [ForSubject]?
+
+    package init(
+        title: String, commands: [String], risk: String? = nil, at: Double, recovered: ShareValue,
+        outage: DurationSummary, setting: String? = nil, bySubject: [ForSubject]? = nil
+    ) {
+        self.title = title
+        self.commands = commands
+        self.risk = risk
+        self.at = at
+        self.recovered = recovered
+        self.outage = outage
+        self.setting = setting
+        self.bySubject = bySubject
+    }
 }

@@ -6,4 +6,10 @@ package struct ClientCure: Codable, Sendable {
     package var client: String?
     /// The time until the client writes again with them, in ms.
     package var back: DurationSummary?
+
+    package init(advice: String, client: String? = nil, back: DurationSummary? = nil) {
+        self.advice = advice
+        self.client = client
+        self.back = back
+    }
 }

@@ -4,6 +4,11 @@ package struct ClientWait: Codable, Sendable {
     package var client: String
     /// Nil if some client is stuck: it has not recovered three minutes after the servers.
     package var seconds: Double?
+
+    package init(client: String, seconds: Double? = nil) {
+        self.client = client
+        self.seconds = seconds
+    }
 }
 
 extension [ClientWait] {

@@ -36,6 +36,13 @@ package struct DurationSummary: SummaryValues, Codable, Sendable {
         /// The interval of the mean.
         @OmittedIfNil package var mean: Bounds?
 
+        package init(p50: Bounds? = nil, p90: Bounds? = nil, p99: Bounds? = nil, mean: Bounds? = nil) {
+            self.p50 = p50
+            self.p90 = p90
+            self.p99 = p99
+            self.mean = mean
+        }
+
         package var p95: Bounds? { nil }
     }
 
@@ -55,6 +62,19 @@ package struct DurationSummary: SummaryValues, Codable, Sendable {
     /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
     /// too few runs to bound it.
     package var intervals: Intervals?
+
+    package init(
+        count: Int, unended: Int, mean: Double? = nil, p50: Double? = nil, p90: Double? = nil, p99: Double? = nil,
+        intervals: Intervals? = nil
+    ) {
+        self.count = count
+        self.unended = unended
+        self.mean = mean
+        self.p50 = p50
+        self.p90 = p90
+        self.p99 = p99
+        self.intervals = intervals
+    }
 
     package var p95: Double? { nil }
 

@@ -28,6 +28,13 @@ package struct ShareValue: IntervalEstimate, Codable, Sendable {
     package var value: Double?
     /// The 95 % Wilson interval.
     package var interval: Bounds?
+
+    package init(count: Int, of: Int? = nil, value: Double? = nil, interval: Bounds? = nil) {
+        self.count = count
+        self.of = of
+        self.value = value
+        self.interval = interval
+    }
 }
 
 /// The fractions of runs that end with every slot served, and with something missing.
@@ -40,4 +47,13 @@ package struct AftermathShares: Codable, Sendable {
     package var withoutPod: ShareValue
     /// The runs that lose some shard's keys, whether or not the cluster recovers.
     package var withoutKeys: ShareValue?
+
+    package init(
+        recovered: ShareValue, withoutReplica: ShareValue, withoutPod: ShareValue, withoutKeys: ShareValue? = nil
+    ) {
+        self.recovered = recovered
+        self.withoutReplica = withoutReplica
+        self.withoutPod = withoutPod
+        self.withoutKeys = withoutKeys
+    }
 }

@@ -9,6 +9,13 @@ package struct ResultHeader: Codable, Sendable {
     /// `kubernetes`, or `processes` for servers on hosts.
     @OmittedIfNil package var platform: Platform?
     @OmittedIfNil package var roles: RoleSource?
+
+    package init(format: String, version: String, platform: Platform? = nil, roles: RoleSource? = nil) {
+        self.format = format
+        self.version = version
+        self.platform = platform
+        self.roles = roles
+    }
 }
 
 /// The origin of the master and replica roles that a result is based on.
@@ -27,6 +34,19 @@ package struct RoleSource: Codable, Sendable {
     @OmittedIfNil package var replicas: String?
     /// The command that prints CLUSTER NODES; `command` pipes it into the same question.
     @OmittedIfNil package var query: String?
+
+    package init(
+        source: String, outage: String? = nil, notice: String? = nil, survivedOnlyIf: Nullable<String>? = nil,
+        command: String? = nil, replicas: String? = nil, query: String? = nil
+    ) {
+        self.source = source
+        self.outage = outage
+        self.notice = notice
+        self.survivedOnlyIf = survivedOnlyIf
+        self.command = command
+        self.replicas = replicas
+        self.query = query
+    }
 }
 
 extension ResultHeader {

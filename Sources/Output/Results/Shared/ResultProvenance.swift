@@ -7,6 +7,11 @@ package struct ResultProvenance: FieldGroup {
         package var digest: String
         /// The files with their checksums.
         package var files: [File]
+
+        package init(digest: String, files: [File]) {
+            self.digest = digest
+            self.files = files
+        }
     }
 
     package struct File: Codable, Sendable {
@@ -14,6 +19,11 @@ package struct ResultProvenance: FieldGroup {
         package var path: String
         /// The SHA-256 of its contents.
         package var sha256: String
+
+        package init(path: String, sha256: String) {
+            self.path = path
+            self.sha256 = sha256
+        }
     }
 
     package struct Assumption: Codable, Sendable {
@@ -34,6 +44,13 @@ package struct ResultProvenance: FieldGroup {
         /// `guess` (an estimate), `default` (not in the files), `reader` (ambiguous in the files), `set` (by `--set`)
         /// or `stated` (with a source).
         package var kind: Kind
+
+        package init(subject: String, value: String, source: String, kind: Kind) {
+            self.subject = subject
+            self.value = value
+            self.source = source
+            self.kind = kind
+        }
     }
 
     package struct Validation: Codable, Sendable {
@@ -41,6 +58,11 @@ package struct ResultProvenance: FieldGroup {
         package var status: String
         /// The results of tests against real systems.
         package var evidence: [String]
+
+        package init(status: String, evidence: [String]) {
+            self.status = status
+            self.evidence = evidence
+        }
     }
 
     /// The command that reproduces the result.
@@ -53,4 +75,14 @@ package struct ResultProvenance: FieldGroup {
     package var notModelled: [String]
     /// The comparisons of the simulation with real systems.
     package var validation: Validation
+
+    package init(
+        command: String, inputs: Inputs, assumptions: [Assumption], notModelled: [String], validation: Validation
+    ) {
+        self.command = command
+        self.inputs = inputs
+        self.assumptions = assumptions
+        self.notModelled = notModelled
+        self.validation = validation
+    }
 }

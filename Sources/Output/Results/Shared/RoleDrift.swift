@@ -11,4 +11,12 @@ package struct RoleDrift: Codable, Sendable {
     package var lasting: ShareValue
     /// A clause, such as "afterwards node3 has 2 of 3 masters".
     package var words: String
+
+    package init(loss: String, place: String? = nil, share: ShareValue, lasting: ShareValue, words: String) {
+        self.loss = loss
+        self.place = place
+        self.share = share
+        self.lasting = lasting
+        self.words = words
+    }
 }

@@ -65,6 +65,13 @@ package struct Scene: FieldGroup {
         /// The reply to a write: `OK`, `CLUSTERDOWN`, `LOADING`, `NOREPLICAS`, `MOVED`, `connection refused`, `no route
         /// to host`, or `no answer` for a second or more.
         package var clients: String
+
+        package init(slots: String, shard: Int, master: String? = nil, clients: String) {
+            self.slots = slots
+            self.shard = shard
+            self.master = master
+            self.clients = clients
+        }
     }
 
     /// The workers that ever hold a server.
@@ -75,4 +82,11 @@ package struct Scene: FieldGroup {
     package var slots: [SlotRange]
     /// The changes, in order of time.
     package var changes: [SceneChange]
+
+    package init(machines: [Machine], servers: [Server], slots: [SlotRange], changes: [SceneChange]) {
+        self.machines = machines
+        self.servers = servers
+        self.slots = slots
+        self.changes = changes
+    }
 }

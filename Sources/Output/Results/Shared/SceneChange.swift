@@ -23,6 +23,11 @@ package struct SceneChange: Sendable {
     /// The time after the fault, in ms.
     package var time: Double
     package var event: Event
+
+    package init(time: Double, event: Event) {
+        self.time = time
+        self.event = event
+    }
 }
 
 extension SceneChange: Codable {

@@ -7,6 +7,12 @@ package struct ServerPlacement: Codable, Sendable {
         package var shard: Int
         package var role: ServerRole
 
+        package init(name: String, shard: Int, role: ServerRole) {
+            self.name = name
+            self.shard = shard
+            self.role = role
+        }
+
     }
 
     package struct Worker: Codable, Sendable {
@@ -14,6 +20,11 @@ package struct ServerPlacement: Codable, Sendable {
         package var name: String
         /// The servers on this worker.
         package var servers: [Server]
+
+        package init(name: String, servers: [Server]) {
+            self.name = name
+            self.servers = servers
+        }
     }
 
     /// The probability that the scheduler chooses this placement; 1 if it is known.
@@ -22,4 +33,10 @@ package struct ServerPlacement: Codable, Sendable {
     package var workers: [Worker]
     /// The number of servers without a worker.
     package var unplaced: Int?
+
+    package init(probability: Double, workers: [Worker], unplaced: Int? = nil) {
+        self.probability = probability
+        self.workers = workers
+        self.unplaced = unplaced
+    }
 }

@@ -11,6 +11,13 @@ package struct DifferenceValue: IntervalEstimate, Codable, Sendable {
     package var visible: Bool
     /// False if the value is 0 although some runs differ; otherwise omitted.
     @OmittedIfNil package var identical: Bool?
+
+    package init(value: Double? = nil, interval: Bounds? = nil, visible: Bool, identical: Bool? = nil) {
+        self.value = value
+        self.interval = interval
+        self.visible = visible
+        self.identical = identical
+    }
 }
 
 /// An expectation with its verdict.
@@ -26,6 +33,16 @@ package struct ExpectationOutcome: IntervalEstimate, Codable, Sendable {
     /// The 95 % confidence interval.
     package var interval: Bounds?
     package var unit: StatisticUnit
+
+    package init(
+        expectation: String, verdict: Verdict, value: Double? = nil, interval: Bounds? = nil, unit: StatisticUnit
+    ) {
+        self.expectation = expectation
+        self.verdict = verdict
+        self.value = value
+        self.interval = interval
+        self.unit = unit
+    }
 }
 
 /// The precision that was requested, and the one that was reached.
@@ -41,6 +58,18 @@ package struct PrecisionOutcome: Codable, Sendable {
     package var relative: Double?
     /// The statistic that the goal is about.
     package var statistic: String?
+
+    package init(
+        goal: String, reached: Bool, halfWidth: Double? = nil, unit: StatisticUnit, relative: Double? = nil,
+        statistic: String? = nil
+    ) {
+        self.goal = goal
+        self.reached = reached
+        self.halfWidth = halfWidth
+        self.unit = unit
+        self.relative = relative
+        self.statistic = statistic
+    }
 
     /// The statistic that the goal is about. Older results name it only at the start of the goal.
     package var statisticName: String {

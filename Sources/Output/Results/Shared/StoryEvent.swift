@@ -4,6 +4,11 @@ package struct InitialNodeLine: Codable, Sendable {
     package var who: String
     /// The line; nil if the server does not run.
     package var line: String?
+
+    package init(who: String, line: String? = nil) {
+        self.who = who
+        self.line = line
+    }
 }
 
 /// One line of a timeline.
@@ -14,6 +19,11 @@ package struct StoryEvent: Codable, Sendable {
         package var before: String
         /// The line after the event.
         package var after: String
+
+        package init(before: String, after: String) {
+            self.before = before
+            self.after = after
+        }
     }
 
     /// The time after the fault, in ms.
@@ -29,4 +39,17 @@ package struct StoryEvent: Codable, Sendable {
     @OmittedIfNil package var others: Int?
     /// The time at which the last of the `others` reports it, in ms.
     @OmittedIfNil package var until: Double?
+
+    package init(
+        time: Double, who: String? = nil, text: String, clusterNodes: [NodeChange], news: Nullable<String>? = nil,
+        others: Int? = nil, until: Double? = nil
+    ) {
+        self.time = time
+        self.who = who
+        self.text = text
+        self.clusterNodes = clusterNodes
+        self.news = news
+        self.others = others
+        self.until = until
+    }
 }

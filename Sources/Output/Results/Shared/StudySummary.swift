@@ -18,4 +18,19 @@ package struct StudySummary: Codable, Sendable {
     package var answer: String
     /// Explanations of the answer.
     package var notes: [String]
+
+    package init(
+        model: String, engine: String, seed: UInt64, replications: Int, set: [String], guesses: Int? = nil,
+        complete: Bool, answer: String, notes: [String]
+    ) {
+        self.model = model
+        self.engine = engine
+        self.seed = seed
+        self.replications = replications
+        self.set = set
+        self.guesses = guesses
+        self.complete = complete
+        self.answer = answer
+        self.notes = notes
+    }
 }

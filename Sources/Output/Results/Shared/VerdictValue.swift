@@ -8,6 +8,12 @@ package struct VerdictValue: Codable, Sendable {
     @OmittedIfNil package var harm: String?
     /// The IDs of the evidence that would decide it, such as `roles`.
     @OmittedIfNil package var needs: [String]?
+
+    package init(verdict: Outcome? = nil, harm: String? = nil, needs: [String]? = nil) {
+        self.verdict = verdict
+        self.harm = harm
+        self.needs = needs
+    }
 }
 
 /// A fact that the input does not show, and how to add it.
@@ -18,4 +24,10 @@ package struct EvidenceGap: Codable, Sendable {
     package var text: String
     /// The command that shows the fact.
     package var command: String?
+
+    package init(id: String, text: String, command: String? = nil) {
+        self.id = id
+        self.text = text
+        self.command = command
+    }
 }

@@ -10,6 +10,13 @@ package struct AssumedPlacement: Codable, Sendable {
         /// The shard's number, from 0.
         package var shard: Int
 
+        package init(server: String? = nil, machine: String? = nil, master: Bool, shard: Int) {
+            self.server = server
+            self.machine = machine
+            self.master = master
+            self.shard = shard
+        }
+
     }
 
     package struct SlotRange: Codable, Sendable {
@@ -17,6 +24,11 @@ package struct AssumedPlacement: Codable, Sendable {
         package var shard: Int
         /// The range of slots.
         package var slots: String
+
+        package init(shard: Int, slots: String) {
+            self.shard = shard
+            self.slots = slots
+        }
 
     }
 
@@ -34,4 +46,17 @@ package struct AssumedPlacement: Codable, Sendable {
     package var fullCoverage: Bool?
     /// The number of placements that are about as likely, if there are several.
     @OmittedIfNil package var alike: Int?
+
+    package init(
+        known: Bool, probability: Double, trials: Int? = nil, servers: [Server], slots: [SlotRange]? = nil,
+        fullCoverage: Bool? = nil, alike: Int? = nil
+    ) {
+        self.known = known
+        self.probability = probability
+        self.trials = trials
+        self.servers = servers
+        self.slots = slots
+        self.fullCoverage = fullCoverage
+        self.alike = alike
+    }
 }

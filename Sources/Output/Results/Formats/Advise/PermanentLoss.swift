@@ -10,6 +10,16 @@ package struct PermanentLoss: Codable, Sendable {
         package var recovers: Double?
         /// The probability of recovery if one failover to a random replica came before the loss.
         package var recoversAfterFailover: Double?
+
+        package init(
+            losesMajority: Double? = nil, losesShard: Double? = nil, recovers: Double? = nil,
+            recoversAfterFailover: Double? = nil
+        ) {
+            self.losesMajority = losesMajority
+            self.losesShard = losesShard
+            self.recovers = recovers
+            self.recoversAfterFailover = recoversAfterFailover
+        }
     }
 
     /// The name of the server, worker or zone.
@@ -30,6 +40,22 @@ package struct PermanentLoss: Codable, Sendable {
     @Inline package var verdict: VerdictValue
     /// The fraction of runs that survive; present only if the simulation contradicts the rules.
     @OmittedIfNil package var simulated: Double?
+
+    package init(
+        name: String, mastersLost: [String], votersLeft: Int, quorum: Int, shardsWithoutCopy: [String], recovers: Bool,
+        probabilities: Probabilities, fatalAfterPromotionOf: [String], verdict: VerdictValue, simulated: Double? = nil
+    ) {
+        self.name = name
+        self.mastersLost = mastersLost
+        self.votersLeft = votersLeft
+        self.quorum = quorum
+        self.shardsWithoutCopy = shardsWithoutCopy
+        self.recovers = recovers
+        self.probabilities = probabilities
+        self.fatalAfterPromotionOf = fatalAfterPromotionOf
+        self.verdict = verdict
+        self.simulated = simulated
+    }
 }
 
 /// The loss of a zone or another fault domain, with all its workers.
@@ -43,4 +69,12 @@ package struct ZoneLoss: Codable, Sendable {
     package var value: String
     /// The names of its workers.
     package var machines: [String]
+
+    package init(loss: PermanentLoss, kind: String, label: String, value: String, machines: [String]) {
+        self.loss = loss
+        self.kind = kind
+        self.label = label
+        self.value = value
+        self.machines = machines
+    }
 }

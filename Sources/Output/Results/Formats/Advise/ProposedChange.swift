@@ -4,6 +4,11 @@ package struct ProposedChange: Codable, Sendable {
     @Inline package var alone: ChangeTrial
     /// For a step of a plan with several: the difference that it makes to the other steps.
     @OmittedIfNil package var afterEarlierSteps: ChangeTrial?
+
+    package init(alone: ChangeTrial, afterEarlierSteps: ChangeTrial? = nil) {
+        self.alone = alone
+        self.afterEarlierSteps = afterEarlierSteps
+    }
 }
 
 /// The simulated effects of a change, and the verdict on it.
@@ -22,6 +27,16 @@ package struct ChangeTrial: Codable, Sendable {
         package var before: EstimateValue
         /// The value with the change.
         package var after: EstimateValue
+
+        package init(
+            name: String, unit: AdvisedChange.Unit, effect: Effect, before: EstimateValue, after: EstimateValue
+        ) {
+            self.name = name
+            self.unit = unit
+            self.effect = effect
+            self.before = before
+            self.after = after
+        }
     }
 
     /// The kind of change.
@@ -53,6 +68,27 @@ package struct ChangeTrial: Codable, Sendable {
     @OmittedIfNil package var key: String?
     /// Why the plan needs it, in a sentence.
     @OmittedIfNil package var benefit: String?
+
+    package init(
+        kind: String, title: String, verdict: String, advised: Bool? = nil, dangerous: [String], step: Int? = nil,
+        problems: [String]? = nil, tradeOff: String? = nil, outlook: String, reservation: String? = nil,
+        apply: [String], measures: [Measure], key: String? = nil, benefit: String? = nil
+    ) {
+        self.kind = kind
+        self.title = title
+        self.verdict = verdict
+        self.advised = advised
+        self.dangerous = dangerous
+        self.step = step
+        self.problems = problems
+        self.tradeOff = tradeOff
+        self.outlook = outlook
+        self.reservation = reservation
+        self.apply = apply
+        self.measures = measures
+        self.key = key
+        self.benefit = benefit
+    }
 
     /// Older results lack `advised`, and say it only in the verdict's words.
     package var isAdvised: Bool { advised ?? ["helps", "would help"].contains(where: verdict.hasPrefix) }

@@ -6,6 +6,12 @@ package struct RateRange: Codable, Sendable {
     package var low: Double
     /// The high end of the range.
     package var high: Double
+
+    package init(value: Double, low: Double, high: Double) {
+        self.value = value
+        self.low = low
+        self.high = high
+    }
 }
 
 package struct DowntimeByCause: Codable, Sendable {
@@ -23,6 +29,19 @@ package struct DowntimeByCause: Codable, Sendable {
     package var minutesWithFixes: Double?
     /// The fraction of the objective's error budget.
     package var budgetUsed: Double?
+
+    package init(
+        cause: String, lasting: Bool, words: String, perYear: Double, minutes: Double, minutesWithFixes: Double? = nil,
+        budgetUsed: Double? = nil
+    ) {
+        self.cause = cause
+        self.lasting = lasting
+        self.words = words
+        self.perYear = perYear
+        self.minutes = minutes
+        self.minutesWithFixes = minutesWithFixes
+        self.budgetUsed = budgetUsed
+    }
 }
 
 package struct YearlyRate: Codable, Sendable {
@@ -37,6 +56,15 @@ package struct YearlyRate: Codable, Sendable {
     package var basis: String
     /// The source of the rate.
     package var source: String
+
+    package init(id: String, perYear: RateRange, per: String, count: Int, basis: String, source: String) {
+        self.id = id
+        self.perYear = perYear
+        self.per = per
+        self.count = count
+        self.basis = basis
+        self.source = source
+    }
 }
 
 package struct YearSetting: Codable, Sendable {
@@ -46,6 +74,12 @@ package struct YearSetting: Codable, Sendable {
     package var value: String
     /// The source of the value.
     package var source: String
+
+    package init(id: String, value: String, source: String) {
+        self.id = id
+        self.value = value
+        self.source = source
+    }
 }
 
 /// The simulated year whose downtime is closest to the mean. Times are days after its start.
@@ -55,6 +89,11 @@ package struct YearTimeline: Codable, Sendable {
         package var day: Double
         /// The kind of event.
         package var cause: String
+
+        package init(day: Double, cause: String) {
+            self.day = day
+            self.cause = cause
+        }
     }
 
     package struct Outage: Codable, Sendable {
@@ -66,6 +105,13 @@ package struct YearTimeline: Codable, Sendable {
         package var lasting: Bool
         /// The display text.
         package var words: String
+
+        package init(day: Double, seconds: Double, lasting: Bool, words: String) {
+            self.day = day
+            self.seconds = seconds
+            self.lasting = lasting
+            self.words = words
+        }
     }
 
     /// The failures and the maintenance.
@@ -74,6 +120,12 @@ package struct YearTimeline: Codable, Sendable {
     package var outages: [Outage]
     /// The periods in which the loss of some worker would be fatal, in days.
     package var exposed: [Bounds]
+
+    package init(events: [Event], outages: [Outage], exposed: [Bounds]) {
+        self.events = events
+        self.outages = outages
+        self.exposed = exposed
+    }
 }
 
 /// The exposure and the downtime in a year.
@@ -86,4 +138,11 @@ package struct YearSummary: Codable, Sendable {
     package var downtimeMinutes: Double
     /// The number of simulated years.
     package var years: Int
+
+    package init(workerExposure: Double, zoneExposure: Double? = nil, downtimeMinutes: Double, years: Int) {
+        self.workerExposure = workerExposure
+        self.zoneExposure = zoneExposure
+        self.downtimeMinutes = downtimeMinutes
+        self.years = years
+    }
 }

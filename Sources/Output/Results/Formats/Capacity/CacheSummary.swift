@@ -16,4 +16,18 @@ package struct CacheSummary: Codable, Sendable {
     package var fitsWhenFull: Bool
     /// The same as text.
     package var sentences: [String]
+
+    package init(
+        policy: String, keysWhenFull: Double, months: Double? = nil, date: String? = nil,
+        lifetimeSeconds: Double? = nil, peakWhenFull: Double, fitsWhenFull: Bool, sentences: [String]
+    ) {
+        self.policy = policy
+        self.keysWhenFull = keysWhenFull
+        self.months = months
+        self.date = date
+        self.lifetimeSeconds = lifetimeSeconds
+        self.peakWhenFull = peakWhenFull
+        self.fitsWhenFull = fitsWhenFull
+        self.sentences = sentences
+    }
 }

@@ -20,4 +20,19 @@ package struct CapacityCure: Codable, Sendable {
     package var months: Double?
     /// The date that `months` corresponds to.
     package var date: String?
+
+    package init(
+        id: Name, shards: Int, serverMemory: Double, addedMemory: Double, order: String, seconds: Double, risk: String,
+        months: Double? = nil, date: String? = nil
+    ) {
+        self.id = id
+        self.shards = shards
+        self.serverMemory = serverMemory
+        self.addedMemory = addedMemory
+        self.order = order
+        self.seconds = seconds
+        self.risk = risk
+        self.months = months
+        self.date = date
+    }
 }

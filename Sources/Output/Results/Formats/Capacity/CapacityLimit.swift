@@ -36,4 +36,24 @@ package struct CapacityLimit: Codable, Sendable {
     package var months: Double?
     /// The date that `months` corresponds to.
     package var date: String?
+
+    package init(
+        name: String, subject: String, consequence: String, kind: Kind, unit: Unit, use: Numeral? = nil,
+        capacity: Numeral? = nil, exceeded: Bool, factor: Double? = nil, interval: Bounds? = nil,
+        headroomPercent: Double? = nil, months: Double? = nil, date: String? = nil
+    ) {
+        self.name = name
+        self.subject = subject
+        self.consequence = consequence
+        self.kind = kind
+        self.unit = unit
+        self.use = use
+        self.capacity = capacity
+        self.exceeded = exceeded
+        self.factor = factor
+        self.interval = interval
+        self.headroomPercent = headroomPercent
+        self.months = months
+        self.date = date
+    }
 }

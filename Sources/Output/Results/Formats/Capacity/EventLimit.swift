@@ -16,4 +16,18 @@ package struct EventLimit: Codable, Sendable {
     package var consequence: String
     /// True if the downtime is over its limit today, so that the event only recovers up to this point.
     @OmittedIfNil package var overDowntimeLimit: Bool?
+
+    package init(
+        id: String, factor: Double? = nil, usedMemory: Double, months: Double? = nil, date: String? = nil,
+        cause: String, consequence: String, overDowntimeLimit: Bool? = nil
+    ) {
+        self.id = id
+        self.factor = factor
+        self.usedMemory = usedMemory
+        self.months = months
+        self.date = date
+        self.cause = cause
+        self.consequence = consequence
+        self.overDowntimeLimit = overDowntimeLimit
+    }
 }

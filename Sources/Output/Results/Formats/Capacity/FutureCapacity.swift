@@ -12,6 +12,17 @@ package struct FutureCapacity: Codable, Sendable {
         /// The number of CPU cores.
         package var cores: Double?
 
+        package init(
+            memoryRequest: Double? = nil, memoryLimit: Double? = nil, maxmemory: Double? = nil, volume: Double? = nil,
+            cores: Double? = nil
+        ) {
+            self.memoryRequest = memoryRequest
+            self.memoryLimit = memoryLimit
+            self.maxmemory = maxmemory
+            self.volume = volume
+            self.cores = cores
+        }
+
     }
 
     package struct Worker: Codable, Sendable {
@@ -21,6 +32,12 @@ package struct FutureCapacity: Codable, Sendable {
         package var memory: Double?
         /// The cores that each needs for its servers after another worker is lost.
         package var cores: Double?
+
+        package init(count: Int, memory: Double? = nil, cores: Double? = nil) {
+            self.count = count
+            self.memory = memory
+            self.cores = cores
+        }
     }
 
     /// The time of `--in`, in months.
@@ -41,4 +58,19 @@ package struct FutureCapacity: Codable, Sendable {
     package var server: Server
     /// The workers that are needed.
     package var worker: Worker
+
+    package init(
+        months: Double, date: String? = nil, keys: Double? = nil, readsPerSecond: Double? = nil,
+        writesPerSecond: Double? = nil, shards: Int, servers: Int, server: Server, worker: Worker
+    ) {
+        self.months = months
+        self.date = date
+        self.keys = keys
+        self.readsPerSecond = readsPerSecond
+        self.writesPerSecond = writesPerSecond
+        self.shards = shards
+        self.servers = servers
+        self.server = server
+        self.worker = worker
+    }
 }

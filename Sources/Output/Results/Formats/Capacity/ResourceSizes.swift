@@ -25,8 +25,14 @@ package struct ResourceSize: Codable, Sendable {
         resource: String, name: String, unit: Unit, today: Double?, needed: Double, months: Double?, date: String?,
         reason: String
     ) {
-        (self.resource, self.name, self.unit, self.today, self.needed) = (resource, name, unit, today, needed)
-        (self.months, self.date, self.reason) = (months, date, reason)
+        self.resource = resource
+        self.name = name
+        self.unit = unit
+        self.today = today
+        self.needed = needed
+        self.months = months
+        self.date = date
+        self.reason = reason
     }
 }
 
@@ -43,12 +49,25 @@ package struct ResourceTrend: Codable, Sendable {
         package var high: Double
         /// The amount that is available.
         package var limit: Double?
+
+        package init(months: Double, use: Double, low: Double, high: Double, limit: Double? = nil) {
+            self.months = months
+            self.use = use
+            self.low = low
+            self.high = high
+            self.limit = limit
+        }
     }
 
     /// The resource's ID, such as `memory.limit`.
     package var resource: String
     /// The use at each time.
     package var points: [Point]
+
+    package init(resource: String, points: [Point]) {
+        self.resource = resource
+        self.points = points
+    }
 }
 
 /// The remaining workers after a worker or a zone is lost.
@@ -67,6 +86,17 @@ package struct LoadAfterLoss: Codable, Sendable {
         /// Its memory in bytes, less the requests of other pods; nil if it is not known.
         package var room: Double?
 
+        package init(
+            name: String, pods: Int, largest: Double, podsWithAll: Int, largestWithAll: Double, room: Double? = nil
+        ) {
+            self.name = name
+            self.pods = pods
+            self.largest = largest
+            self.podsWithAll = podsWithAll
+            self.largestWithAll = largestWithAll
+            self.room = room
+        }
+
     }
 
     /// `worker` or `zone`.
@@ -79,4 +109,12 @@ package struct LoadAfterLoss: Codable, Sendable {
     package var podsWithoutWorker: Int
     /// The number of shards that have no server left.
     package var shardsLost: Int
+
+    package init(kind: String, name: String, workers: [Worker], podsWithoutWorker: Int, shardsLost: Int) {
+        self.kind = kind
+        self.name = name
+        self.workers = workers
+        self.podsWithoutWorker = podsWithoutWorker
+        self.shardsLost = shardsLost
+    }
 }

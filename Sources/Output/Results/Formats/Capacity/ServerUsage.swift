@@ -5,6 +5,11 @@ package struct ServerUsage: Codable, Sendable {
         package var name: String
         /// Its size in bytes.
         package var bytes: Double
+
+        package init(name: String, bytes: Double) {
+            self.name = name
+            self.bytes = bytes
+        }
     }
 
     /// The resident memory in one state, such as an AOF rewrite.
@@ -15,6 +20,12 @@ package struct ServerUsage: Codable, Sendable {
         package var resident: Double
         /// The parts of the resident memory.
         package var parts: [MemoryPart]
+
+        package init(state: String, resident: Double, parts: [MemoryPart]) {
+            self.state = state
+            self.resident = resident
+            self.parts = parts
+        }
     }
 
     package struct Memory: Codable, Sendable {
@@ -27,6 +38,16 @@ package struct ServerUsage: Codable, Sendable {
         /// The value of `used_memory`, in bytes.
         package var used: Double
         package var states: [MemoryState]
+
+        package init(
+            request: Double? = nil, limit: Double? = nil, maxmemory: Double? = nil, used: Double, states: [MemoryState]
+        ) {
+            self.request = request
+            self.limit = limit
+            self.maxmemory = maxmemory
+            self.used = used
+            self.states = states
+        }
     }
 
     package struct Files: Codable, Sendable {
@@ -50,6 +71,23 @@ package struct ServerUsage: Codable, Sendable {
         package var snapshotsPerDay: Double?
         /// The bytes written to storage per second.
         package var writtenPerSecond: Double?
+
+        package init(
+            volume: Double? = nil, snapshot: Double? = nil, kept: Double? = nil, largestAppendOnly: Double? = nil,
+            rewritePeak: Double? = nil, snapshotPeak: Double? = nil, growthPerSecond: Double? = nil,
+            rewritesPerDay: Double? = nil, snapshotsPerDay: Double? = nil, writtenPerSecond: Double? = nil
+        ) {
+            self.volume = volume
+            self.snapshot = snapshot
+            self.kept = kept
+            self.largestAppendOnly = largestAppendOnly
+            self.rewritePeak = rewritePeak
+            self.snapshotPeak = snapshotPeak
+            self.growthPerSecond = growthPerSecond
+            self.rewritesPerDay = rewritesPerDay
+            self.snapshotsPerDay = snapshotsPerDay
+            self.writtenPerSecond = writtenPerSecond
+        }
     }
 
     package struct Network: Codable, Sendable {
@@ -65,6 +103,18 @@ package struct ServerUsage: Codable, Sendable {
         package var busIn: Double?
         /// The bytes per second sent on the cluster bus.
         package var busOut: Double?
+
+        package init(
+            clientsIn: Double? = nil, clientsOut: Double? = nil, replicationIn: Double? = nil,
+            replicationOut: Double? = nil, busIn: Double? = nil, busOut: Double? = nil
+        ) {
+            self.clientsIn = clientsIn
+            self.clientsOut = clientsOut
+            self.replicationIn = replicationIn
+            self.replicationOut = replicationOut
+            self.busIn = busIn
+            self.busOut = busOut
+        }
     }
 
     /// The server's name.
@@ -92,4 +142,24 @@ package struct ServerUsage: Codable, Sendable {
     package var files: Files
     /// The network traffic.
     package var network: Network
+
+    package init(
+        name: String, shard: Int, role: ServerRole, worker: String? = nil, keys: Double, readsPerSecond: Double,
+        writesPerSecond: Double, memory: Memory, thread: Double? = nil, forkPause: Double? = nil,
+        backlogSeconds: Double? = nil, files: Files, network: Network
+    ) {
+        self.name = name
+        self.shard = shard
+        self.role = role
+        self.worker = worker
+        self.keys = keys
+        self.readsPerSecond = readsPerSecond
+        self.writesPerSecond = writesPerSecond
+        self.memory = memory
+        self.thread = thread
+        self.forkPause = forkPause
+        self.backlogSeconds = backlogSeconds
+        self.files = files
+        self.network = network
+    }
 }

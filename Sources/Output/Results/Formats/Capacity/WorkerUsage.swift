@@ -21,6 +21,23 @@ package struct WorkerUsage: Codable, Sendable {
         package var received: Double?
         /// The number of shards that have no server left.
         package var shardsLost: Int
+
+        package init(
+            lost: String? = nil, pods: Int, masters: Int, steady: Double? = nil, largest: Double? = nil,
+            largestWithAll: Double? = nil, threads: Double? = nil, sent: Double? = nil, received: Double? = nil,
+            shardsLost: Int
+        ) {
+            self.lost = lost
+            self.pods = pods
+            self.masters = masters
+            self.steady = steady
+            self.largest = largest
+            self.largestWithAll = largestWithAll
+            self.threads = threads
+            self.sent = sent
+            self.received = received
+            self.shardsLost = shardsLost
+        }
     }
 
     /// The worker's name.
@@ -31,4 +48,11 @@ package struct WorkerUsage: Codable, Sendable {
     package var cores: Double?
     /// The load with all workers up, and with each other worker lost.
     package var situations: [Situation]
+
+    package init(name: String, memory: Double? = nil, cores: Double? = nil, situations: [Situation]) {
+        self.name = name
+        self.memory = memory
+        self.cores = cores
+        self.situations = situations
+    }
 }

@@ -10,6 +10,13 @@ package struct FinalPlacement: Codable, Sendable {
         /// The runs in which this worker is a single point of failure.
         package var fatal: ShareValue
 
+        package init(name: String, masters: Double, replicas: Double, fatal: ShareValue) {
+            self.name = name
+            self.masters = masters
+            self.replicas = replicas
+            self.fatal = fatal
+        }
+
     }
 
     /// The most frequent master of a slot range.
@@ -22,6 +29,13 @@ package struct FinalPlacement: Codable, Sendable {
         package var machine: String?
         /// The runs that end this way.
         package var share: ShareValue
+
+        package init(slots: String, master: String? = nil, machine: String? = nil, share: ShareValue) {
+            self.slots = slots
+            self.master = master
+            self.machine = machine
+            self.share = share
+        }
     }
 
     /// The number of runs analysed: at most the first 200.
@@ -33,4 +47,13 @@ package struct FinalPlacement: Codable, Sendable {
     /// The final state of each worker.
     package var machines: [Machine]
     package var masters: [Master]?
+
+    package init(replications: Int, of: Int? = nil, anyFatal: ShareValue, machines: [Machine], masters: [Master]? = nil)
+    {
+        self.replications = replications
+        self.of = of
+        self.anyFatal = anyFatal
+        self.machines = machines
+        self.masters = masters
+    }
 }

@@ -18,6 +18,20 @@ package struct ObservedIncident: Codable, Sendable {
         package var p95: Double?
         /// The middle 98 % of the prediction.
         package var band: Bounds
+
+        package init(
+            seen: Double? = nil, range: Bounds, trials: Int, unit: StatisticUnit, p5: Double? = nil, p50: Double? = nil,
+            p95: Double? = nil, band: Bounds
+        ) {
+            self.seen = seen
+            self.range = range
+            self.trials = trials
+            self.unit = unit
+            self.p5 = p5
+            self.p50 = p50
+            self.p95 = p95
+            self.band = band
+        }
     }
 
     /// A counted event and its predicted probability.
@@ -33,6 +47,14 @@ package struct ObservedIncident: Codable, Sendable {
         package var value: Double?
         /// The 95 % confidence interval.
         package var interval: Bounds
+
+        package init(event: String, times: Int, trials: Int, value: Double? = nil, interval: Bounds) {
+            self.event = event
+            self.times = times
+            self.trials = trials
+            self.value = value
+            self.interval = interval
+        }
     }
 
     package struct Value: Codable, Sendable {
@@ -44,10 +66,26 @@ package struct ObservedIncident: Codable, Sendable {
         package var possible: Bool
         /// A remark on the observation.
         package var note: String
+
+        package init(
+            quantity: String? = nil, measurement: Measurement? = nil, frequency: Frequency? = nil, possible: Bool,
+            note: String
+        ) {
+            self.quantity = quantity
+            self.measurement = measurement
+            self.frequency = frequency
+            self.possible = possible
+            self.note = note
+        }
     }
 
     /// The source of the observations.
     package var source: String
     /// The observations. Each has either a `quantity` or an `event`.
     package var values: [Value]
+
+    package init(source: String, values: [Value]) {
+        self.source = source
+        self.values = values
+    }
 }

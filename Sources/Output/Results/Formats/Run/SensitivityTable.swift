@@ -11,6 +11,16 @@ package struct SensitivityTable: Codable, Sendable {
         package var interval: Bounds
         /// The probability of a promotion.
         package var promoted: Double?
+
+        package init(
+            value: String, mean: Double? = nil, difference: Double? = nil, interval: Bounds, promoted: Double? = nil
+        ) {
+            self.value = value
+            self.mean = mean
+            self.difference = difference
+            self.interval = interval
+            self.promoted = promoted
+        }
     }
 
     package struct Setting: Codable, Sendable {
@@ -24,6 +34,14 @@ package struct SensitivityTable: Codable, Sendable {
         package var low: Effect?
         /// The result with the higher value.
         package var high: Effect?
+
+        package init(setting: String, value: String, source: String, low: Effect? = nil, high: Effect? = nil) {
+            self.setting = setting
+            self.value = value
+            self.source = source
+            self.low = low
+            self.high = high
+        }
     }
 
     /// The statistic that is compared.
@@ -38,4 +56,16 @@ package struct SensitivityTable: Codable, Sendable {
     package var complete: Bool
     /// The settings, sorted by their effect on the mean, the largest first.
     package var settings: [Setting]
+
+    package init(
+        statistic: String, replications: Int, mean: Double? = nil, promoted: Double? = nil, complete: Bool,
+        settings: [Setting]
+    ) {
+        self.statistic = statistic
+        self.replications = replications
+        self.mean = mean
+        self.promoted = promoted
+        self.complete = complete
+        self.settings = settings
+    }
 }

@@ -32,6 +32,12 @@ package struct ShardDowntime: Codable, Sendable {
         package var halfBack: DurationSummary
         /// The time after the fault from which none remains down, in ms.
         package var allBack: DurationSummary
+
+        package init(most: EstimateValue, halfBack: DurationSummary, allBack: DurationSummary) {
+            self.most = most
+            self.halfBack = halfBack
+            self.allBack = allBack
+        }
     }
 
     package struct Moment: Codable, Sendable {
@@ -41,6 +47,12 @@ package struct ShardDowntime: Codable, Sendable {
         package var withoutWrites: Counts
         /// The shards without writes whose master is gone or cut off with a minority, and is not replaced yet.
         package var withoutMaster: Counts
+
+        package init(time: Double, withoutWrites: Counts, withoutMaster: Counts) {
+            self.time = time
+            self.withoutWrites = withoutWrites
+            self.withoutMaster = withoutMaster
+        }
     }
 
     /// The number of shards that have slots at first.
@@ -55,4 +67,16 @@ package struct ShardDowntime: Codable, Sendable {
     package var moments: [Moment]
     /// True if `cluster-require-full-coverage` is on. All shards then refuse writes until each has a master.
     package var fullCoverage: Bool?
+
+    package init(
+        of: Int, replications: Int, withoutWrites: Recovery, withoutMaster: Recovery, moments: [Moment],
+        fullCoverage: Bool? = nil
+    ) {
+        self.of = of
+        self.replications = replications
+        self.withoutWrites = withoutWrites
+        self.withoutMaster = withoutMaster
+        self.moments = moments
+        self.fullCoverage = fullCoverage
+    }
 }

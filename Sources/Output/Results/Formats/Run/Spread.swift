@@ -13,6 +13,16 @@ package struct Spread: SummaryValues, Codable, Sendable {
         package var p95: Bounds?
         /// The interval of the 99th percentile.
         package var p99: Bounds?
+
+        package init(
+            mean: Bounds? = nil, p50: Bounds? = nil, p90: Bounds? = nil, p95: Bounds? = nil, p99: Bounds? = nil
+        ) {
+            self.mean = mean
+            self.p50 = p50
+            self.p90 = p90
+            self.p95 = p95
+            self.p99 = p99
+        }
     }
 
     /// The mean over the runs.
@@ -28,6 +38,18 @@ package struct Spread: SummaryValues, Codable, Sendable {
     /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
     /// too few runs to bound it.
     @OmittedIfNil package var intervals: Intervals?
+
+    package init(
+        mean: Double? = nil, p50: Double? = nil, p90: Double? = nil, p95: Double? = nil, p99: Double? = nil,
+        intervals: Intervals? = nil
+    ) {
+        self.mean = mean
+        self.p50 = p50
+        self.p90 = p90
+        self.p95 = p95
+        self.p99 = p99
+        self.intervals = intervals
+    }
 }
 
 /// The distribution of a downtime, in ms. Downtime beyond the horizon counts as infinite, which is written as null.
@@ -49,6 +71,20 @@ package struct Downtime: SummaryValues, Codable, Sendable {
     package var intervals: Spread.Intervals
     /// The points of the cumulative distribution, as `[fraction of runs, ms]`.
     package var distribution: [CumulativePoint]
+
+    package init(
+        unended: Int, mean: Double? = nil, p50: Double? = nil, p90: Double? = nil, p95: Double? = nil,
+        p99: Double? = nil, intervals: Spread.Intervals, distribution: [CumulativePoint]
+    ) {
+        self.unended = unended
+        self.mean = mean
+        self.p50 = p50
+        self.p90 = p90
+        self.p95 = p95
+        self.p99 = p99
+        self.intervals = intervals
+        self.distribution = distribution
+    }
 }
 
 /// A point of a cumulative distribution, written as `[fraction, time]`.
