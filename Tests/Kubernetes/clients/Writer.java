@@ -23,7 +23,7 @@ abstract class Writer {
             for (int shard = 0; shard < shards.size(); shard++) {
                 String label = name + " " + shard;
                 String[] keys = shards.get(shard);
-                long delay = Long.parseLong(fields[3]) + pause * shard / shards.size();
+                long delay = (Long.parseLong(fields[3]) + pause * shard / shards.size()) % pause;
                 new Thread(() -> writeForever(client, label, keys, delay, pause)).start();
             }
         }

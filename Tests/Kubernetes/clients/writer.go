@@ -71,7 +71,7 @@ func main() {
 			check(write(client, strings.Fields(keys)[0]))
 		}
 		for shard, keys := range shards {
-			delay := phase + pause*time.Duration(shard)/time.Duration(len(shards))
+			delay := (phase + pause*time.Duration(shard)/time.Duration(len(shards))) % pause
 			go writeForever(client, fmt.Sprint(name, " ", shard), strings.Fields(keys), delay, pause)
 		}
 	}

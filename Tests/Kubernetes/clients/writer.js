@@ -66,7 +66,8 @@ async function main() {
     const client = await connect(library, settings);
     for (const keys of shards) await client.set(keys[0], '1');
     for (const [shard, keys] of shards.entries()) {
-      writeForever(client, `${name} ${shard}`, keys, Number(phase) + (pause * shard) / shards.length, Number(pause));
+      const delay = (Number(phase) + (pause * shard) / shards.length) % pause;
+      writeForever(client, `${name} ${shard}`, keys, delay, Number(pause));
     }
   }
 }

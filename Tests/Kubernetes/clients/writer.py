@@ -71,7 +71,7 @@ def main(host: str, keys_file: str, *names: str) -> None:
         for keys in shards:
             client.set(keys[0], "1")
         for shard, keys in enumerate(shards):
-            delay = int(phase) + int(pause) * shard // len(shards)
+            delay = (int(phase) + int(pause) * shard // len(shards)) % int(pause)
             threading.Thread(target=write_forever, args=(client, f"{name} {shard}", keys, delay, int(pause))).start()
     threading.Event().wait()
 

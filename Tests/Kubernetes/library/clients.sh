@@ -101,7 +101,7 @@ run_writer() {
 has_connected() { [ "$(grep -c ' connected$' "$1")" = "$2" ]; }
 
 # Starts new clients of every library. A quiet client's own writes are a third of its pause apart, and the phases of
-# the quiet clients divide that time evenly.
+# the quiet clients divide the whole pause evenly.
 start_clients() {
     local library settings index names
     writer_pids=()
@@ -110,7 +110,7 @@ start_clients() {
         for settings in default advised; do
             names+=("$library:$settings:100:0")
             for ((index = 0; index < quiet_clients; index++)); do
-                names+=("$library:$settings:20000:$((index * 20000 / 3 / quiet_clients))")
+                names+=("$library:$settings:20000:$((index * 20000 / quiet_clients))")
             done
         done
         run_writer "$library" "${names[@]}" >"$trial/$library.writes" 2>"$trial/$library.log" &
@@ -119,7 +119,8 @@ start_clients() {
     for library in "${libraries[@]}"; do
         wait_until "the clients of $library are connected" has_connected "$trial/$library.writes" $((3 * ${#names[@]}))
     done
-    sleep "${CLIENT_WARM_UP:-5}"
+    # In its first minute, go-redis still asks its seed for the slots, unlike that of a long-running application.
+    sleep "${CLIENT_WARM_UP:-60}"
 }
 
 stop_clients() {
@@ -204,8 +205,8 @@ note_trial() {
 }
 
 await_recovery() {
-    local deadline=$((SECONDS + ${CLIENT_PATIENCE:-120}))
-    until python3 "$tests/clients/trial.py" recovered "$trial" || [ $SECONDS -ge "$deadline" ]; do sleep 5; done
+    local deadline=$((SECONDS + ${CLIENT_PATIENCE:-180}))
+    until python3 "$tests/clients/trial.py" recovered "$trial" || [ $SECONDS -ge "$deadline" ]; do sleep 15; done
 }
 
 # run_trial EVENT NUMBER: appends to clients.jsonl.
