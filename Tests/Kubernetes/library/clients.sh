@@ -4,7 +4,6 @@
 
 client_tools=$LAB_TOOLS/../clients
 seed=10.96.0.50
-quiet_clients=4
 
 in_application() { nsenter --net=/run/netns/application "$@"; }
 
@@ -100,23 +99,35 @@ run_writer() {
 
 has_connected() { [ "$(grep -c ' connected$' "$1")" = "$2" ]; }
 
-# Starts new clients of every library. A quiet client's own writes are a third of its pause apart, and the phases of
-# the quiet clients divide the whole pause evenly.
+# name_clients LIBRARY:SETTINGS PAUSE COUNT: their phases divide the pause evenly.
+name_clients() {
+    local index
+    for ((index = 0; index < $3; index++)); do echo "$1:$2:$((index * $2 / $3))"; done
+}
+
+# list_clients LIBRARY. Waits with default settings depend on chance, so their medians need more clients.
+list_clients() {
+    case $1 in
+    # These ask the servers for the slots in a random order, and wait for each dead one.
+    redis-py | go-redis) name_clients "$1:default" 100 5 ;;
+    *) name_clients "$1:default" 100 1 ;;
+    esac
+    name_clients "$1:default" 20000 8
+    name_clients "$1:advised" 100 1
+    name_clients "$1:advised" 20000 4
+}
+
+# Starts new clients of every library.
 start_clients() {
-    local library settings index names
+    local library names
     writer_pids=()
     for library in "${libraries[@]}"; do
-        names=()
-        for settings in default advised; do
-            names+=("$library:$settings:100:0")
-            for ((index = 0; index < quiet_clients; index++)); do
-                names+=("$library:$settings:20000:$((index * 20000 / quiet_clients))")
-            done
-        done
+        mapfile -t names < <(list_clients "$library")
         run_writer "$library" "${names[@]}" >"$trial/$library.writes" 2>"$trial/$library.log" &
         writer_pids+=($!)
     done
     for library in "${libraries[@]}"; do
+        mapfile -t names < <(list_clients "$library")
         wait_until "the clients of $library are connected" has_connected "$trial/$library.writes" $((3 * ${#names[@]}))
     done
     # In its first minute, go-redis still asks its seed for the slots, unlike that of a long-running application.
