@@ -90,6 +90,39 @@ import Testing
         #expect(givesUp.contains(study.rows[1].back.p50.value), "\(study.rows[1].back.p50.value)")
     }
 
+    /// The server is a replica by then, so no slot changes its state when it resumes.
+    @Test func waitEndsWhenServerResumes() throws {
+        let model = try Models.load("six-processes")
+        let freeze = StandardFaults(model).scenario("frozen", .freeze(.masters(count: 1), duration: 30_000_000_000))
+        let back = try study(model, freeze, "valkey-py").rows[0].back
+        #expect(back.p50.value >= 30e9 && back.p99.value < 33e9)
+    }
+
+    @Test func stuckWhileServersAreDown() throws {
+        let model = try Models.load("two-nodes-six-pods")
+        let study = try study(model, ClientFaults(model).all[1], "jedis")
+        #expect(study.servers?.p50.value == .infinity && study.rows[0].back.p50.value == .infinity)
+        #expect(study.remains?.count == 8)
+    }
+
+    @Test func goRedisAsksNewServersAfterAnEarlierRefreshExpires() {
+        var list = DelayedServerList([1, 2], refreshes: [-40], delay: 60)
+        list.noteRefresh(listing: [1, 3], at: 5)
+        #expect([19, 20, 64, 65].map { list.servers(at: $0) } == [[1, 2], [1, 2, 3], [1, 2, 3], [1, 3]])
+    }
+
+    @Test(arguments: [1, 2, 7, 16]) func earliestDueTime(count: Int) {
+        var rng = RandomStream(seed: 1, runNumber: 0, purpose: .client, entity: 0)
+        var due = DueTimes(count: count)
+        var times = [Int64](repeating: .max, count: count)
+        for _ in 0..<100 {
+            let client = rng.below(count)
+            times[client] = Int64(rng.below(50))
+            due.set(times[client], for: client)
+            #expect(due.earliest.time == times.min() && times[due.earliest.client] == times.min())
+        }
+    }
+
     @Test func companyChangesNothing() throws {
         let model = try Models.load("six-processes")
         let alone = try study(model, lossOfMaster(model), "jedis")

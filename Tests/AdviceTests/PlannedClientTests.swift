@@ -35,7 +35,7 @@ struct PlannedClientTests {
     func stuck() throws {
         let rows = try rows(Self.wholePlan, .rollingRestart, ["lettuce-6", "valkey-py", "jedis"])
         #expect(rows[0].busy.longest.p50.value == .infinity)
-        #expect(rows[1].busy.worst < 5e9 && rows[1].quiet?.worst ?? 0 > 10e9)
+        #expect(rows[1].busy.worst < 5e9 && rows[1].quiet?.worst == .infinity)
         #expect(rows[2].worst < 15e9)
     }
 

@@ -39,26 +39,27 @@ package struct ClientEvent: Sendable {
 }
 
 /// Follows the clients, and ends a run once the maintenance is over and they have recovered.
-struct ClientRunObserver: WorldObserver {
+final class ClientRunObserver: WorldObserver {
     let clients: ClientObserver
     private var work: MaintenanceObserver?
-    private var nextPoll: Int64 = -1
+    private var nextPoll: Int64
     private var workEndedAt: Int64?
     private(set) var canStop: Bool = false
 
     init(_ clients: ClientObserver, work: MaintenanceObserver?) {
         self.clients = clients
         self.work = work
+        nextPoll = work == nil ? .max : -1
     }
 
-    mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
-        let next = clients.observe(at: time, world) ?? .max
-        guard work != nil else { return next }
+    func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        let next = clients.observe(at: time, world)
         if time >= nextPoll { poll(at: time, world) }
-        return min(next, nextPoll)
+        guard let next, next < nextPoll else { return nextPoll }
+        return next
     }
 
-    private mutating func poll(at time: Int64, _ world: ClusterSimulation) {
+    private func poll(at time: Int64, _ world: ClusterSimulation) {
         guard let workEndedAt else {
             nextPoll = work?.observe(at: time, world) ?? .max
             if work?.canStop == true { self.workEndedAt = time }

@@ -62,10 +62,19 @@ package struct ClientStudy: Sendable {
     package private(set) var isComplete: Bool = false
 
     private struct RunSummary: Sendable {
-        var clients: [ClientOutcome]
-        var recovery: Double
-        var downtime: Double
-        var remains: String?
+        let clients: [ClientOutcome]
+        let remains: String?
+        var recovery: Double = .infinity
+        var downtime: Double = .infinity
+
+        init(_ simulation: ClusterSimulation, _ outcome: Outcome, clients: [ClientOutcome], _ reader: EndStateReader) {
+            self.clients = clients
+            remains = outcome.runNumber < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
+            guard !outcome.unservedAtHorizon else { return }
+            let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
+            recovery = outcome.anySlotUnserved == 0 ? 0 : Double(last)
+            downtime = Double(outcome.anySlotUnserved)
+        }
     }
 
     /// How long the client is connected and active before the fault.
@@ -115,19 +124,24 @@ package struct ClientStudy: Sendable {
     {
         let reader = EndStateReader(model, event.scenario)
         let work = event.goal.map { MaintenanceObserver($0, settling: model) }
-        return effort.map(model, event.scenario) { simulation, index -> RunSummary in
+        @Sendable func runWithClients(_ simulation: ClusterSimulation, _ index: Int) -> RunSummary {
             simulation.recorder.keepsServing = true
             var watch = ClientRunObserver(ClientObserver(setups, runNumber: index), work: work)
             let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
-            let remains = index < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
-            var run = RunSummary(
-                clients: watch.clients.outcomes, recovery: .infinity, downtime: .infinity, remains: remains)
-            guard !outcome.unservedAtHorizon else { return run }
-            let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
-            run.recovery = outcome.anySlotUnserved == 0 ? 0 : Double(last)
-            run.downtime = Double(outcome.anySlotUnserved)
-            return run
+            return RunSummary(simulation, outcome, clients: watch.clients.outcomes, reader)
         }
+        guard !event.isPlanned, effort.runCount > 1 else { return effort.map(model, event.scenario, runWithClients) }
+        // If the servers stay down, every client is stuck, and its retries would cost far more than the servers' run.
+        // So if the first run ends like that, the others try the servers alone first.
+        guard let first = effort.map(model, event.scenario, count: 1, runWithClients) else { return nil }
+        let mayStayDown = first[0].recovery.isInfinite
+        let others = effort.map(model, event.scenario, numbers: Array(1..<effort.runCount)) { simulation, index in
+            guard mayStayDown else { return runWithClients(simulation, index) }
+            let outcome = simulation.replicate(index)
+            guard simulation.refusesWrites else { return runWithClients(simulation, index) }
+            return RunSummary(simulation, outcome, clients: Array(repeating: .stuck, count: setups.count), reader)
+        }
+        return others.map { first + $0 }
     }
 }
 

@@ -76,9 +76,9 @@ package struct ClientBehaviour: Sendable, Equatable {
         var seeds: Seeds = .last
         var listed: Listed = .shards
         var shuffles: Bool = true
-        /// After the listed servers, it asks those that MOVED has named.
+        /// A server that MOVED names joins those that it asks.
         var asksRedirectionTargets: Bool = false
-        /// It asks the servers that were listed this long ago, and those listed since then only after that time.
+        /// It updates the servers that it asks only this long after a refresh; see `DelayedServerList`.
         var listDelay: Int64?
         /// The number of connects before it gives a server up.
         var connects: Int = 1
@@ -86,7 +86,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         var isLazy: Bool = false
         /// The interval of periodic refreshes; nil for none.
         var period: Int64?
-        /// The period restarts with every refresh.
+        /// The period restarts when a refresh ends.
         var countsFromLast = false
         /// Refreshes after this many MOVED replies.
         var afterRedirections: Int?

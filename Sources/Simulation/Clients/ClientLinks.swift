@@ -3,12 +3,12 @@ import Randomness
 import RedisCluster
 
 /// The connections that a client believes to be open, one per server, and those that it is re-establishing.
-struct ClientLinks {
+final class ClientLinks {
     /// A connection that was opened, and that has not been seen to end.
     struct Link {
         let address: Address
         let process: Int
-        fileprivate let life: UInt32
+        let life: UInt32
         /// A command on this connection waits until then for a write pause to end, and blocks the commands behind it.
         fileprivate(set) var heldUntil = Int64.min
         /// Since when the server has not answered; .max if the last command was answered.
@@ -16,7 +16,7 @@ struct ClientLinks {
     }
 
     /// A server that the client tries to reach again.
-    struct Loss {
+    private struct Loss {
         let address: Address
         var attempts = 0
         var next: Int64
@@ -25,7 +25,7 @@ struct ClientLinks {
 
     private let behaviour: ClientBehaviour
     private var links: [Link] = []
-    private(set) var losses: [Loss] = []
+    private var losses: [Loss] = []
     /// A loss, or an attempt to reconnect, makes the client ask for the topology.
     private var hasAlarm = false
     private var rng: RandomStream
@@ -45,27 +45,27 @@ struct ClientLinks {
         }
     }
 
-    mutating func open(_ address: Address, _ process: Int, _ world: ClusterSimulation) {
+    func open(_ address: Address, _ process: Int, _ world: ClusterSimulation) {
         losses.removeAll { $0.address == address }
         links.removeAll { $0.address == address }
         links.append(Link(address: address, process: process, life: world.life(of: process)))
     }
 
-    mutating func close(_ address: Address) { links.removeAll { $0.address == address } }
+    func close(_ address: Address) { links.removeAll { $0.address == address } }
 
     func has(_ address: Address) -> Bool { links.contains { $0.address == address } }
 
     /// Returns the addresses of the connections that have closed since the client last looked.
-    mutating func removeClosed(_ world: ClusterSimulation, at time: Int64) -> [Address] {
+    func removeClosed(_ world: ClusterSimulation, at time: Int64) -> [Address] {
         links.map(\.address).filter { currentLink(to: $0, world, at: time) == nil }
     }
 
-    mutating func stopReconnecting(exceptTo servers: [Address]) { losses.removeAll { !servers.contains($0.address) } }
+    func stopReconnecting(exceptTo servers: [Address]) { losses.removeAll { !servers.contains($0.address) } }
 
     func isLost(_ address: Address) -> Bool { losses.contains { $0.address == address } }
 
     /// The connection to an address, if it is open as far as the client knows.
-    mutating func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
+    func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
         let link = links[index]
         if world.isConnected(to: link.process, life: link.life, at: time), !isGivenUp(link, world, at: time) {
@@ -87,8 +87,18 @@ struct ClientLinks {
         return world.connectClient(to: link.address, at: time) == .silence
     }
 
+    /// The next time at which the client may give up a connection that stays silent; .max if there is none.
+    func deadline(of link: Link, at time: Int64) -> Int64 {
+        let silentSince = min(link.silentSince, time)
+        func end(of timeout: Int64?) -> Int64 {
+            guard let timeout, silentSince + timeout > time else { return .max }
+            return silentSince + timeout
+        }
+        return min(end(of: behaviour.silentServerTimeout), end(of: behaviour.silentHostTimeout))
+    }
+
     /// Any other server to which there is a connection.
-    mutating func any(but address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
+    func any(but address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         var others = links.map(\.address).filter { $0 != address }
         while !others.isEmpty {
             if let link = currentLink(to: others.remove(at: rng.below(others.count)), world, at: time) { return link }
@@ -96,19 +106,19 @@ struct ClientLinks {
         return nil
     }
 
-    mutating func noteAnswer(_ address: Address, isSilence: Bool, at time: Int64) {
+    func noteAnswer(_ address: Address, isSilence: Bool, at time: Int64) {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return }
         links[index].silentSince = isSilence ? min(links[index].silentSince, time) : .max
     }
 
-    mutating func hold(_ address: Address, until time: Int64) {
+    func hold(_ address: Address, until time: Int64) {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return }
         links[index].heldUntil = max(links[index].heldUntil, time)
     }
 
     /// Makes the reconnect attempts that are due. Returns the addresses that are reachable again.
-    mutating func reconnect(_ world: ClusterSimulation, at time: Int64) -> [Address] {
-        guard let pauses, next <= time else { return [] }
+    func reconnect(_ world: ClusterSimulation, at time: Int64) -> [Address] {
+        guard let pauses else { return [] }
         var reconnected: [Address] = []
         for index in losses.indices where losses[index].next <= time {
             losses[index].attempts += 1
@@ -128,8 +138,7 @@ struct ClientLinks {
                 links.append(Link(address: loss.address, process: process, life: world.life(of: process)))
                 reconnected.append(loss.address)
             case .refused: break
-            case .unreachable(let after): length = min(after, behaviour.connectTimeout)
-            case .silence: length = behaviour.connectTimeout
+            case .unreachable, .silence: length = behaviour.connectTimeout
             }
             losses[index].next = time + length + pauses.pause(after: loss.attempts + 1, left: 0, rest: 0, &rng)
         }
@@ -137,7 +146,7 @@ struct ClientLinks {
         return reconnected
     }
 
-    mutating func takeAlarm() -> Bool {
+    func takeAlarm() -> Bool {
         defer { hasAlarm = false }
         return hasAlarm
     }

@@ -12,8 +12,9 @@ package final class ClientObserver: WorldObserver {
 
     package let setups: [ClientSetup]
     private let runNumber: Int
+    private let hungServers: HungServers = HungServers()
     private var clients: [SimulatedClient] = []
-    private var due: [Int64] = []
+    private var due: DueTimes
     private var nextCheck: Int64 = .min
     private var fingerprint: Int?
     private var lastSample: Int64 = 0
@@ -21,38 +22,43 @@ package final class ClientObserver: WorldObserver {
     package init(_ setups: [ClientSetup], runNumber: Int) {
         self.setups = setups
         self.runNumber = runNumber
+        due = DueTimes(count: setups.count)
     }
 
     package func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         lastSample = time
         if fingerprint == nil { begin(at: time, world) }
-        if time >= nextCheck {
-            nextCheck = time + Self.interval
-            let current = world.fingerprintForClients(at: time)
-            for index in clients.indices where current != fingerprint {
-                clients[index].noticeChange(at: time, world)
-                due[index] = time
-            }
-            fingerprint = current
+        if time >= nextCheck { checkForChanges(at: time, world) }
+        while due.earliest.time <= time {
+            let index = due.earliest.client
+            due.set(clients[index].proceed(at: time, world), for: index)
         }
-        var next = nextCheck
+        return min(nextCheck, due.earliest.time)
+    }
+
+    private func checkForChanges(at time: Int64, _ world: ClusterSimulation) {
+        nextCheck = time + Self.interval
+        let current = world.fingerprintForClients(at: time)
+        let hasResumed = hungServers.removeResumed(world, at: time)
+        guard current != fingerprint || hasResumed else { return }
+        fingerprint = current
         for index in clients.indices {
-            if due[index] <= time { due[index] = clients[index].proceed(at: time, world) }
-            next = min(next, due[index])
+            clients[index].noticeChange(at: time, world)
+            due.set(time, for: index)
         }
-        return next
     }
 
     private func begin(at time: Int64, _ world: ClusterSimulation) {
         let conf = world.model.conf
-        let pause = conf.manualFailoverTimeout * ManualFailover.pauseFactor * 1_000_000
+        let fullPause = conf.manualFailoverTimeout * ManualFailover.pauseFactor * 1_000_000
+        let pause: Int64? = world.model.engine.rules.endsPause ? nil : fullPause
         clients = setups.map { setup in
             let entity = Self.entity(of: setup)
-            return SimulatedClient(setup, world, start: time, pause: world.model.engine.rules.endsPause ? nil : pause) {
+            return SimulatedClient(setup, world, start: time, pause: pause, hungServers: hungServers) {
                 RandomStream(seed: world.seed, runNumber: UInt64(runNumber), purpose: .client, entity: entity + $0)
             }
         }
-        due = Array(repeating: time, count: clients.count)
+        for index in clients.indices { due.set(time, for: index) }
         fingerprint = world.fingerprintForClients(at: time)
         // The checks fall between round times, at which the steps of scenarios happen.
         nextCheck = time + Self.interval / 2

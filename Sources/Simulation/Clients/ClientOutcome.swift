@@ -8,6 +8,9 @@ package struct ClientOutcome: Sendable {
     /// The commands that ended with an error.
     package let errors: Int
 
+    /// A busy client of a cluster that still refuses writes at the end. Its errors are not counted.
+    package static let stuck: ClientOutcome = ClientOutcome([], isStuck: true)
+
     init(_ records: [WriteRecord], isStuck: Bool) {
         back = isStuck ? .infinity : Double(records.map(\.healthySince).max() ?? 0)
         longestWait = isStuck ? .infinity : Double(records.map(\.longestWait).max() ?? 0)

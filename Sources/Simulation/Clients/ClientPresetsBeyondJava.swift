@@ -82,6 +82,7 @@ extension ClientBehaviour {
         plain.refresh.seeds = .replaced
         plain.learnsFromMoved = .ifServerIsKnown
         plain.refresh.shuffles = false
+        plain.refresh.asksRedirectionTargets = true
         plain.refresh.afterRedirections = 5
         plain.refresh.afterFailures = 1
         plain.refresh.onRefusal = true

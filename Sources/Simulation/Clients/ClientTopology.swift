@@ -3,7 +3,7 @@ import Randomness
 import RedisCluster
 
 /// A client's view of which servers serve which slots, and how it refreshes that view.
-struct ClientTopology {
+final class ClientTopology {
     private let policy: ClientBehaviour.Refresh
     /// Commands look the topology up all the time, so even a lazy refresh is periodic.
     private let isBusy: Bool
@@ -14,9 +14,8 @@ struct ClientTopology {
     private(set) var servers: [Address] = []
     /// No server answered the last refresh.
     private(set) var foundNoServer: Bool = false
-    /// With `listDelay`: the servers that a refresh asks, and the lists that will replace them.
-    private var delayedServers: [Address] = []
-    private var laterLists: [(due: Int64, servers: [Address])] = []
+    /// With `listDelay`: the servers that a refresh asks.
+    private var delayedList: DelayedServerList?
     private var nextRegular: Int64
     private var isWanted: Bool = false
     private var isUrgent: Bool = false
@@ -67,8 +66,11 @@ struct ClientTopology {
         seeds = setup.access == .service ? [.service] : present.map(Source.server)
         owners = masters
         servers = policy.listed == .masters ? present.filter(masters.contains) : present
-        delayedServers = present
         nextRegular = policy.period.map { start + Int64(phase * Double($0)) } ?? .max
+        if let delay = policy.listDelay, let period = policy.period {
+            let past = stride(from: nextRegular - period, through: start - delay, by: -Int(period))
+            delayedList = DelayedServerList(present, refreshes: past.reversed(), delay: delay)
+        }
     }
 
     private var isPeriodic: Bool { !policy.isLazy || isBusy }
@@ -83,7 +85,7 @@ struct ClientTopology {
     var busyUntil: Int64? { query?.until }
 
     /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
-    mutating func want(at time: Int64, isUrgent: Bool = false) {
+    func want(at time: Int64, isUrgent: Bool = false) {
         if query != nil, !policy.isInline { return }
         if isUrgent {
             notBefore = min(notBefore, time)
@@ -92,23 +94,23 @@ struct ClientTopology {
         if time >= notBefore || policy.remembers { isWanted = true }
     }
 
-    mutating func noteCommand(at time: Int64) {
+    func noteCommand(at time: Int64) {
         if !isPeriodic, time >= nextRegular { want(at: time) }
     }
 
     /// Returns whether this MOVED calls for a refresh.
-    mutating func noteRedirection(to address: Address) -> Bool {
+    func noteRedirection(to address: Address) -> Bool {
         if policy.asksRedirectionTargets, !redirectionTargets.contains(address) { redirectionTargets.append(address) }
         redirections += 1
         return policy.afterRedirections.map(redirections.isMultiple) ?? false
     }
 
-    mutating func remember(_ address: Address) { if !servers.contains(address) { servers.append(address) } }
+    func remember(_ address: Address) { if !servers.contains(address) { servers.append(address) } }
 
-    mutating func forget(_ address: Address) { servers.removeAll { $0 == address } }
+    func forget(_ address: Address) { servers.removeAll { $0 == address } }
 
     /// Refreshes if that is due; true if the topology has changed. `failed` selects the servers that just failed.
-    mutating func proceed(
+    func proceed(
         _ world: ClusterSimulation, at time: Int64, byCommand: Bool, failed: (Address) -> Bool
     ) -> Bool {
         if let waiting = query {
@@ -137,7 +139,7 @@ struct ClientTopology {
     }
 
     /// Asks a server to which the client is connected; true if the topology has changed.
-    mutating func learn(from server: Int, _ world: ClusterSimulation, at time: Int64) -> Bool {
+    func learn(from server: Int, _ world: ClusterSimulation, at time: Int64) -> Bool {
         guard let answer = world.topology(accordingTo: server, at: time) else { return false }
         return adopt(answer, at: time)
     }
@@ -145,12 +147,13 @@ struct ClientTopology {
     // MARK: One refresh
 
     /// In the order in which they are asked.
-    private mutating func sources(at time: Int64, _ failed: (Address) -> Bool) -> [Source] {
-        while let first = laterLists.first, first.due <= time { delayedServers = laterLists.removeFirst().servers }
-        var known = policy.listDelay == nil ? servers : delayedServers
+    private func sources(at time: Int64, _ failed: (Address) -> Bool) -> [Source] {
+        var known = delayedList?.servers(at: time) ?? servers
+        for address in redirectionTargets where !known.contains(address) { known.append(address) }
         if policy.shuffles { known = shuffled(known) }
-        if policy.avoidsFailed, !isUrgent { known = known.filter { !failed($0) } + known.filter(failed) }
-        known += redirectionTargets.filter { !servers.contains($0) }
+        if policy.avoidsFailed, !isUrgent, known.contains(where: failed) {
+            known = known.filter { !failed($0) } + known.filter(failed)
+        }
         switch policy.seeds {
         case .first: return shuffled(seeds) + known.map(Source.server)
         case .last: return known.map(Source.server) + seeds
@@ -158,7 +161,7 @@ struct ClientTopology {
         }
     }
 
-    private mutating func shuffled<Element>(_ elements: [Element]) -> [Element] {
+    private func shuffled<Element>(_ elements: [Element]) -> [Element] {
         var result = elements
         for index in result.indices.dropFirst() { result.swapAt(index, rng.below(index + 1)) }
         return result
@@ -167,7 +170,7 @@ struct ClientTopology {
     /// Asks one source after another, until one answers or hangs.
     ///
     /// - Parameter delay: the time after which the answer takes effect.
-    private mutating func ask(
+    private func ask(
         _ sources: ArraySlice<Source>, _ world: ClusterSimulation, at time: Int64, delay: Int64? = nil
     ) -> Bool {
         var remaining = sources
@@ -202,7 +205,7 @@ struct ClientTopology {
                 guard hangs(process, world, at: time) else { return nil }
                 return min(world.timeUntilAnswer(of: process, at: time) ?? .max, policy.answerTimeout)
             case .refused: return nil
-            case .unreachable, .silence: return timeToGiveUp(on: address, world, at: time)
+            case .unreachable, .silence: return timeToGiveUp
             }
         }.max()
     }
@@ -212,17 +215,15 @@ struct ClientTopology {
         !world.answersClusterSlots(process, at: time) && world.write(toPart: 0, at: process, time: time) == .silence
     }
 
-    private mutating func reply(of source: Source, _ world: ClusterSimulation, at time: Int64) -> Reply {
+    private func reply(of source: Source, _ world: ClusterSimulation, at time: Int64) -> Reply {
         let connection: ConnectAnswer
-        let address: Address
         switch source {
         case .server(let known):
-            address = known
             connection = world.connectClient(to: known, at: time)
         case .service:
             let endpoints = world.endpoints
             guard !endpoints.isEmpty else { return .nothing }
-            address = world.address(of: endpoints[rng.below(endpoints.count)])
+            let address = world.address(of: endpoints[rng.below(endpoints.count)])
             connection = world.connect(to: address, at: time)
         }
         switch connection {
@@ -232,22 +233,12 @@ struct ClientTopology {
             let wait = world.timeUntilAnswer(of: process, at: time) ?? .max
             return wait < policy.answerTimeout ? .late(max(1, wait)) : .silence(policy.answerTimeout)
         case .refused: return .nothing
-        case .unreachable, .silence: return .silence(timeToGiveUp(on: address, world, at: time))
+        case .unreachable, .silence: return .silence(timeToGiveUp)
         }
     }
 
     /// The duration of all connects to an address that does not answer.
-    private func timeToGiveUp(on address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64 {
-        var total: Int64 = 0
-        for _ in 0..<policy.connects {
-            if case .unreachable(let after) = world.connectClient(to: address, at: time + total) {
-                total += min(after, policy.connectTimeout)
-            } else {
-                total += policy.connectTimeout
-            }
-        }
-        return total
-    }
+    private var timeToGiveUp: Int64 { Int64(policy.connects) * policy.connectTimeout }
 
     private func listed(in answer: TopologyAnswer) -> [Address] {
         switch policy.listed {
@@ -257,9 +248,10 @@ struct ClientTopology {
         }
     }
 
-    private mutating func adopt(_ answer: TopologyAnswer, at time: Int64) -> Bool {
+    private func adopt(_ answer: TopologyAnswer, at time: Int64) -> Bool {
         foundNoServer = false
         redirectionTargets = []
+        if policy.countsFromLast, let period = policy.period { nextRegular = time + period }
         var isNews = false
         for part in owners.indices where part < answer.owners.count {
             let owner = answer.owners[part]
@@ -271,12 +263,7 @@ struct ClientTopology {
         guard !current.isEmpty else { return isNews }
         isNews = isNews || !servers.allSatisfy(current.contains)
         servers = current
-        guard let delay = policy.listDelay, current != laterLists.last?.servers else { return isNews }
-        for index in laterLists.indices {
-            let earlier = laterLists[index].servers
-            laterLists[index].servers += current.filter { !earlier.contains($0) }
-        }
-        laterLists.append((time + delay, current))
+        delayedList?.noteRefresh(listing: current, at: time)
         return isNews
     }
 }

@@ -5,9 +5,12 @@ import RedisCluster
 /// One client of a cluster. For each slot range, an application writes keys in a loop. The applications share
 /// connections and the topology.
 ///
+/// A connect to the address of a removed pod lasts until its timeout. The worker may send "host unreachable", but only
+/// once a second for all connects from one host (`net.ipv4.icmp_ratelimit`), so a client can't count on that.
+///
 /// The client only reads the simulation's state. Times are ns after the fault.
-struct SimulatedClient {
-    /// The polling interval while waiting for a reply; it grows to a 256th of the wait.
+final class SimulatedClient {
+    /// The polling interval while waiting for a running server; it grows to a 256th of the wait.
     private static let pollInterval: Int64 = 10_000_000
     /// The duration of a refusal or a round trip.
     private static let moment: Int64 = 1_000_000
@@ -17,9 +20,10 @@ struct SimulatedClient {
     /// How long a manual failover pauses the writes of the former master, in versions that don't lift the pause when
     /// the failover ends.
     private let pause: Int64?
+    private let hungServers: HungServers
     private var lanes: [Lane]
-    private var topology: ClientTopology
-    private var links: ClientLinks
+    private let topology: ClientTopology
+    private let links: ClientLinks
     private var rng: RandomStream
 
     /// The commands for one slot range.
@@ -51,10 +55,14 @@ struct SimulatedClient {
         case resting
     }
 
-    init(_ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, pause: Int64?, rng: (UInt64) -> RandomStream) {
+    init(
+        _ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, pause: Int64?, hungServers: HungServers,
+        rng: (UInt64) -> RandomStream
+    ) {
         behaviour = setup.behaviour
         pace = setup.pace
         self.pause = pause
+        self.hungServers = hungServers
         var stream = rng(0)
         links = ClientLinks(setup.behaviour, rng: rng(1))
         topology = ClientTopology(setup, world, start: start, rng: rng(2))
@@ -91,8 +99,9 @@ struct SimulatedClient {
     }
 
     /// Some server or the owner of some slots has changed.
-    mutating func noticeChange(at time: Int64, _ world: ClusterSimulation) {
+    func noticeChange(at time: Int64, _ world: ClusterSimulation) {
         wakeRestingLanes(at: time)
+        for part in lanes.indices where lanes[part].state == .listening { lanes[part].at = time }
         // A pool notices a closed connection only when it next uses it.
         guard behaviour.lostConnection != .reopened else { return }
         for address in links.removeClosed(world, at: time) where behaviour.lostConnection == .avoided {
@@ -101,43 +110,47 @@ struct SimulatedClient {
     }
 
     /// Runs all work that is due, and returns the time of the next work.
-    mutating func proceed(at time: Int64, _ world: ClusterSimulation) -> Int64 {
+    func proceed(at time: Int64, _ world: ClusterSimulation) -> Int64 {
         if lanes.count < world.slotPieceCount { follow(world.slotPieces) }
-        for address in links.reconnect(world, at: time) {
-            for part in lanes.indices where lanes[part].state == .queued && lanes[part].target == address {
-                lanes[part].at = time
-            }
-        }
-        refresh(world, at: time, byCommand: false)
+        if links.next <= time { reconnect(world, at: time) }
+        if topology.next <= time { refresh(world, at: time, byCommand: false) }
         for part in lanes.indices where lanes[part].at <= time { step(part, world, at: time) }
         if links.takeAlarm() { topology.want(at: time) }
         return max(time + 1, lanes.reduce(min(topology.next, links.next)) { min($0, $1.at) })
     }
 
+    private func reconnect(_ world: ClusterSimulation, at time: Int64) {
+        for address in links.reconnect(world, at: time) {
+            for part in lanes.indices where lanes[part].state == .queued && lanes[part].target == address {
+                lanes[part].at = time
+            }
+        }
+    }
+
     /// Slots split off by a resharding start with their origin's state and are tracked separately from now on.
-    private mutating func follow(_ pieces: [SlotPiece]) {
+    private func follow(_ pieces: [SlotPiece]) {
         for case let (origin, _)? in pieces.dropFirst(lanes.count).map(\.origin) {
             lanes.append(lanes[origin])
             topology.owners.append(topology.owners[origin])
         }
     }
 
-    private mutating func wakeRestingLanes(at time: Int64) {
+    private func wakeRestingLanes(at time: Int64) {
         for part in lanes.indices where lanes[part].state == .resting {
             lanes[part].state = .idle
             lanes[part].at = time
         }
     }
 
-    private mutating func refresh(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
-        let hasNews = topology.proceed(world, at: time, byCommand: byCommand) { [lanes, lost = links.losses] address in
-            lost.contains { $0.address == address } || lanes.contains { $0.failures > 0 && $0.target == address }
+    private func refresh(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
+        let hasNews = topology.proceed(world, at: time, byCommand: byCommand) { address in
+            links.isLost(address) || lanes.contains { $0.failures > 0 && $0.target == address }
         }
         if hasNews { adoptTopology(at: time) }
     }
 
     /// Gives up the servers that the new topology no longer lists.
-    private mutating func adoptTopology(at time: Int64) {
+    private func adoptTopology(at time: Int64) {
         wakeRestingLanes(at: time)
         guard let delay = behaviour.refresh.endsWaitsAfter else { return }
         links.stopReconnecting(exceptTo: topology.servers)
@@ -150,7 +163,7 @@ struct SimulatedClient {
 
     // MARK: One part's commands
 
-    private mutating func step(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
+    private func step(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         if lanes[part].state == .idle {
             lanes[part].startedAt = time
             lanes[part].attempt = 1
@@ -168,7 +181,7 @@ struct SimulatedClient {
         }
     }
 
-    private mutating func attempt(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
+    private func attempt(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         if lanes[part].needsRefresh {
             refresh(world, at: time, byCommand: true)
             if let end = topology.busyUntil { return wait(part, .attempting, until: end) }
@@ -195,7 +208,7 @@ struct SimulatedClient {
         }
     }
 
-    private mutating func target(of part: Int, at time: Int64) -> Address {
+    private func target(of part: Int, at time: Int64) -> Address {
         if let redirect = lanes[part].redirect { return redirect }
         let owner = topology.owners[part]
         guard behaviour.lostConnection == .avoided, lanes[part].failures > 0 || !topology.servers.contains(owner) else {
@@ -208,28 +221,27 @@ struct SimulatedClient {
     }
 
     /// Waits until the connection is re-established or the command times out.
-    private mutating func queue(_ part: Int) { wait(part, .queued, until: .max) }
+    private func queue(_ part: Int) { wait(part, .queued, until: .max) }
 
-    private mutating func wait(_ part: Int, _ state: State, until time: Int64) {
+    private func wait(_ part: Int, _ state: State, until time: Int64) {
         lanes[part].state = state
         if state == .attempting { lanes[part].cutAt = .max }
         let limit = behaviour.commandTimeout.map { lanes[part].startedAt + $0 } ?? .max
         lanes[part].at = min(time, limit, lanes[part].cutAt)
     }
 
-    private mutating func connect(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
+    private func connect(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         let target = lanes[part].target
         switch world.connectClient(to: target, at: time) {
         case .accepted(let process):
             links.open(target, process, world)
             wait(part, .attempting, until: time + Self.moment)
         case .refused: wait(part, .connecting, until: time + Self.moment)
-        case .unreachable(let after): wait(part, .connecting, until: time + min(behaviour.connectTimeout, after))
-        case .silence: wait(part, .connecting, until: time + behaviour.connectTimeout)
+        case .unreachable, .silence: wait(part, .connecting, until: time + behaviour.connectTimeout)
         }
     }
 
-    private mutating func failToConnect(_ part: Int, at time: Int64) {
+    private func failToConnect(_ part: Int, at time: Int64) {
         lanes[part].connects += 1
         if lanes[part].connects < behaviour.connects {
             lanes[part].redirect = lanes[part].target
@@ -243,14 +255,14 @@ struct SimulatedClient {
         }
     }
 
-    private mutating func ask(_ part: Int, _ link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
+    private func ask(_ part: Int, _ link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
         lanes[part].state = .listening
         lanes[part].askedAt = time
         lanes[part].heldUntil = .min
         awaitReply(part, on: link, world, at: time)
     }
 
-    private mutating func awaitReply(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
+    private func awaitReply(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         if let link = links.currentLink(to: lanes[part].target, world, at: time) {
             awaitReply(part, on: link, world, at: time)
         } else {
@@ -259,11 +271,11 @@ struct SimulatedClient {
     }
 
     /// The connection closes while the client waits for a reply.
-    private mutating func cutOff(_ part: Int, at time: Int64) {
+    private func cutOff(_ part: Int, at time: Int64) {
         if behaviour.retriesLost { retry(part, at: time) } else { fail(part, at: time) }
     }
 
-    private mutating func awaitReply(
+    private func awaitReply(
         _ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
         guard time >= max(lanes[part].heldUntil, link.heldUntil) else { return listen(part, at: time) }
@@ -280,11 +292,12 @@ struct SimulatedClient {
             retry(part, at: time, pausing: behaviour.refusalPause, isConnected: true)
         case .silence:
             hold(part, on: link, world, at: time)
-            listen(part, at: time)
+            let isWatched = hungServers.watch(link, world, at: time)
+            listen(part, at: time, nextPoll: isWatched ? links.deadline(of: link, at: time) : nil)
         }
     }
 
-    private mutating func follow(
+    private func follow(
         _ part: Int, to address: Address, from link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
         switch behaviour.learnsFromMoved {
@@ -307,14 +320,14 @@ struct SimulatedClient {
         wait(part, .attempting, until: time + Self.moment)
     }
 
-    private mutating func wantRefresh(_ part: Int, at time: Int64, isUrgent: Bool = false) {
+    private func wantRefresh(_ part: Int, at time: Int64, isUrgent: Bool = false) {
         topology.want(at: time, isUrgent: isUrgent)
         lanes[part].needsRefresh = behaviour.refresh.isInline
     }
 
     /// A server that answers other commands but not this write has paused writes. Commands that arrived meanwhile wait
     /// until the pause ends, even if a new master was elected long before (6.2 before 6.2.8).
-    private mutating func hold(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
+    private func hold(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
         guard let pause, world.answersClusterSlots(link.process, at: time),
             let began = world.recorder.servingChanges.last(where: { $0.part == part })?.time
         else { return }
@@ -322,20 +335,24 @@ struct SimulatedClient {
         if behaviour.isShared { links.hold(link.address, until: began + pause) }
     }
 
-    private mutating func listen(_ part: Int, at time: Int64) {
+    /// - Parameter nextPoll: replaces the usual interval.
+    private func listen(_ part: Int, at time: Int64, nextPoll: Int64? = nil) {
         let waited = time - lanes[part].askedAt
         guard let limit = behaviour.answerTimeout, waited >= limit else {
             let pollInterval = max(Self.pollInterval, waited / 256)
             let end = behaviour.answerTimeout.map { lanes[part].askedAt + $0 } ?? .max
-            return wait(part, .listening, until: min(time + pollInterval, end))
+            return wait(part, .listening, until: min(nextPoll ?? time + pollInterval, end))
         }
         // Close the connection too, since the command's reply might still arrive.
         links.close(lanes[part].target)
+        for other in lanes.indices where lanes[other].state == .listening && lanes[other].target == lanes[part].target {
+            lanes[other].at = time
+        }
         retry(part, at: time)
     }
 
     /// An attempt has failed.
-    private mutating func retry(_ part: Int, at time: Int64, pausing extra: Int64 = 0, isConnected: Bool = false) {
+    private func retry(_ part: Int, at time: Int64, pausing extra: Int64 = 0, isConnected: Bool = false) {
         if behaviour.lostConnection == .avoided, !isConnected { topology.forget(lanes[part].target) }
         let staysWithServer = behaviour.retriesSameServerFirst && lanes[part].attempt == 1
         lanes[part].redirect = staysWithServer ? lanes[part].target : nil
@@ -353,7 +370,7 @@ struct SimulatedClient {
         wait(part, .attempting, until: time + max(Self.moment, pause))
     }
 
-    private mutating func succeed(_ part: Int, at time: Int64, mayRest: Bool) {
+    private func succeed(_ part: Int, at time: Int64, mayRest: Bool) {
         lanes[part].record.addSuccess(from: lanes[part].startedAt, to: time, pace)
         lanes[part].failures = 0
         finish(part, at: time)
@@ -363,12 +380,12 @@ struct SimulatedClient {
     }
 
     /// The application gets an error, and goes on with the next command.
-    private mutating func fail(_ part: Int, at time: Int64) {
+    private func fail(_ part: Int, at time: Int64) {
         lanes[part].record.addError(from: lanes[part].startedAt, to: time)
         finish(part, at: time)
     }
 
-    private mutating func finish(_ part: Int, at time: Int64) {
+    private func finish(_ part: Int, at time: Int64) {
         lanes[part].state = .idle
         lanes[part].cutAt = .max
         lanes[part].at = time + pace.pause
