@@ -6,21 +6,31 @@ import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
-    /// Nil if the pods already fail over before they stop, unless they do so with our first hook.
+    /// Nil if the pods already fail over before they stop, unless they do so with an outdated hook of ours.
     var handOver: Proposal? {
         guard let deployment = model.kubernetes, model.shape.isReplicated else { return nil }
-        let shortfall = FailoverHook.shortfall(for: model)
         if deployment.hasOutdatedHook, FailoverHook.pause(for: model) > 0 {
-            let caution = "It replaces the whole script, so repeat any edits that you have made in it."
-            return Proposal(
-                kind: .handOver, title: "Update the preStop hook, so that an old master keeps redirecting its clients",
-                files: FailoverHook.change(for: model),
-                condition: [caution, shortfall].compactMap(\.self).joined(separator: " "))
+            return hookUpdate(soThat: "an old master keeps redirecting its clients")
+        }
+        if FailoverHook.mayChooseStoppingReplica(in: model) {
+            return hookUpdate(soThat: "it passes over a replica that is stopping")
         }
         guard !deployment.handsOver else { return nil }
         return Proposal(
             kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model),
-            condition: shortfall)
+            condition: FailoverHook.shortfall(for: model))
+    }
+
+    private func hookUpdate(soThat purpose: String) -> Proposal {
+        var title = "Update the preStop hook, so that \(purpose)"
+        var conditions: [String] = [FailoverHook.shortfall(for: model)].compactMap(\.self)
+        if FailoverHook.isEdited(in: model) {
+            title += " (replaces your edits)"
+            conditions.append("Your script differs from Rehearse's, so repeat your edits in the new one.")
+        }
+        return Proposal(
+            kind: .handOver, title: title, files: FailoverHook.change(for: model),
+            condition: conditions.isEmpty ? nil : conditions.joined(separator: " "))
     }
 
     var announceAddress: Proposal? {

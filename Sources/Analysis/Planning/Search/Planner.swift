@@ -1,6 +1,7 @@
 package import Assessment
 import Availability
 import RedisCluster
+import Runbook
 import Statistics
 import Studies
 package import Survival
@@ -178,6 +179,7 @@ package final class Planner: Sendable {
         choices.insert(.announceAddress)
         let exitsAtHandover = today.model.conf.failoverAtShutdown || candidate.recipe.kinds.contains(.shutdownFailover)
         if exitsAtHandover || today.state.kubernetes?.hasOutdatedHook == true { choices.insert(.handOver) }
+        if FailoverHook.mayChooseStoppingReplica(in: today.model) { choices.insert(.handOver) }
         let kinds =
             choices
             .subtracting(candidate.recipe.kinds).subtracting(goal.skipped)

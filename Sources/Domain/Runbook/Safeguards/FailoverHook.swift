@@ -7,14 +7,61 @@ package import SystemModel
 package enum FailoverHook {
     package static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
 
-    /// Whether a command runs an earlier version of the hook, after whose handover the server stops at once. The first
-    /// ones had no marker.
-    package static func isOutdated(_ command: [String]) -> Bool {
-        guard command.count > 2, command[2].contains("hand_over() ("), command[2].contains("preStop: no handover")
-        else {
-            return false
+    /// The versions of the script, as its marker numbers them.
+    private enum Version: Int, CaseIterable {
+        /// The server stops at once after its handover. The earliest scripts have no marker.
+        case withoutPause = 1
+        case pausing
+        /// It passes over replicas that are stopping. Only a shard with several replicas has that choice.
+        case choosing
+
+        init(for model: SystemModel) {
+            let hasChoice = (0..<model.shape.masters).contains { model.shape.replicas(of: $0).count > 1 }
+            self = hasChoice ? .choosing : .pausing
         }
-        return !command[2].contains(HookScript.markerPrefix) || command[2].contains("handover v1")
+
+        /// Nil if the command does not run a known version of the hook.
+        init?(of command: [String]) {
+            guard command.count > 2, command[2].contains("hand_over() ("), command[2].contains("preStop: no handover")
+            else { return nil }
+            guard command[2].contains(HookScript.markerPrefix) else {
+                self = .withoutPause
+                return
+            }
+            guard let version = Self.allCases.first(where: { command[2].contains($0.marker) }) else { return nil }
+            self = version
+        }
+
+        var marker: String { "handover v\(rawValue)" }
+    }
+
+    /// Whether a command runs the first version of the hook, after whose handover the server stops at once.
+    package static func isOutdated(_ command: [String]) -> Bool { Version(of: command) == .withoutPause }
+
+    /// Whether the pods' hook could hand over to an old master that is about to stop, although another replica is left.
+    package static func mayChooseStoppingReplica(in model: SystemModel) -> Bool {
+        commands(in: model).contains { Version(of: $0) == .pausing } && Version(for: model) == .choosing
+    }
+
+    /// Whether the pods run the hook with a script other than the one that Rehearse writes for its version.
+    package static func isEdited(in model: SystemModel) -> Bool {
+        commands(in: model).contains { command in
+            guard let version = Version(of: command) else { return false }
+            let original = script(version, for: model).command(then: command.dropFirst(4).map { .string($0) })
+            guard case .list(let words) = original else { return true }
+            return statements(of: command[2]) != statements(of: words[2].text ?? "")
+        }
+    }
+
+    private static func commands(in model: SystemModel) -> [[String]] {
+        (model.kubernetes?.containers ?? []).compactMap { container in
+            if case .exec(let command)? = container.preStop { command } else { nil }
+        }
+    }
+
+    private static func statements(of script: String) -> [Substring] {
+        let lines = script.split(separator: "\n").map { $0.drop(while: \.isWhitespace) }
+        return lines.filter { !$0.isEmpty && !$0.hasPrefix("#") }
     }
 
     /// How long the server keeps running after its handover, s. The rest of the grace period must cover the handover
@@ -38,7 +85,14 @@ package enum FailoverHook {
     private static func availableSeconds(in model: SystemModel) -> Int {
         let deployment = model.kubernetes
         let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
-        return Int(grace) - Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
+        var stops = deployment?.stops ?? []
+        if commands(in: model).contains(where: { Version(of: $0) != nil }) {
+            // The pause of our own hook is replaced with its script.
+            for index in stops.indices {
+                stops[index].hook.removeAll { if case .sleep(_, afterFailover: true) = $0 { true } else { false } }
+            }
+        }
+        return Int(grace) - Int((stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
     }
 
     /// The YAML for the container in the StatefulSet's template, with its prerequisites.
@@ -48,37 +102,70 @@ package enum FailoverHook {
     }
 
     package static func change(for model: SystemModel) -> FileChange {
-        FileChange([.preStop(HookScript(marker: "handover v2", definition: script(for: model), function: "hand_over"))])
+        FileChange([.preStop(script(Version(for: model), for: model))])
     }
 
     /// The hook ends before the grace period does, even if the replica hangs or never takes over.
     ///
     /// A failure gives the pod a FailedPreStopHook event. Recent kubelets leave the hook's output out of that event,
     /// so the reason also goes to the container's log and to its termination message.
-    private static func script(for model: SystemModel) -> [String] {
+    private static func script(_ version: Version, for model: SystemModel) -> HookScript {
         let cli = RedisCLI(model)
-        let pause = pause(for: model)
-        // One iteration takes 0.1 s plus the time that redis-cli needs.
-        let turns = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
-        let redirecting = ["# Clients learn of the new master from this server.", "sleep \(pause)"]
-        let body =
-            [
-                "role=$(role)",
-                "[ \"$role\" != slave ] || exit 0",
-                "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
-                "replica=$(\(cli.call("INFO replication")) | tr -d '\\r' |",
-                "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
-                "[ -n \"$replica\" ] || fail 'no replica is in sync'",
-                "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
-                "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
-                "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] || break; sleep 0.1; done",
-                "[ \"$(role)\" = slave ] || fail 'the replica did not take over'",
-            ] + (pause > 0 ? redirecting : [])
-        return [
+        var body: [String] = [cli.loginLine].compactMap(\.self)
+        if version == .choosing {
+            body += [
+                "# A cluster ignores this setting. It tells the other pods' hooks that this server is stopping.",
+                "\(cli.call("CONFIG SET slave-priority 0")) >/dev/null",
+            ]
+        }
+        body += [
+            "role=$(role)",
+            "[ \"$role\" != slave ] || exit 0",
+            "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
+        ]
+        body += choiceOfReplica(version, cli)
+        body += [
+            "[ -n \"$replica\" ] || fail 'no replica is in sync'",
+            "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
+            "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
+        ]
+        body += waits(version, for: model)
+        let head: [String] = [
             "role() { \(cli.call("ROLE")) | head -n 1; }",
             "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",
             "hand_over() (",
-        ] + ([cli.loginLine].compactMap(\.self) + body).map { "  \($0)" } + [")"]
+        ]
+        let definition = head + body.map { "  \($0)" } + [")"]
+        return HookScript(marker: version.marker, definition: definition, function: "hand_over")
+    }
+
+    /// Sets `replica` to the options of redis-cli for a replica in sync. If all are stopping, it takes the first.
+    private static func choiceOfReplica(_ version: Version, _ cli: RedisCLI) -> [String] {
+        let info = "\(cli.call("INFO replication")) | tr -d '\\r' |"
+        let filter = "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p'"
+        guard version == .choosing else { return ["replica=$(\(info)", "\(filter) | head -n 1)"] }
+        return [
+            "replicas=$(\(info)",
+            "\(filter))",
+            "staying=$(echo \"$replicas\" | while read -r peer; do",
+            "  \(cli.call("INFO replication", for: .replica, peer: "$peer")) |",
+            "    grep -q '^slave_priority:[1-9]' && echo \"$peer\" && break",
+            "done)",
+            "replica=$(echo \"${staying:-$replicas}\" | head -n 1)",
+        ]
+    }
+
+    /// Waits for the handover, and then for the clients.
+    private static func waits(_ version: Version, for model: SystemModel) -> [String] {
+        // One iteration takes 0.1 s plus the time that redis-cli needs.
+        let turns = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
+        let loop = "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] ||"
+        let failure = "fail 'the replica did not take over'"
+        guard version != .withoutPause else { return ["\(loop) exit 0; sleep 0.1; done", failure] }
+        var lines: [String] = ["\(loop) break; sleep 0.1; done", "[ \"$(role)\" = slave ] || \(failure)"]
+        let pause = pause(for: model)
+        if pause > 0 { lines += ["# Clients learn of the new master from this server.", "sleep \(pause)"] }
+        return lines
     }
 }
 

@@ -117,7 +117,7 @@ struct PreStopHook {
         switch call.orders[0].map({ $0.lowercased() }) {
         case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
         case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
-        case ["bgsave"], ["cluster", "saveconfig"]: break
+        case ["bgsave"], ["cluster", "saveconfig"], ["config", "set", "slave-priority", "0"]: break
         // SAVE blocks the server, which no longer matters after a handover.
         case ["save"] where actions.contains(.awaitTakeover): break
         default: leave(command)

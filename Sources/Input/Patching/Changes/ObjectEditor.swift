@@ -25,7 +25,6 @@ struct ObjectEditor {
     }
 
     private let originals: EditableObjects
-    private let hasOutdatedHook: Bool
     private(set) var workloads: [Object]
     private(set) var configMaps: [Object]
     /// Objects from an earlier plan, which this one updates.
@@ -38,7 +37,6 @@ struct ObjectEditor {
 
     init(_ loaded: LoadedModel) {
         originals = loaded.editable
-        hasOutdatedHook = loaded.model.kubernetes?.stops.contains(where: \.hasOutdatedHook) ?? false
         workloads = originals.workloads.map { Object($0.node) }
         configMaps = originals.configMaps.map(Object.init)
         configuration = loaded.modelFiles.first { $0.path == loaded.editable.configuration }?.text
@@ -124,8 +122,8 @@ struct ObjectEditor {
             }
         }
         // An earlier version of our hook has the user's own command after `sh -c SCRIPT sh`.
-        if name == "preStop", hasOutdatedHook, command.count > 2,
-            command[2].text?.contains("\(hook.function)() (") == true
+        if name == "preStop", command.count > 2, let script = command[2].text,
+            script.contains("\(hook.function)() ("), script.contains("preStop: no handover")
         {
             command = Array(command.dropFirst(4))
         }
