@@ -48,6 +48,26 @@ struct ClientGateTests {
         #expect(result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(text), "\(result)")
     }
 
+    @Test("A pass says so if it rests on a sample", arguments: [(6, false), (7, true)])
+    func sample(workers: Int, isSample: Bool) throws {
+        let options =
+            "--no-advice --fail-on clients:10min --client jedis --set workers=\(workers) --set shards=7 -o json"
+        let result = try run(options, in: cluster())
+        #expect(result.status == 0 && result.output.contains("from a sample of 6") == isSample, "\(result)")
+    }
+
+    @Test("The gate does not blame the clients for the servers' downtime")
+    func serversAtFault() throws {
+        let scratch = try cluster()
+        let options = "--no-advice --fail-on clients:1s --client jedis -o json"
+        let slow = try run(options, in: scratch)
+        #expect(slow.status == 2 && slow.output.contains("The servers themselves are down"), "\(slow)")
+        try scratch.write("nodes.txt", ClusterDump.roles().replacing(" 0-5460", with: " 100-5460"))
+        let down = try run(options, in: scratch)
+        #expect(down.status == 2 && down.output.contains("the cluster is already down"), "\(down)")
+        #expect(!(slow.output + down.output).contains("For settings"))
+    }
+
     @Test(
         "A wrong limit is refused",
         arguments: [
@@ -66,6 +86,16 @@ struct ClientGateTests {
             "\"$REHEARSE\" '\(model)' --with hook --runs 2 --patch fix && cat fix/patches/*", in: scratch.url)
         #expect(result.output.contains("hook: Update the preStop hook"), "\(result)")
         #expect(result.output.ranges(of: "hand_over() (").count == 1 && result.output.contains("sleep 15"), "\(result)")
+        #expect(!result.output.contains("edits"), "\(result)")
+    }
+
+    @Test("An update says that it replaces the user's edits")
+    func editedHook() throws {
+        let scratch = try Scratch()
+        let model = Tool.package.appending(path: "Tests/FixedModels/gke-sessions/fixed").path
+        let edit = "cp -r '\(model)' model && sed -i 's/sleep 0.1;/sleep 0.2;/' model/cluster.yaml"
+        let result = try Tool.shell("\(edit) && \"$REHEARSE\" model --with hook --runs 2 -o json", in: scratch.url)
+        #expect(result.output.contains("(replaces your edits)"), "\(result)")
     }
 
     @Test("diff also judges the planned events after the change")

@@ -2,6 +2,7 @@ import Assessment
 import Clients
 import Requests
 import Results
+import Statistics
 import Studies
 import Survival
 import SystemModel
@@ -9,7 +10,7 @@ import Wording
 
 /// `--fail-on clients:LIMIT`: no client of a library in use waits longer than that in a planned event.
 struct ClientGate {
-    /// The most pods or workers that are simulated as the target of one kind of event.
+    /// The most workers whose drain is simulated.
     private static let maxTargets: Int = 6
 
     /// In ns.
@@ -27,6 +28,7 @@ struct ClientGate {
                 id: Gate.clientsID, cluster: state.model.name, verdict: verdict, found: found,
                 allowed: Phrase.setting(limit))
         }
+        guard !state.isDownAlready else { return condition(.failed, "the cluster is already down") }
         let doubt = named.isEmpty ? Self.doubt(about: state.model) : nil
         guard libraries.isKnown else { return condition(.undecided, "unknown: \(doubt ?? "the libraries in use")") }
         let waits = try waits(of: libraries.presets, assessment)
@@ -39,7 +41,7 @@ struct ClientGate {
         }
         guard tooSlow.isEmpty else {
             let clauses = tooSlow.map(\.clause).joined(separator: "; ")
-            return condition(.failed, "\(clauses). For settings, see rehearse clients")
+            return condition(.failed, "\(clauses). \(remedy(for: waits))")
         }
         let needs = Set(ClientEvent.plannedKinds.flatMap { state.verdict(of: $0).needs })
         let gaps = MissingEvidence.allCases.filter(needs.contains).map(evidence.gap)
@@ -50,8 +52,16 @@ struct ClientGate {
             return undecided
         }
         let isSample = ClientEvent.plannedKinds.contains { state.faults(of: $0).count > Self.maxTargets }
-        let sample = isSample ? " (from a sample of \(Self.maxTargets) pods or workers)" : ""
+        let sample = isSample ? " (from a sample of \(Self.maxTargets) workers)" : ""
         return condition(.passed, "in the slowest planned event, \(longest.clause)\(sample)")
+    }
+
+    /// No setting of a client helps while the servers refuse writes.
+    private func remedy(for waits: [Wait]) -> String {
+        guard let outage = waits.first(where: { $0.downtime > limit }) else {
+            return "For settings, see rehearse clients"
+        }
+        return "The servers themselves are down for too long in \(outage.kind.rawValue)"
     }
 
     /// Nil if only stand-ins are simulated.
@@ -82,6 +92,8 @@ struct ClientGate {
         let kind: FaultKind
         /// In ns.
         let time: Double
+        /// The servers' median downtime in the same event, ns.
+        let downtime: Double
 
         var clause: String {
             let predicate = time.isFinite ? "waits \(Phrase.duration(time))" : "is stuck"
@@ -102,7 +114,8 @@ struct ClientGate {
                 let event = ClientEvent(all[index * all.count / count], in: model)
                 let study = ClientStudy(model, event, clients: presets, effort.with(runCount: max(2, runs / count)))
                 guard study.isComplete else { throw Interrupted() }
-                waits += study.rows.map { Wait(client: $0.client.name, kind: kind, time: $0.worst) }
+                let downtime = study.downtime?.p50.value ?? 0
+                waits += study.rows.map { Wait(client: $0.client.name, kind: kind, time: $0.worst, downtime: downtime) }
             }
         }
         return waits
