@@ -5,7 +5,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
         package var resource: String
         package var file: String
 
-        package init(resource: String, file: String) { (self.resource, self.file) = (resource, file) }
+        package init(resource: String, file: String) {
+            self.resource = resource
+            self.file = file
+        }
 
         package var isCustomResource: Bool { resource.prefix { $0 != "/" }.count { $0 == "." } > 1 }
 
@@ -27,7 +30,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
         package var valuesFiles: [String]
 
         package init(name: String?, chart: String?, version: String? = nil, valuesFiles: [String]) {
-            (self.name, self.chart, self.version, self.valuesFiles) = (name, chart, version, valuesFiles)
+            self.name = name
+            self.chart = chart
+            self.version = version
+            self.valuesFiles = valuesFiles
         }
     }
 
@@ -38,7 +44,9 @@ package struct ObjectChange: Sendable, Equatable, Codable {
         package var digest: String
 
         package init(resource: String, field: String, digest: String) {
-            (self.resource, self.field, self.digest) = (resource, field, digest)
+            self.resource = resource
+            self.field = field
+            self.digest = digest
         }
     }
 

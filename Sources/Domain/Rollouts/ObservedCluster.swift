@@ -9,7 +9,8 @@ package struct CallFailure: Error, Sendable, Equatable, CustomStringConvertible 
     package var loadedBytes: Int64?
 
     package init(_ description: String, isFinal: Bool = false) {
-        (self.description, self.isFinal) = (description, isFinal)
+        self.description = description
+        self.isFinal = isFinal
     }
 }
 
@@ -22,7 +23,9 @@ package struct ObservedCluster: Sendable {
         package var reply: Result<ServerStatus, CallFailure>
 
         package init(name: String, pod: Pod?, reply: Result<ServerStatus, CallFailure>) {
-            (self.name, self.pod, self.reply) = (name, pod, reply)
+            self.name = name
+            self.pod = pod
+            self.reply = reply
         }
 
         package var status: ServerStatus? { if case .success(let status) = reply { status } else { nil } }
@@ -68,7 +71,10 @@ package struct ObservedCluster: Sendable {
         package var hasForeignTemplate: Bool = false
 
         package init(name: String, replicas: Int, strategy: String?, isCurrent: Bool) {
-            (self.name, self.replicas, self.strategy, self.isCurrent) = (name, replicas, strategy, isCurrent)
+            self.name = name
+            self.replicas = replicas
+            self.strategy = strategy
+            self.isCurrent = isCurrent
         }
     }
 
@@ -80,7 +86,10 @@ package struct ObservedCluster: Sendable {
         package var labels: [String: String] = [:]
 
         package init(name: String, zone: String?, isCordoned: Bool, isReady: Bool) {
-            (self.name, self.zone, self.isCordoned, self.isReady) = (name, zone, isCordoned, isReady)
+            self.name = name
+            self.zone = zone
+            self.isCordoned = isCordoned
+            self.isReady = isReady
         }
     }
 
@@ -92,7 +101,9 @@ package struct ObservedCluster: Sendable {
     package var inspections: [Inspection: Inspection.Result] = [:]
 
     package init(servers: [Server], workloads: [Workload] = [], workers: [Worker] = []) {
-        (self.servers, self.workloads, self.workers) = (servers, workloads, workers)
+        self.servers = servers
+        self.workloads = workloads
+        self.workers = workers
     }
 
     package subscript(name: String) -> Server? { servers.first { $0.name == name } }
@@ -108,7 +119,9 @@ package struct ServerStatus: Sendable {
         package var isReachable: Bool
 
         package init(id: NodeName, master: NodeName?, isReachable: Bool) {
-            (self.id, self.master, self.isReachable) = (id, master, isReachable)
+            self.id = id
+            self.master = master
+            self.isReachable = isReachable
         }
     }
 
@@ -139,7 +152,10 @@ package struct ServerStatus: Sendable {
     package var settings: [String: String] = [:]
 
     package init(id: NodeName, master: NodeName?, slots: [ClosedRange<Int>], peers: [Peer]) {
-        (self.id, self.master, self.slots, self.peers) = (id, master, slots, peers)
+        self.id = id
+        self.master = master
+        self.slots = slots
+        self.peers = peers
     }
 
     package var isMigrating: Bool { contents.hasAtomicMigration || !contents.openSlots.isEmpty }

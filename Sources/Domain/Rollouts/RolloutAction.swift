@@ -59,7 +59,8 @@ extension RolloutAction {
         switch self {
         case .handOver(let from, let to):
             // In this order, the writes between the two reads don't count as lag.
-            let (master, replica) = (try status(from), try status(to))
+            let master = try status(from)
+            let replica = try status(to)
             guard master.ownsSlots, replica.master == master.id, replica.isInSync else {
                 return "\(to) is not in sync with \(from)"
             }

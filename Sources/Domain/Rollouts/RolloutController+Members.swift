@@ -63,7 +63,8 @@ extension RolloutController {
         for server in leaving {
             guard let role = roles[server], role.isMaster else { continue }
             guard let next = staying(role.shard).first else { return .stop("no server is left to succeed \(server)") }
-            (roles[server], roles[next]) = (roles[next], role)
+            roles[server] = roles[next]
+            roles[next] = role
         }
         progress.roles = roles
         return reachRoles()
@@ -81,7 +82,10 @@ extension RolloutController {
         if let left = leaving.first(where: { cluster[$0]?.pod != nil }) { return .wait("\(left) still exists") }
         progress.removed = Set(progress.removed + leaving).sorted()
         progress.introduced.removeAll(where: leaving.contains)
-        for server in leaving { (progress.roles[server], progress.barredReplicas[server]) = (nil, nil) }
+        for server in leaving {
+            progress.roles[server] = nil
+            progress.barredReplicas[server] = nil
+        }
         for server in leaving { forgetDifferences(of: server) }
         let ids = leaving.compactMap { progress.nodeIDs[$0].flatMap(NodeName.init) }
         return awaitAnswers() ?? ids.compactMap(forget).first

@@ -133,7 +133,8 @@ extension RolloutController {
 
     /// Runs before every step, because a run that stops takes its cordons back.
     mutating func adjustCordons() -> RolloutDecision? {
-        let (avoided, cordoned) = (progress.avoidedWorkers, cluster.workers.filter(\.isCordoned).map(\.name))
+        let avoided = progress.avoidedWorkers
+        let cordoned = cluster.workers.filter(\.isCordoned).map(\.name)
         progress.cordoned.removeAll { !avoided.contains($0) && !cordoned.contains($0) }
         let needless = progress.cordoned.filter { !avoided.contains($0) }
         guard needless.isEmpty else { return .perform(.cordon(needless, false)) }

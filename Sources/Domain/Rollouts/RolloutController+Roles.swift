@@ -37,14 +37,16 @@ extension RolloutController {
     mutating func secureLayout(coversZones: Bool, keepsShards: Bool) -> RolloutDecision? {
         if let decision = reachRoles() { return decision }
         let layout = RoleLayout(cluster, coversZones: coversZones).secured(keepsShards: keepsShards)
-        (progress.roles, progress.isLayoutUnsafe) = (layout.roles, !layout.isSafe)
+        progress.roles = layout.roles
+        progress.isLayoutUnsafe = !layout.isSafe
         return reachRoles()
     }
 
     /// Waits for a healthy cluster. Servers for which no role is intended yet then keep the one they have.
     mutating func adoptRoles() -> RolloutDecision? {
         if let decision = awaitHealth() { return decision }
-        let (actual, keepsMasters) = (cluster.roles, progress.roles.isEmpty)
+        let actual = cluster.roles
+        let keepsMasters = progress.roles.isEmpty
         guard keepsMasters || Set(actual.values.map(\.shard)) == Set(progress.roles.values.map(\.shard)) else {
             return .stop("slots have moved to other shards since the rollout began")
         }

@@ -71,7 +71,8 @@ extension RolloutController {
             return decision
         }
         // Roles name a shard by its first slot, so they are adopted again afterwards.
-        (progress.roles, lastActivity) = ([:], nil)
+        progress.roles = [:]
+        lastActivity = nil
         progress.move = SlotMove(source: .init(source), target: .init(target), count: count, method: method)
         return .perform(.moveSlots(slots, from: source.master, to: target.master, method))
     }

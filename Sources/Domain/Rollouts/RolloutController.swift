@@ -35,7 +35,8 @@ package struct RolloutController: Sendable {
     var disabledSafeguard: Safeguard?
 
     package init(_ plan: RolloutPlan, progress: RolloutProgress) {
-        (self.plan, self.progress) = (plan, progress)
+        self.plan = plan
+        self.progress = progress
         sections = progress.isUndoing ? plan.wayBack(after: progress) : plan.sections
         steps = sections.flatMap(\.steps)
     }
@@ -64,7 +65,8 @@ package struct RolloutController: Sendable {
     }
 
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
-        (cluster, now) = (observed, time)
+        cluster = observed
+        now = time
         noteChangedRoles()
         noteArrivals()
         recordObservation()
@@ -87,7 +89,8 @@ package struct RolloutController: Sendable {
                 noteDeparture(of: server)
                 return decision
             }
-            (progress.step, lastSuccess) = (progress.step + 1, nil)
+            progress.step = progress.step + 1
+            lastSuccess = nil
         }
         progress.isFinished = true
         return .done
@@ -98,7 +101,9 @@ package struct RolloutController: Sendable {
     /// How a cluster differs from the state in which the finished rollout left it; nil if it does not.
     package func drift(of observed: ObservedCluster, at time: Double) -> String? {
         var check = self
-        (check.progress.step, check.progress.elections, check.progress.demotions) = (steps.count - 1, [:], [:])
+        check.progress.step = steps.count - 1
+        check.progress.elections = [:]
+        check.progress.demotions = [:]
         check.progress.masters = observed.roles.filter(\.value.isMaster).keys.sorted()
         switch check.next(after: observed, at: time) {
         case .done: return nil

@@ -26,7 +26,10 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         package var title: String
         package var steps: [RolloutStep]
 
-        package init(_ title: String, _ steps: [RolloutStep]) { (self.title, self.steps) = (title, steps) }
+        package init(_ title: String, _ steps: [RolloutStep]) {
+            self.title = title
+            self.steps = steps
+        }
     }
 
     /// The change of the claims that one template of a StatefulSet has created.
@@ -121,7 +124,8 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var forecastOptions: [String] = []
 
     package init(servers: [Server], nodeTimeout: Double, sections: [Section]) {
-        (self.servers, self.nodeTimeout) = (servers, nodeTimeout)
+        self.servers = servers
+        self.nodeTimeout = nodeTimeout
         self.sections = sections.filter { !$0.steps.isEmpty }
     }
 
@@ -196,7 +200,10 @@ package struct RolloutCost: Sendable, Equatable, Codable {
     package var clients: [Wait]?
 
     package init(seconds: Double, downtime: Double, losesKeys: Bool, failure: String?) {
-        (self.seconds, self.downtime, self.losesKeys, self.failure) = (seconds, downtime, losesKeys, failure)
+        self.seconds = seconds
+        self.downtime = downtime
+        self.losesKeys = losesKeys
+        self.failure = failure
     }
 }
 
@@ -227,6 +234,8 @@ package struct KubernetesTarget: Sendable, Equatable, Codable {
     }
 
     package init(client: [String], clusterManager: [String], port: Int) {
-        (self.client, self.clusterManager, self.port) = (client, clusterManager, port)
+        self.client = client
+        self.clusterManager = clusterManager
+        self.port = port
     }
 }

@@ -107,16 +107,26 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
             proofs = nil
             audit = nil
         }
-        (step, isUndoing, isFinished, isLayoutUnsafe, avoidedWorkers) = (0, true, false, false, [])
+        step = 0
+        isUndoing = true
+        isFinished = false
+        isLayoutUnsafe = false
+        avoidedWorkers = []
         // Until the pods are healthy again, any roles will do.
-        (roles, draining) = ([:], [])
+        roles = [:]
+        draining = []
     }
 
     /// Gives up an unfinished undo, and begins the plan again.
     package mutating func abandonUndo() {
         guard isUndoing else { return }
-        (step, isUndoing, isRepeating, roles, joined) = (0, false, true, original.roles, [])
-        (draining, removed) = ([], [])
+        step = 0
+        isUndoing = false
+        isRepeating = true
+        roles = original.roles
+        joined = []
+        draining = []
+        removed = []
         // Slots have moved, so the original roles name other shards.
         if !introduced.isEmpty { roles = [:] }
     }

@@ -58,7 +58,10 @@ package struct RolloutRunner {
 
     /// - Parameter patience: the longest wait for any one condition, s.
     package init(_ controller: RolloutController, driver: any RolloutDriver, patience: Double = defaultPatience) {
-        (self.controller, self.driver, self.patience, lastAdvance) = (controller, driver, patience, driver.now)
+        self.controller = controller
+        self.driver = driver
+        self.patience = patience
+        lastAdvance = driver.now
         reportedSection = controller.section - 1
     }
 
@@ -129,7 +132,8 @@ package struct RolloutRunner {
         if case .wait = decision { saved?.audit = advanced.progress.audit }
         let needsSaving = advanced.progress != saved
         if needsSaving { try driver.save(advanced.progress) }
-        (controller, saved) = (advanced, advanced.progress)
+        controller = advanced
+        saved = advanced.progress
         if isNewStep { lastAdvance = driver.now }
         while reportedSection < controller.section {
             reportedSection += 1
@@ -168,7 +172,9 @@ package struct RolloutRunner {
         }
         controller.succeeded(action)
         resyncRecords = [:]
-        (count.successes, count.lastSuccess, lastAdvance) = (count.successes + 1, driver.now, driver.now)
+        count.successes = count.successes + 1
+        count.lastSuccess = driver.now
+        lastAdvance = driver.now
     }
 
     /// A replica that is in sync, with its old master or its new one, must be able to take over until the next run.

@@ -6,7 +6,10 @@ package enum RolloutStep: Sendable, Hashable, Codable {
         package var replica: String
         package var master: String
 
-        package init(replica: String, master: String) { (self.replica, self.master) = (replica, master) }
+        package init(replica: String, master: String) {
+            self.replica = replica
+            self.master = master
+        }
     }
 
     /// The planned location and role of a server in a new cluster. `master` is the index of a seat.
@@ -16,7 +19,9 @@ package enum RolloutStep: Sendable, Hashable, Codable {
         package var master: Int
 
         package init(zone: Int, worker: Int, master: Int) {
-            (self.zone, self.worker, self.master) = (zone, worker, master)
+            self.zone = zone
+            self.worker = worker
+            self.master = master
         }
     }
 

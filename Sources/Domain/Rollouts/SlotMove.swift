@@ -65,8 +65,12 @@ struct SlotMove: Sendable, Equatable, Codable {
 
         init(_ shard: ObservedShard) {
             let contents = shard.status.contents
-            (servers, master, slots) = (shard.servers, shard.master, shard.slotCount)
-            (keys, expiredKeys, evictedKeys) = (contents.keys, contents.expiredKeys, contents.evictedKeys)
+            servers = shard.servers
+            master = shard.master
+            slots = shard.slotCount
+            keys = contents.keys
+            expiredKeys = contents.expiredKeys
+            evictedKeys = contents.evictedKeys
         }
 
         fileprivate func evictions(until now: Side) -> Int64 {
@@ -92,7 +96,8 @@ struct SlotMove: Sendable, Equatable, Codable {
     func loss(source rest: Side?, target now: Side) -> String? {
         let evicted = target.evictions(until: now)
         if evicted > 0 { return "\(now.master) has evicted \(evicted) keys while it took slots; give it more memory" }
-        let (left, arrived) = (-source.gain(until: rest), target.gain(until: now))
+        let left = -source.gain(until: rest)
+        let arrived = target.gain(until: now)
         // The successor of a target may lack the last keys that were moved.
         guard left - arrived > (now.master == target.master ? max(100, left / 10) : 0) else { return nil }
         return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
@@ -112,7 +117,9 @@ struct ObservedShard {
     init?(of server: ObservedCluster.Server, in cluster: ObservedCluster) {
         guard let status = server.status, status.master == nil else { return nil }
         let all = [server] + cluster.servers.filter { $0.status?.master == status.id }
-        (master, self.status, servers) = (server.name, status, all.map(\.name))
+        master = server.name
+        self.status = status
+        servers = all.map(\.name)
         let limits = all.flatMap { [$0.status?.contents.maxmemory, $0.pod?.memoryLimit.wanted] }
         capacity = limits.compactMap(\.self).min().map { Int64(Double($0) * RolloutPlan.fullestTarget) }
     }

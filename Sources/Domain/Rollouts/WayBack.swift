@@ -11,7 +11,8 @@ extension RolloutPlan {
         }
         var roles: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
         if movesSlots {
-            let (added, shards) = (servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
+            let added = servers.filter(\.isNew).map(\.name)
+            let shards = original.roles.values.count(where: \.isMaster)
             roles = [.drainShards(keeping: shards, leaving: added), .spreadServers(without: added)]
         }
         roles += original.replicas.sorted(by: <).map { .shrink(workload: $0.key, replicas: $0.value) }
@@ -71,7 +72,8 @@ extension RolloutProgress {
         if let reason = plan.oneWay, hasStartedNewPod || hasBegunChange && cluster.hasStartedRollout {
             return "a new server has started, and \(reason)"
         }
-        let (added, shards) = (plan.servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
+        let added = plan.servers.filter(\.isNew).map(\.name)
+        let shards = original.roles.values.count(where: \.isMaster)
         let share = plan.movesSlots ? Double(shards) / Double(max(1, cluster.shards.count)) : 1
         if let overflow = cluster.overflow(beyond: plan.oldRoom.map { $0 * share }) { return overflow }
         if plan.movesSlots, let shortage = cluster.shortage(keeping: shards, leaving: added) { return shortage }

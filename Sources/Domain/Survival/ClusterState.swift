@@ -53,7 +53,8 @@ package final class ClusterState: Sendable {
         let placement: [String?]?
         switch model.deployment {
         case .processes(let processes):
-            (workers, usableWorkers) = (processes.hosts, processes.hosts)
+            workers = processes.hosts
+            usableWorkers = processes.hosts
             placement = processes.placement.map { processes.hosts[$0] }
         case .kubernetes(let kubernetes):
             placement = kubernetes.placement
@@ -62,13 +63,15 @@ package final class ClusterState: Sendable {
             let inUse = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
             workers = kubernetes.objects.nodes.map(\.name).filter(inUse.contains)
         }
-        (zones, domains) = (model.zones, model.faultDomains)
+        zones = model.zones
+        domains = model.faultDomains
         situations = Situations(model)
         placementRules = evidence.placement == .unknown ? PlacementRules(model) : nil
         let zoneNames = Dictionary(zones.flatMap { zone in zone.workers.map { ($0, zone.name) } }) { first, _ in first
         }
         servers = (0..<model.shape.nodes).map { number in
-            let (record, worker) = (model.servers[number], placement?[number])
+            let record = model.servers[number]
+            let worker = placement?[number]
             let zone = worker.flatMap { zoneNames[$0] }
             let role = model.shape.master(of: number).map { Role.replica(of: model.name(ofProcess: $0)) } ?? .master
             return Server(

@@ -35,7 +35,11 @@ package struct FaultFacts: Sendable {
     package let rate: EventRate.Cause?
 
     fileprivate init(_ subject: String, _ verb: String, _ traits: Traits, cost: Int, rate: EventRate.Cause? = nil) {
-        (self.subject, self.verb, self.traits, relativeCost, self.rate) = (subject, verb, traits, cost, rate)
+        self.subject = subject
+        self.verb = verb
+        self.traits = traits
+        relativeCost = cost
+        self.rate = rate
     }
 }
 

@@ -13,7 +13,8 @@ extension ClusterState {
     /// The harm that remains if replicas need no votes to take over.
     func harmToShards(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         var harms: [Harm] = []
-        var (orphans, spares) = (0, 0)
+        var orphans = 0
+        var spares = 0
         for (number, shard) in situation.shards.enumerated() {
             let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
             let candidates = candidates(of: shard, in: situation, isLost)
@@ -27,7 +28,8 @@ extension ClusterState {
             if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: number, isLost)) {
                 harms.append(.writesRefused)
             }
-            let (replicas, needed) = (members.count - 1, candidates.map(replicasNeeded).max() ?? 0)
+            let replicas = members.count - 1
+            let needed = candidates.map(replicasNeeded).max() ?? 0
             if replicas == 0, needed == 1, shard.count > 1 {
                 orphans += 1
             } else if replicas < needed {

@@ -49,7 +49,8 @@ final class Prompts {
     private var answers: [String: String]
 
     init(_ terminal: any ApplyTerminal, variables: [String: String]) {
-        (self.terminal, answers) = (terminal, variables.filter { !$0.value.isEmpty })
+        self.terminal = terminal
+        answers = variables.filter { !$0.value.isEmpty }
     }
 
     func value(of variable: String, _ prompt: String) throws(CallFailure) -> String {

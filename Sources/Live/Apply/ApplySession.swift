@@ -24,7 +24,8 @@ package struct ApplySession {
         do { folder = try PlanFolder(request.folder, isRecovery: request.isRecovery) } catch {
             throw ModelError([error])
         }
-        (self.request, prompts) = (request, Prompts(terminal, variables: request.variables))
+        self.request = request
+        prompts = Prompts(terminal, variables: request.variables)
     }
 
     package var isForKubernetes: Bool { plan.kubernetes != nil }

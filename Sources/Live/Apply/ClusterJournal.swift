@@ -21,7 +21,8 @@ final class ClusterJournal: Journal {
 
     init(_ client: KubernetesClient, cluster: String, isRecovery: Bool, terminal: any ApplyTerminal) {
         self.terminal = terminal
-        (self.client, name) = (client, ObjectName(resource: "configmap/rehearse-apply-\(cluster)"))
+        self.client = client
+        name = ObjectName(resource: "configmap/rehearse-apply-\(cluster)")
         (key, lease) = (isRecovery ? "recovery" : "rollout", Lease(client: client, name: name))
     }
 
@@ -121,7 +122,10 @@ private final class Lease: Sendable {
     private let lastRenewal = Atomic<Int>(0)
     private let stop = DispatchSemaphore(value: 0)
 
-    init(client: KubernetesClient, name: ObjectName) { (self.client, self.name) = (client, name) }
+    init(client: KubernetesClient, name: ObjectName) {
+        self.client = client
+        self.name = name
+    }
 
     var isFresh: Bool { Double(Self.now - lastRenewal.load(ordering: .relaxed)) < Self.seconds / 2 }
 

@@ -13,7 +13,10 @@ final class DirectServers: ServerConnection {
 
     private static let clientName = "rehearse-apply"
 
-    init(_ request: ApplyRequest, _ prompts: Prompts) { (self.request, self.prompts) = (request, prompts) }
+    init(_ request: ApplyRequest, _ prompts: Prompts) {
+        self.request = request
+        self.prompts = prompts
+    }
 
     func address(of server: String) throws(CallFailure) -> ServerAddress {
         if server.contains(":"), let address = ServerAddress(server) { return address }

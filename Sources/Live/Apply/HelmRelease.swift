@@ -35,7 +35,10 @@ final class HelmRelease {
         guard client.options.cluster == nil else {
             throw CallFailure("Helm has no option --cluster; use --context", isFinal: true)
         }
-        (self.spec, self.folder, self.client, self.prompts) = (spec, folder, client, prompts)
+        self.spec = spec
+        self.folder = folder
+        self.client = client
+        self.prompts = prompts
         self.request = request
         name =
             if let known = spec.name { known } else { try prompts.value(of: "RELEASE", "the name of the Helm release") }

@@ -52,7 +52,10 @@ final class FileJournal: Journal {
     private var contents: Data?
     private var folder: Int32 = -1
 
-    init(path: String, servers: DirectServers) { (location, self.servers) = (path, servers) }
+    init(path: String, servers: DirectServers) {
+        location = path
+        self.servers = servers
+    }
 
     func read() throws(CallFailure) -> ApplyRecord? {
         guard FileManager.default.fileExists(atPath: location) else { return nil }

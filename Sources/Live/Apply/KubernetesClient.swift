@@ -63,7 +63,8 @@ struct KubernetesClient: Sendable {
         if let name, context == nil {
             throw CallFailure("kubectl has no context \(name); choose one with --context", isFinal: true)
         }
-        (self.options, self.timeout) = (options, timeout)
+        self.options = options
+        self.timeout = timeout
         self.options.context = name
         let file = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
         let usual = context == nil ? try? String(contentsOfFile: file, encoding: .utf8) : context?["namespace"]?.text

@@ -21,7 +21,10 @@ final class KubernetesCluster: ServerConnection {
     private static let maxSessions = 200
 
     init(_ plan: RolloutPlan, _ target: KubernetesTarget, _ client: KubernetesClient, patience: Double) {
-        (self.plan, self.target, self.client, self.patience) = (plan, target, client, patience)
+        self.plan = plan
+        self.target = target
+        self.client = client
+        self.patience = patience
     }
 
     /// Checks the permissions for the steps. Those for the changed objects are checked by a dry run.
@@ -161,7 +164,8 @@ final class KubernetesCluster: ServerConnection {
     /// The arguments of kubectl, up to the command in the container.
     private func exec(in server: String) throws(CallFailure) -> [String] {
         guard let pod = pods[server] else { throw CallFailure("its pod does not exist") }
-        let (name, container) = (pod.text("metadata", "name") ?? server, containerName(of: server))
+        let name = pod.text("metadata", "name") ?? server
+        let container = containerName(of: server)
         let state = Self.container(container, in: pod[at: ["status", "containerStatuses"]])?["state"]
         guard state?["running"] != nil else {
             let cause = state?.entries?.first?.value.text("reason") ?? pod.text("status", "phase") ?? "not running"

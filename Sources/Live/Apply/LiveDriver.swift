@@ -33,9 +33,9 @@ final class LiveDriver: RolloutDriver {
                 throw CallFailure("this plan is for servers without Kubernetes; leave out the options for kubectl")
             }
             let direct = DirectServers(request, prompts)
-            (servers, journal, kubernetes) = (
-                direct, FileJournal(path: folder.file + ".progress", servers: direct), nil
-            )
+            servers = direct
+            journal = FileJournal(path: folder.file + ".progress", servers: direct)
+            kubernetes = nil
             return
         }
         var options = request.kubectl
@@ -51,7 +51,8 @@ final class LiveDriver: RolloutDriver {
         let client = try KubernetesClient(options, timeout: request.callTimeout)
         let cluster = KubernetesCluster(plan, target, client, patience: request.patience)
         let name = plan.workloads.first?.split(separator: "/").last ?? "release"
-        (servers, kubernetes) = (cluster, cluster)
+        servers = cluster
+        kubernetes = cluster
         journal = ClusterJournal(
             client, cluster: String(name), isRecovery: request.isRecovery, terminal: prompts.terminal)
     }

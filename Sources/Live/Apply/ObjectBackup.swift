@@ -55,8 +55,11 @@ struct FieldBackup: Codable {
     }
 
     private init(_ path: [String], _ old: String, _ new: String) throws(CallFailure) {
-        (self.path, oldDigest, newDigest) = (path, Self.digest(old), Self.digest(new))
-        let (source, arguments) = (Self.arguments(new), Self.arguments(old))
+        self.path = path
+        oldDigest = Self.digest(old)
+        newDigest = Self.digest(new)
+        let source = Self.arguments(new)
+        let arguments = Self.arguments(old)
         let positions = Dictionary(grouping: source.indices) { source[$0] }
         var index = 0
         while index < arguments.count {

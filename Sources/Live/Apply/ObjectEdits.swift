@@ -14,7 +14,8 @@ struct ObjectEdit {
 
     /// The rollout itself sets a StatefulSet's strategy and size, and the API server sets the other fields here.
     init(from old: Fragment?, to new: Fragment) {
-        (self.old, self.new) = (old, new)
+        self.old = old
+        self.new = new
         guard let old else { return }
         let ofRollout = old.text("kind") == "StatefulSet" ? [["spec", "updateStrategy"], ["spec", "replicas"]] : []
         for path in ofRollout + [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]] {

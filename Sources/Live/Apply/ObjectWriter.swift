@@ -23,7 +23,9 @@ final class ObjectWriter {
     init(
         _ change: ObjectChange, in folder: PlanFolder, client: KubernetesClient, request: ApplyRequest, prompts: Prompts
     ) throws(CallFailure) {
-        (self.client, plan, self.change) = (client, folder.plan, change)
+        self.client = client
+        plan = folder.plan
+        self.change = change
         copies = ConfigMapCopies(plan: folder.plan, client: client)
         isInstalled = change.isInstallation && request.variables["INSTALLED"] == "yes"
         var objects = try change.manifests.map(folder.text).map(client.parse).flatMap(\.self)

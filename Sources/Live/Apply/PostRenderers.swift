@@ -62,7 +62,8 @@ struct PostRenderers {
         throws(CallFailure) -> String
     {
         let manager = FileManager.default
-        var (folders, workloads) = ([own, earlier].compactMap(\.self), [String]())
+        var folders = [own, earlier].compactMap(\.self)
+        var workloads = [String]()
         switch variant {
         case .planned: break
         case .holding(let names): workloads = names
