@@ -1,4 +1,5 @@
 import RedisCluster
+import SystemModel
 import Wording
 
 /// The place of a server in the cluster. A shard is named by its first slot, which a failover does not change.
@@ -14,7 +15,7 @@ extension ObservedCluster {
         for case let status? in servers.lazy.map(\.status) { shards[status.id] = status.slots.map(\.lowerBound).min() }
         var roles: [String: ShardRole] = [:]
         for server in servers {
-            guard let status = server.status, let shard = shards[status.master ?? status.id] else { continue }
+            guard let status = server.status, let shard = shards[status.shardMasterID] else { continue }
             roles[server.name] = ShardRole(shard: shard, isMaster: status.master == nil)
         }
         return roles
@@ -62,19 +63,20 @@ extension ObservedCluster {
     /// The masters that answer own all slots, and accept writes.
     var isWritable: Bool {
         let masters = servers.compactMap(\.status).filter { $0.ownsSlots && $0.isClusterOK }
-        return masters.flatMap(\.slots).reduce(0) { $0 + $1.count } == 16384
+        return masters.flatMap(\.slots).reduce(0) { $0 + $1.count } == SlotLayout.slotCount
     }
 }
 
 extension ObservedCluster.Server {
     /// Why it gave no answer; nil if it did.
-    var silence: String? {
+    var noAnswerReason: String? {
         if case .failure(let failure) = reply { "\(name) does not answer: \(failure)" } else { nil }
     }
 
+    /// Why it is not healthy, by its own pod and reply; nil if it is.
     var problem: String? {
         if pod?.isTerminating == true { return "\(name) is terminating" }
-        guard let status else { return silence }
+        guard let status else { return noAnswerReason }
         if !status.isClusterOK { return "cluster_state is not ok on \(name)" }
         if status.master != nil, !status.isInSync { return "\(name) is not in sync with its master" }
         if status.isMigrating { return "\(name) has an open slot migration" }
@@ -101,17 +103,17 @@ extension RolloutPlan {
             let count = planned.count { $0.workload == name }
             let found = cluster.workloads.first { $0.name == name }
             guard count > 0, found?.replicas != count else { continue }
-            return found.map { "\(name) has \($0.replicas) replicas, and the plan is for \(count)" }
-                ?? "\(name) does not exist in this namespace"
+            guard let found else { return "\(name) does not exist in this namespace" }
+            return "\(name) has \(found.replicas) replicas, and the plan is for \(count)"
         }
         guard unverifiable == nil else { return nil }
-        let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { $1 }.compactMapValues(\.self)
+        let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { _, last in last }.compactMapValues(\.self)
         if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
         let found = planned.compactMap { cluster[$0.name] }
         if found.allSatisfy({ $0.status == nil }), precondition != .none || change != nil,
-            let silence = found.first?.silence
+            let noAnswerReason = found.first?.noAnswerReason
         {
-            return "no server answers, so check the address, the password and TLS: \(silence)"
+            return "no server answers, so check the address, the password and TLS: \(noAnswerReason)"
         }
         switch precondition {
         case .none: return nil
@@ -134,7 +136,7 @@ extension RolloutPlan {
         }
         let changed = planned.first { server in
             guard let master = server.master, let status = cluster[server.name]?.status else { return false }
-            return cluster[master]?.status?.id != status.master ?? status.id
+            return cluster[master]?.status?.id != status.shardMasterID
         }
         guard let changed, steps.contains(where: \.assumesRoles) else { return nil }
         return "the role of \(changed.name) has changed since the plan was made; make a new plan"

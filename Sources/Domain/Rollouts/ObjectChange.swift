@@ -10,6 +10,7 @@ package struct ObjectChange: Sendable, Equatable, Codable {
             self.file = file
         }
 
+        /// Its API group is a domain name, as in `rediscluster.example.com/cache`.
         package var isCustomResource: Bool { resource.prefix { $0 != "/" }.count { $0 == "." } > 1 }
 
         package var isGeneratedConfigMap: Bool {

@@ -160,9 +160,12 @@ package struct ServerStatus: Sendable {
 
     package var isMigrating: Bool { contents.hasAtomicMigration || !contents.openSlots.isEmpty }
 
+    /// The node ID of its master, or its own if it is a master.
+    var shardMasterID: NodeName { master ?? id }
+
     var hasKeys: Bool { contents.keys > 0 }
     /// For a server that has started empty: a full resync has ended, even if its master has died since.
-    var hasReceivedData: Bool { isInSync || ownsSlots || master != nil && hasKeys }
+    var hasReceivedData: Bool { isInSync || ownsSlots || (master != nil && hasKeys) }
 
     package var ownsSlots: Bool { !slots.isEmpty }
 

@@ -26,10 +26,11 @@ struct RoleLayout {
         let servers = cluster.servers.filter { roles[$0.name] != nil }
         names = servers.map(\.name)
         shards = Set(roles.values.map(\.shard)).sorted()
+        func indices(with role: ShardRole) -> [Int] { servers.indices.filter { roles[servers[$0].name] == role } }
         let members = shards.map { shard in
-            [true, false].flatMap { isMaster in
-                servers.indices.filter { roles[servers[$0].name] == ShardRole(shard: shard, isMaster: isMaster) }
-            }
+            let masters = indices(with: ShardRole(shard: shard, isMaster: true))
+            let replicas = indices(with: ShardRole(shard: shard, isMaster: false))
+            return masters + replicas
         }
         situation = Situation(workers: servers.map { $0.pod?.worker }, shards: members)
     }

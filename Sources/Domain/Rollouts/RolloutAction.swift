@@ -20,6 +20,7 @@ package enum RolloutAction: Sendable, Hashable {
         case always
     }
 
+    /// Shows a note.
     case tell(String)
     /// Waits until a person confirms a manual step.
     case ask(String, details: [String])
@@ -38,6 +39,7 @@ package enum RolloutAction: Sendable, Hashable {
     case deletePod(String, if: DeletionCondition)
     case resize(String, request: String, limit: String)
     case expandClaims(of: String)
+    /// False uncordons the workers.
     case cordon([String], Bool)
     case scale(String, replicas: Int)
     case scaleResource(String, patch: String)
@@ -64,7 +66,9 @@ extension RolloutAction {
             guard master.ownsSlots, replica.master == master.id, replica.isInSync else {
                 return "\(to) is not in sync with \(from)"
             }
-            return master.offset - replica.offset > Self.maxLag ? "\(to) is more than 1 MiB behind \(from)" : nil
+            let lag = master.offset - replica.offset
+            guard lag <= Self.maxLag else { return "\(to) is more than 1 MiB behind \(from)" }
+            return nil
         case .deletePod(let server, if: .inSync):
             // If its master has just died, it may have the only copy of the shard.
             return try status(server).isInSync ? nil : "\(server) is no longer a replica in sync"

@@ -48,7 +48,10 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         guard keysBefore == nil else { return }
         keysBefore = keysAfter
         hadOpenSlot = masters.contains(where: \.isMigrating)
-        wasFull = masters.contains { $0.usedMemory >= ($0.contents.maxmemory ?? .max) / 10 * 9 }
+        wasFull = masters.contains { master in
+            let ninetyPercent = (master.contents.maxmemory ?? .max) / 10 * 9
+            return master.usedMemory >= ninetyPercent
+        }
     }
 
     private mutating func record(_ status: ServerStatus, of name: String, controlsRoles: Bool) {
@@ -61,7 +64,9 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         guard let old = samples[name] else { return }
         let hasRestarted = old.runID != new.runID
         func growth(_ counter: (Sample) -> Int64) -> Int64 {
-            hasRestarted || counter(new) < counter(old) ? counter(new) : counter(new) - counter(old)
+            let wasReset = hasRestarted || counter(new) < counter(old)
+            if wasReset { return counter(new) }
+            return counter(new) - counter(old)
         }
         evictedKeys += growth(\.evicted)
         if old.ownsSlots || new.ownsSlots {
@@ -73,7 +78,9 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
             noticedLosses.append("the master \(name) restarted with \(contents.keys) of its \(keys) keys")
         }
         if old.isReplica, new.isReplica, !hasRestarted { new.handovers = old.handovers }
-        guard controlsRoles, new.ownsSlots, old.isReplica || old.ownsSlots && hasRestarted else { return }
+        let wasPromoted = old.isReplica && new.ownsSlots
+        let hasRestartedAsMaster = hasRestarted && old.ownsSlots && new.ownsSlots
+        guard controlsRoles, wasPromoted || hasRestartedAsMaster else { return }
         if expectedMaster == name {
             expectedMaster = nil
         } else if old.ownsSlots {
@@ -92,7 +99,8 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         guard let keysBefore, let keysAfter else { return nil }
         let missing = keysBefore - keysAfter - expiredKeys - evictedKeys
         // One command may delete several keys, and the servers are not read at the same instant.
-        let margin = hadOpenSlot || removals + expiredKeys + evictedKeys > 0 ? max(100, keysBefore / 100) : 0
+        let isCountInexact = hadOpenSlot || removals + expiredKeys + evictedKeys > 0
+        let margin = isCountInexact ? max(100, keysBefore / 100) : 0
         guard missing > removals + margin else { return nil }
         return "the cluster has \(Phrase.count(Int(missing), "key")) fewer than expiry and eviction explain, and "
             + "clients ran \(Phrase.count(Int(removals), "command")) that can delete one"

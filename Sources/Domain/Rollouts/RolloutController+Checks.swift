@@ -27,7 +27,7 @@ extension RolloutController {
     mutating func recordObservation() {
         guard !progress.isFinished else { return }
         if progress.proofs == nil {
-            // A Rehearse that compared no servers may have begun this rollout.
+            // An older version, which compared no servers, may have begun this rollout. Its new pods are not trusted.
             let isHalfway = progress.hasBegunChange && cluster.hasStartedRollout
             for server in members where !isHalfway || server.pod?.isOutdated == true {
                 proofs.trusted[server.name] = server.status?.runID
@@ -61,7 +61,7 @@ extension RolloutController {
         let leaving = progress.isUndoing ? plan.servers.filter(\.isNew).map(\.name) : []
         for server in members where !leaving.contains(server.name) {
             guard let status = server.status, !isTrusted(server), server.pod?.isTerminating != true,
-                status.ownsSlots || status.isInSync && cluster.roles[server.name] != nil
+                status.ownsSlots || (status.isInSync && cluster.roles[server.name] != nil)
             else { continue }
             if let decision = repeatSettings(on: server) ?? compare(server.name, status) { return decision }
         }
@@ -69,13 +69,14 @@ extension RolloutController {
     }
 
     private func isTrusted(_ server: ObservedCluster.Server) -> Bool {
-        server.status.map { $0.runID == progress.proofs?.trusted[server.name] } == true
+        guard let status = server.status else { return false }
+        return status.runID == progress.proofs?.trusted[server.name]
     }
 
     /// Its files may lack the values that the plan has set, or on the way back those that it has found.
     private func repeatSettings(on server: ObservedCluster.Server) -> RolloutDecision? {
         var values: [String: String] = [:]
-        for case .configure(server.name, let directive, let value, false) in steps.prefix(progress.step) {
+        for case .configure(server.name, let directive, let value, needsResize: false) in steps.prefix(progress.step) {
             values[directive] = value
         }
         if progress.isUndoing, server.pod?.isOutdated == false, steps.prefix(progress.step).contains(.revertChange) {
@@ -84,6 +85,7 @@ extension RolloutController {
         return values.keys.sorted().compactMap { set($0, to: values[$0] ?? "", on: server.name) }.first
     }
 
+    /// Compares a server with a trusted one, from its own shard if possible.
     private mutating func compare(_ name: String, _ own: ServerStatus) -> RolloutDecision? {
         let trusted = members.filter { isTrusted($0) && $0.pod?.isTerminating != true }
         let partner = trusted.first { $0.status?.id == own.master || $0.status?.master == own.id }
@@ -162,10 +164,12 @@ extension RolloutController {
         return found.isEmpty ? nil : .stop(found.bigKeyMessage)
     }
 
+    /// Stops if somebody else has changed the pod templates or their ConfigMaps.
     func requireOwnRevision() -> RolloutDecision? {
         guard disabledSafeguard != .revisionCheck else { return nil }
         guard let found = cluster.inspections[.foreignChanges]?.objections else { return .inspect(.foreignChanges) }
-        return found.isEmpty ? nil : Self.stop(forForeignChangeOf: Phrase.list(found.map(\.text)))
+        guard !found.isEmpty else { return nil }
+        return Self.stop(forForeignChangeOf: Phrase.list(found.map(\.text)))
     }
 
     static func stop(forForeignChangeOf subject: String) -> RolloutDecision {

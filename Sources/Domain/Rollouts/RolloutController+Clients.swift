@@ -32,7 +32,8 @@ extension RolloutController {
         var access = progress.clientAccess ?? RolloutProgress.ClientAccess()
         guard hasPassed(Self.secondsBetweenMeetings, since: access.meetings[replica]) else {
             let isOverdue = hasPassed(Self.meetingSeconds, since: access.meetings[replica])
-            return isOverdue ? nil : .wait("\(replica) still gives clients its old address")
+            if isOverdue { return nil }
+            return .wait("\(replica) still gives clients its old address")
         }
         // A server learns its own address only from a MEET that it receives.
         access.meetings[replica] = now
@@ -48,10 +49,11 @@ extension RolloutController {
         else { return }
         let actual = cluster.roles
         let formerMasters = progress.roles.filter { $0.value.isMaster && actual[$0.key]?.isMaster == false }.keys
-        guard !formerMasters.isEmpty, formerMasters.allSatisfy({ cluster[$0]?.pod?.isOutdated == false }),
-            actual.mapValues(\.shard) == progress.roles.mapValues(\.shard),
-            members.allSatisfy({ $0.pod?.worker.map(domains.workers.contains) == true }),
-            RoleLayout(cluster, domains: domains.groups).isSafe,
+        let areReplaced = formerMasters.allSatisfy { cluster[$0]?.pod?.isOutdated == false }
+        guard !formerMasters.isEmpty, areReplaced else { return }
+        let hasIntendedShards = actual.mapValues(\.shard) == progress.roles.mapValues(\.shard)
+        let isOnKnownWorkers = members.allSatisfy { $0.pod?.worker.map(domains.workers.contains) == true }
+        guard hasIntendedShards, isOnKnownWorkers, RoleLayout(cluster, domains: domains.groups).isSafe,
             mostMastersOnOneWorker(actual) <= mostMastersOnOneWorker(progress.roles)
         else { return }
         progress.roles = actual

@@ -15,7 +15,7 @@ extension RolloutController {
         for server in servers {
             if let decision = introduce(server, to: source) { return decision }
         }
-        let masters = servers.compactMap { cluster[$0].flatMap { ObservedShard(of: $0, in: cluster) } }
+        let masters = servers.compactMap(cluster.shard(ofMaster:))
         guard let target = masters.first, target.slotCount == 0 else {
             return .stop("\(servers[0]) belongs to another shard by now; use --undo, and start again")
         }
@@ -26,6 +26,7 @@ extension RolloutController {
         return move(1, from: source, to: target)
     }
 
+    /// Checks that a new server is empty, and joins it to the cluster with CLUSTER MEET.
     private mutating func introduce(_ server: String, to shard: ObservedShard) -> RolloutDecision? {
         guard let own = status(of: server) else { return awaitAnswer(of: server) }
         if !progress.introduced.contains(server) {
@@ -54,10 +55,10 @@ extension RolloutController {
         while let small = shards.min(by: { staying($0).count < staying($1).count }),
             let large = shards.first(where: { staying($0).count > staying(small).count + 1 })
         {
-            let taken = staying(small).map { cluster[$0]?.pod?.worker }
+            let usedWorkers = staying(small).map { cluster[$0]?.pod?.worker }
             let replicas = staying(large).filter { roles[$0]?.isMaster == false }
-            guard let mover = replicas.last(where: { !taken.contains(cluster[$0]?.pod?.worker) }) ?? replicas.last
-            else { break }
+            let onOtherWorker = replicas.last { !usedWorkers.contains(cluster[$0]?.pod?.worker) }
+            guard let mover = onOtherWorker ?? replicas.last else { break }
             roles[mover]?.shard = small
         }
         for server in leaving {
@@ -72,7 +73,7 @@ extension RolloutController {
 
     /// Removes the last pods of a workload once they own no slots, and has the other servers forget them.
     mutating func shrink(_ name: String, to replicas: Int) -> RolloutDecision? {
-        let leaving = plan.servers.filter { $0.workload == name && $0.ordinal ?? 0 >= replicas }.map(\.name)
+        let leaving = plan.servers.filter { $0.workload == name && ($0.ordinal ?? 0) >= replicas }.map(\.name)
         if cluster.workloads.contains(where: { $0.name == name && $0.replicas > replicas }) {
             if let decision = awaitHealth() { return decision }
             guard cluster.isWritable else { return .wait("some slots take no writes") }
@@ -85,8 +86,8 @@ extension RolloutController {
         for server in leaving {
             progress.roles[server] = nil
             progress.barredReplicas[server] = nil
+            forgetDifferences(of: server)
         }
-        for server in leaving { forgetDifferences(of: server) }
         let ids = leaving.compactMap { progress.nodeIDs[$0].flatMap(NodeName.init) }
         return awaitAnswers() ?? ids.compactMap(forget).first
     }

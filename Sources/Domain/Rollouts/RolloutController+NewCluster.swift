@@ -14,8 +14,9 @@ extension RolloutController {
     }
 
     func createCluster(replicas: Int) -> RolloutDecision? {
-        let exists = members.contains { $0.status?.ownsSlots == true }
-        return awaitAnswers() ?? (exists ? nil : .perform(.createCluster(replicas: replicas)))
+        if let decision = awaitAnswers() { return decision }
+        if members.contains(where: { $0.status?.ownsSlots == true }) { return nil }
+        return .perform(.createCluster(replicas: replicas))
     }
 
     /// - Parameter seats: the fullest zones first, and in each the fullest workers first.
@@ -32,6 +33,7 @@ extension RolloutController {
         var free = Set(actual.values.map(\.shard))
         let masters = seats.indices.filter { seats[$0].master == $0 }
         guard masters.count == free.count else { return .stop("the cluster does not have \(masters.count) shards") }
+        // Each planned master keeps its present shard if that is still free. The others get the remaining shards.
         var shards: [Int: Int] = [:]
         for seat in masters { shards[seat] = actual[pods[seat]].flatMap { free.remove($0.shard) } }
         for seat in masters where shards[seat] == nil { shards[seat] = free.min().flatMap { free.remove($0) } }
@@ -50,16 +52,20 @@ extension RolloutController {
             let worker = cluster.workers.first { $0.name == server.pod?.worker }
             return (server.name, worker?.name ?? "", worker?.zone ?? "")
         }
-        func rank(_ own: Location) -> (Int, String, Int, String, String) {
+        // The same order as that of the seats.
+        func rank(_ own: Location) -> (zoneOrder: Int, zone: String, workerOrder: Int, worker: String, pod: String) {
             let inZone = locations.count { $0.zone == own.zone }
             let onWorker = locations.count { $0.worker == own.worker }
             return (-inZone, own.zone, -onWorker, own.worker, own.pod)
         }
-        let seated = Array(zip(locations.sorted { rank($0) < rank($1) }, seats))
-        let isCrowded = zip(seated, seated.dropFirst()).contains { one, next in
-            one.0.zone == next.0.zone && one.1.zone != next.1.zone
-                || one.0.worker == next.0.worker && one.1.worker != next.1.worker
+        guard locations.count == seats.count else { return nil }
+        let sorted = locations.sorted { rank($0) < rank($1) }
+        for (previous, next) in zip(seats.indices, seats.indices.dropFirst()) {
+            if sorted[previous].zone == sorted[next].zone, seats[previous].zone != seats[next].zone { return nil }
+            if sorted[previous].worker == sorted[next].worker, seats[previous].worker != seats[next].worker {
+                return nil
+            }
         }
-        return isCrowded || locations.count != seats.count ? nil : seated.map(\.0.pod)
+        return sorted.map(\.pod)
     }
 }

@@ -15,6 +15,7 @@ extension RolloutController {
         return nil
     }
 
+    /// Sets `updateStrategy: OnDelete` on each workload, so that only this controller replaces pods.
     mutating func hold() -> RolloutDecision? {
         guard disabledSafeguard != .hold, let workload = cluster.workloads.first(where: { $0.strategy != nil }) else {
             return nil
@@ -24,36 +25,49 @@ extension RolloutController {
         return .perform(.setStrategy(workload.name, nil))
     }
 
+    /// Ends the hold, unless a change of objects is still to come.
     private mutating func release() -> RolloutDecision? {
         guard disabledSafeguard != .release, !steps[progress.step...].contains(.applyChange) else { return nil }
-        let strategies = progress.original.strategies.merging(progress.isUndoing ? [:] : plan.strategies ?? [:]) { $1 }
+        var strategies = progress.original.strategies
+        if !progress.isUndoing { strategies.merge(plan.strategies ?? [:]) { _, planned in planned } }
         let held = cluster.workloads.first { $0.strategy == nil && strategies[$0.name]?.contains("OnDelete") == false }
         progress.isHolding = held != nil
         return held.map { .perform(.setStrategy($0.name, strategies[$0.name])) }
     }
 
-    /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
-    /// reverse: a StatefulSet's controller does not get past a running pod that lacks its claim.
+    /// Replaces the outdated pods one at a time, restores the roles, and ends the hold.
     mutating func replacePods(newVolumes: Bool) -> RolloutDecision? {
         if cluster.workloads.contains(where: \.hasForeignTemplate), let decision = hold() ?? requireOwnRevision() {
             return decision
         }
-        if let decision = awaitWorkloads() ?? (newVolumes ? rejoinEmptyServer() : nil) { return decision }
+        if let decision = awaitWorkloads() { return decision }
+        if newVolumes, let decision = rejoinEmptyServer() { return decision }
         keepNewMastersIfSafe()
         let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
         let outdated = plan.servers.filter { names.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
-        let replicas = plan.changesVersion == true ? outdated.filter { status(of: $0)?.ownsSlots == false } : []
-        let differing = outdated.last { differs($0) && status(of: $0)?.ownsSlots == false }
-        guard let next = differing ?? replicas.last ?? (newVolumes ? outdated.first : outdated.last) else {
+        guard let next = nextToReplace(among: outdated, newVolumes: newVolumes) else {
             return reachRoles() ?? release()
         }
+        if let decision = hold() { return decision }
         // A pod that gets a new volume loses its files, which may be the last copy while some shard is down.
-        let repair = newVolumes && !cluster.isWritable ? nil : replaceBrokenPod(among: outdated)
-        return hold() ?? repair ?? replaceStrandedReplica(among: outdated) ?? restart(next, mayLoseData: newVolumes)
+        let mayLoseLastCopy = newVolumes && !cluster.isWritable
+        if !mayLoseLastCopy, let decision = replaceBrokenPod(among: outdated) { return decision }
+        return replaceStrandedReplica(among: outdated) ?? restart(next, mayLoseData: newVolumes)
     }
 
-    /// Deletes a pod once the cluster is healthy, and its server is no master.
+    /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
+    /// reverse: a StatefulSet's controller does not get past a running pod that lacks its claim.
+    ///
+    /// - Parameter outdated: sorted by ordinal.
+    private func nextToReplace(among outdated: [String], newVolumes: Bool) -> String? {
+        func isReplica(_ server: String) -> Bool { status(of: server)?.ownsSlots == false }
+        if let differing = outdated.last(where: { differs($0) && isReplica($0) }) { return differing }
+        if plan.changesVersion == true, let replica = outdated.last(where: isReplica) { return replica }
+        return newVolumes ? outdated.first : outdated.last
+    }
+
+    /// Deletes a pod once the cluster is healthy, and its server has handed over if it can.
     mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
         if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
         if status(of: server)?.ownsSlots == true {
@@ -65,7 +79,8 @@ extension RolloutController {
         guard hasPassed(redirectionSeconds, since: progress.demotions[server]) else {
             return .wait("\(server) still redirects clients to its successor")
         }
-        return .perform(.deletePod(server, if: status(of: server)?.master == nil ? .withoutSlots : .inSync))
+        let hasMaster = status(of: server)?.master != nil
+        return .perform(.deletePod(server, if: hasMaster ? .inSync : .withoutSlots))
     }
 
     /// A pod whose template is at fault never gets healthy, so it is replaced first, if the cluster can do without it.
@@ -115,7 +130,8 @@ extension RolloutController {
         {
             return .perform(.deletePod(stuck.name, if: .always))
         }
-        return outdated.first.map { .wait("\($0.name) has not been replaced") } ?? awaitHealth()
+        if let server = outdated.first { return .wait("\(server.name) has not been replaced") }
+        return awaitHealth()
     }
 
     // MARK: Workers
@@ -138,10 +154,10 @@ extension RolloutController {
         progress.cordoned.removeAll { !avoided.contains($0) && !cordoned.contains($0) }
         let needless = progress.cordoned.filter { !avoided.contains($0) }
         guard needless.isEmpty else { return .perform(.cordon(needless, false)) }
-        let open = cluster.workers.map(\.name).filter { avoided.contains($0) && !cordoned.contains($0) }
-        guard !open.isEmpty else { return nil }
-        progress.cordoned = Set(progress.cordoned + open).sorted()
-        return .perform(.cordon(open, true))
+        let schedulable = cluster.workers.map(\.name).filter { avoided.contains($0) && !cordoned.contains($0) }
+        guard !schedulable.isEmpty else { return nil }
+        progress.cordoned = Set(progress.cordoned + schedulable).sorted()
+        return .perform(.cordon(schedulable, true))
     }
 
     mutating func uncordon(_ name: String) -> RolloutDecision? {
@@ -154,8 +170,8 @@ extension RolloutController {
     }
 
     mutating func move(_ server: String) -> RolloutDecision? {
-        let hasMoved = cluster[server]?.pod?.worker.map { !progress.avoidedWorkers.contains($0) } == true
-        return hasMoved ? reachRoles() : restart(server)
+        if let worker = cluster[server]?.pod?.worker, !progress.avoidedWorkers.contains(worker) { return reachRoles() }
+        return restart(server)
     }
 
     // MARK: Sizes
@@ -166,7 +182,8 @@ extension RolloutController {
         }
         // Helm may have added the pods already.
         progress.original.replicas[name] = plan.servers.count { $0.workload == name && !$0.isNew }
-        return workload.replicas < replicas ? .perform(.scale(name, replicas: replicas)) : nil
+        guard workload.replicas < replicas else { return nil }
+        return .perform(.scale(name, replicas: replicas))
     }
 
     /// A master needs the memory before its replica restarts and resyncs.
@@ -176,11 +193,10 @@ extension RolloutController {
         guard let bytes = (try? ResourceQuantity(parsing: limit)).map({ Int64($0.units) }) else {
             return .stop("\(limit) is no amount of memory")
         }
-        guard pod.memoryLimit.actual ?? 0 < bytes else { return nil }
+        guard (pod.memoryLimit.actual ?? 0) < bytes else { return nil }
         if pod.canResize {
-            return pod.memoryLimit.wanted == bytes
-                ? .wait("\(server) does not have its new memory limit yet")
-                : .perform(.resize(server, request: request, limit: limit))
+            if pod.memoryLimit.wanted == bytes { return .wait("\(server) does not have its new memory limit yet") }
+            return .perform(.resize(server, request: request, limit: limit))
         }
         let warning =
             "\(server) can't be resized in place: that needs Kubernetes 1.33, room on its worker, and no resizePolicy "

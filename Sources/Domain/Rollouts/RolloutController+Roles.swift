@@ -64,13 +64,16 @@ extension RolloutController {
         return nil
     }
 
+    /// Gets the cluster to `progress.roles`: first each server into its shard, and then each master into its role.
+    ///
     /// - Parameter exempt: a shard that may have any master for now.
     mutating func reachRoles(exceptMasterOf exempt: Int? = nil) -> RolloutDecision? {
         if let decision = refillShardAtOnce() ?? adoptRoles() { return decision }
         let actual = cluster.roles
         if let mover = nextMover(actual) {
             if let decision = suspendMigration() { return decision }
-            return actual[mover]?.isMaster == true ? stepDown(mover) : barFromElections(mover) ?? send(mover, actual)
+            if actual[mover]?.isMaster == true { return stepDown(mover) }
+            return barFromElections(mover) ?? replicateIntendedMaster(mover, actual)
         }
         if let decision = resumeMigration() { return decision }
         for server in members {
@@ -110,12 +113,13 @@ extension RolloutController {
     /// that has just gained a replica, so only the first shard of the chain is ever short of one.
     private func nextMover(_ actual: [String: ShardRole]) -> String? {
         let movers = members.map(\.name).filter { name in
-            actual[name] != nil && progress.roles[name] != nil && actual[name]?.shard != progress.roles[name]?.shard
+            guard let present = actual[name], let intended = progress.roles[name] else { return false }
+            return present.shard != intended.shard
         }
         return movers.max { Self.size(of: actual[$0]?.shard, actual) < Self.size(of: actual[$1]?.shard, actual) }
     }
 
-    private func send(_ replica: String, _ actual: [String: ShardRole]) -> RolloutDecision {
+    private func replicateIntendedMaster(_ replica: String, _ actual: [String: ShardRole]) -> RolloutDecision {
         guard let master = progress.roles[replica].flatMap({ Self.master(of: $0.shard, actual) }) else {
             return .wait("the new master of \(replica) does not answer")
         }
@@ -126,7 +130,7 @@ extension RolloutController {
     /// could still win the election, and the new shard would lose its keys.
     mutating func barFromElections(_ replica: String) -> RolloutDecision? {
         guard let status = status(of: replica), status.settings[Self.noFailover] == "no" else { return nil }
-        progress.barredReplicas[replica] = (status.master ?? status.id).text
+        progress.barredReplicas[replica] = status.shardMasterID.text
         return .perform(.configure([replica], directive: Self.noFailover, value: "yes"))
     }
 
@@ -142,11 +146,12 @@ extension RolloutController {
                 guard status.hasReceivedData else { continue }
                 return .perform(.configure([replica], directive: Self.noFailover, value: "no"))
             }
-            let hasMoved = (status.master ?? status.id).text != oldMaster
+            let hasMoved = status.shardMasterID.text != oldMaster
             // Until its shard has given up its last slot, the cluster may look unhealthy although nothing has failed.
             if !hasMoved, progress.draining.contains(replica), awaitAnswers() == nil { continue }
             let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMover(cluster.roles) == replica
-            if isAboutToMove || hasMoved && status.master != nil && !status.isInSync { continue }
+            let isResyncing = hasMoved && status.master != nil && !status.isInSync
+            if isAboutToMove || isResyncing { continue }
             return .perform(.configure([replica], directive: Self.noFailover, value: "no"))
         }
         return nil
@@ -154,16 +159,16 @@ extension RolloutController {
 
     /// If a master has no replica for 5 s, a spare replica migrates to it, which may be the one that has just left.
     private mutating func suspendMigration() -> RolloutDecision? {
-        var open: [String] = []
+        var withLowBarrier: [String] = []
         for server in members {
             guard let value = server.status?.settings[Self.migrationBarrier], value != Self.highBarrier else {
                 continue
             }
             progress.original.migrationBarriers[server.name] = value
-            open.append(server.name)
+            withLowBarrier.append(server.name)
         }
-        return open.isEmpty
-            ? nil : .perform(.configure(open, directive: Self.migrationBarrier, value: Self.highBarrier))
+        guard !withLowBarrier.isEmpty else { return nil }
+        return .perform(.configure(withLowBarrier, directive: Self.migrationBarrier, value: Self.highBarrier))
     }
 
     private mutating func resumeMigration() -> RolloutDecision? {
@@ -185,7 +190,7 @@ extension RolloutController {
         guard let mover = nextMover(actual), let role = actual[mover], !role.isMaster,
             Self.size(of: role.shard, actual) > Self.size(of: role.shard, progress.roles)
         else { return nil }
-        return send(mover, actual)
+        return replicateIntendedMaster(mover, actual)
     }
 
     // MARK: Handovers
@@ -195,10 +200,12 @@ extension RolloutController {
     func successor(of master: String) -> String? {
         guard let id = status(of: master)?.id else { return nil }
         let shard = cluster.roles[master]?.shard
-        func rank(_ server: ObservedCluster.Server) -> (Int, Int, Int) {
+        func rank(_ server: ObservedCluster.Server) -> (leavesShard: Int, staysReplica: Int, mastersOnWorker: Int) {
             let role = progress.roles[server.name]
-            let neighbours = members.count { $0.status?.ownsSlots == true && $0.pod?.worker == server.pod?.worker }
-            return (role?.shard == shard ? 0 : 1, role?.isMaster == true ? 0 : 1, neighbours)
+            let leavesShard = role?.shard == shard ? 0 : 1
+            let staysReplica = role?.isMaster == true ? 0 : 1
+            let mastersOnWorker = members.count { $0.status?.ownsSlots == true && $0.pod?.worker == server.pod?.worker }
+            return (leavesShard, staysReplica, mastersOnWorker)
         }
         return members.filter { $0.status?.master == id }.min { rank($0) < rank($1) }?.name
     }
@@ -226,11 +233,16 @@ extension RolloutController {
     /// Nothing else happens while a handover may be under way.
     func awaitHandover() -> RolloutDecision? {
         let pending = progress.elections.filter { server, time in
-            !hasPassed(Self.handoverSeconds, since: time) && !progress.masters.contains(server)
-                && progress.demotions[server] ?? -.infinity < time
+            let wasDemotedSince = (progress.demotions[server] ?? -.infinity) >= time
+            let hasWon = progress.masters.contains(server) || wasDemotedSince
+            return !hasWon && !hasPassed(Self.handoverSeconds, since: time)
         }
         return pending.keys.min().map { .wait("\($0) has not taken over yet") }
     }
 
-    func hasPassed(_ seconds: Double, since time: Double?) -> Bool { time.map { now >= $0 + seconds } ?? true }
+    /// - Parameter time: nil for an event that never happened, which counts as long ago.
+    func hasPassed(_ seconds: Double, since time: Double?) -> Bool {
+        guard let time else { return true }
+        return now >= time + seconds
+    }
 }

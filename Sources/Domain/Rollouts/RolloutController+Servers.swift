@@ -31,7 +31,8 @@ extension RolloutController {
         guard let actual = status.settings[directive] else { return .stop("\(server) refuses CONFIG GET \(directive)") }
         // A value of client-output-buffer-limit may name only one of its classes.
         let isSet = actual == value || Self.normalized(actual).firstRange(of: Self.normalized(value)) != nil
-        return isSet ? nil : .perform(.configure([server], directive: directive, value: value))
+        if isSet { return nil }
+        return .perform(.configure([server], directive: directive, value: value))
     }
 
     /// The words of a value as CONFIG GET shows them.
@@ -61,7 +62,7 @@ extension RolloutController {
         guard let shard = roles[member]?.shard, let name = Self.master(of: shard, roles), let master = status(of: name)
         else { return awaitAnswer(of: member) ?? .wait("the shard of \(member) has no master") }
         guard name != server else { return nil }
-        guard own.master != nil || !own.ownsSlots && !own.hasKeys else {
+        if own.master == nil, own.ownsSlots || own.hasKeys {
             return .stop("\(server) has slots or keys of its own, so it can't become a replica")
         }
         // A server that was removed still knows the cluster, which has forgotten it.
@@ -69,7 +70,8 @@ extension RolloutController {
             return .perform(.meet([server], other: name))
         }
         guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(name)") }
-        return own.master == master.id ? resetOldAddress() : .perform(.replicate(server, master: name))
+        guard own.master == master.id else { return .perform(.replicate(server, master: name)) }
+        return resetOldAddress()
     }
 
     func forget(_ id: NodeName) -> RolloutDecision? {
@@ -84,20 +86,23 @@ extension RolloutController {
             guard let contents = server.status?.contents, let slot = contents.openSlots.min() else { continue }
             // The destination may have failed over since.
             let named = members.compactMap(\.status).first { $0.id == contents.destinations[slot] }
-            guard let named, let target = members.first(where: { $0.status?.id == named.master ?? named.id }),
+            guard let named, let target = members.first(where: { $0.status?.id == named.shardMasterID }),
                 let owner = cluster.shards.first(where: { $0.status.owns(slot) })
             else { return .wait("a master of the open slot \(slot) does not answer") }
-            return finish(slot, from: owner.master == target.name ? server.name : owner.master, to: target.name)
+            let source = owner.master == target.name ? server.name : owner.master
+            return finish(slot, from: source, to: target.name)
         }
-        let busy = members.first { $0.status?.isMigrating == true }
-        return busy.map { .wait("\($0.name) has an open slot migration") } ?? awaitAnswers()
+        if let busy = members.first(where: { $0.status?.isMigrating == true }) {
+            return .wait("\(busy.name) has an open slot migration")
+        }
+        return awaitAnswers()
     }
 
     func reconnect() -> RolloutDecision? {
         if let decision = awaitAnswers() { return decision }
         guard let first = members.first, let id = first.status?.id else { return nil }
-        let apart = members.dropFirst().filter { $0.status?.peer(id)?.isReachable != true }.map(\.name)
-        guard apart.isEmpty else { return .perform(.meet(apart, other: first.name)) }
+        let disconnected = members.dropFirst().filter { $0.status?.peer(id)?.isReachable != true }.map(\.name)
+        guard disconnected.isEmpty else { return .perform(.meet(disconnected, other: first.name)) }
         return awaitHealth()
     }
 

@@ -3,7 +3,7 @@ import RedisCluster
 /// Moving slots, one verified batch at a time.
 extension RolloutController {
     /// redis-cli may outlive the run that started it. A move counts as ended after this long without a change, s.
-    private static let stillSeconds: Double = 5
+    private static let idleSeconds: Double = 5
     /// One failure may be that of a server. After this many, the cause is likely to be an ACL or a module.
     private static let maxAtomicFailures: Int = 2
 
@@ -11,7 +11,7 @@ extension RolloutController {
     func awaitAgreement() -> RolloutDecision? {
         if let decision = awaitHealth() { return decision }
         guard cluster.isWritable else { return .wait("some slots take no writes") }
-        let counts = Dictionary(cluster.shards.map { ($0.status.id, $0.slotCount) }) { $1 }
+        let counts = Dictionary(cluster.shards.map { ($0.status.id, $0.slotCount) }) { _, last in last }
         let behind = members.first { $0.status?.contents.slotCounts != counts }
         return behind.map { .wait("\($0.name) has not learnt the owners of all slots") }
     }
@@ -27,7 +27,8 @@ extension RolloutController {
     mutating func drainShards(keeping count: Int, leaving: [String]) -> RolloutDecision? {
         if let decision = attachDrainedServers() ?? awaitAgreement() { return decision }
         let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
-        if shards.count <= count || shards.count(where: { !progress.draining.contains($0.master) }) != count {
+        let stayingCount = shards.count { !progress.draining.contains($0.master) }
+        if shards.count <= count || stayingCount != count {
             progress.draining = cluster.surplusShards(keeping: count, leaving: leaving).flatMap(\.servers)
         }
         guard let source = shards.first(where: { progress.draining.contains($0.master) }),
@@ -36,7 +37,8 @@ extension RolloutController {
         // A replica may have been away when its shard was chosen.
         progress.draining = Set(progress.draining + source.servers).sorted()
         guard source.slotCount == 1 else {
-            let room = (SlotLayout.slotCount + count - 1) / count - target.slotCount
+            let mostSlotsPerShard = (SlotLayout.slotCount + count - 1) / count
+            let room = mostSlotsPerShard - target.slotCount
             return move(min(source.slotCount - 1, room), from: source, to: target)
         }
         // The servers of a shard follow the new owner of its last slot, without having that owner's keys.
@@ -56,13 +58,18 @@ extension RolloutController {
         return attach(server.name, toShardOf: home.master)
     }
 
+    /// Starts the next batch, which has at most `wanted` slots.
     mutating func move(_ wanted: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
         let methods = Set(members.compactMap { $0.status?.contents.method })
         let mayBeAtomic = methods.count == 1 && failedAtomicMoves < Self.maxAtomicFailures
         let method = mayBeAtomic ? source.status.contents.method : .keyByKey
         // Slots differ in size, so a batch of average ones takes only a part of the target's free room.
-        let free = target.capacity.map { Int(($0 - target.status.usedMemory) / 2 / max(1, source.bytesPerSlot)) }
-        let count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot), max(1, free ?? .max))
+        var count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot))
+        if let capacity = target.capacity {
+            let freeBytes = capacity - target.status.usedMemory
+            let fittingSlots = Int(freeBytes / 2 / max(1, source.bytesPerSlot))
+            count = min(count, max(1, fittingSlots))
+        }
         if let shortage = target.shortage(for: source.bytesPerSlot * Int64(count)) { return .stop(shortage) }
         let slots = source.lowestSlots(count)
         let newcomers = target.slotCount == 0 ? target.servers : [target.master]
@@ -86,13 +93,12 @@ extension RolloutController {
     }
 
     /// Runs before every step. A CLI may exit with 0 after a failure, so only the servers show how a move has ended.
-    mutating func settleMove(before step: RolloutStep) -> RolloutDecision? {
+    mutating func verifyMove(before step: RolloutStep) -> RolloutDecision? {
         // These two steps are repeated if a deployment has removed the pods of the move's target.
         if case .scale = step { return nil }
         guard let move = progress.move, step != .applyChange else { return nil }
         func shard(_ side: SlotMove.Side) -> ObservedShard? {
-            side.servers.compactMap { cluster[$0].flatMap { ObservedShard(of: $0, in: cluster) } }
-                .max { $0.slotCount < $1.slotCount }
+            side.servers.compactMap(cluster.shard(ofMaster:)).max { $0.slotCount < $1.slotCount }
         }
         guard let target = shard(move.target) else { return .wait("the shard of \(move.target.master) has no master") }
         let source = shard(move.source)
@@ -103,7 +109,7 @@ extension RolloutController {
         if openSlot != nil || target.slotCount < move.target.slots + move.count {
             let activity = contents.reduce(Int64(target.slotCount)) { $0 + $1.migrateCalls }
             if lastActivity?.count != activity { lastActivity = (activity, now) }
-            guard hasPassed(Self.stillSeconds, since: lastActivity?.time) else { return moving }
+            guard hasPassed(Self.idleSeconds, since: lastActivity?.time) else { return moving }
         }
         if let openSlot {
             // Clients may miss the keys of an open slot, so this does not wait for the other servers.
@@ -118,8 +124,16 @@ extension RolloutController {
             noteLoss(loss)
             return .stop(loss)
         }
+        return countAtomicFailure(of: move, source: source, target: target)
+    }
+
+    /// Tells the user once so many atomic migrations have failed that the slots move key by key.
+    private mutating func countAtomicFailure(of move: SlotMove, source: ObservedShard?, target: ObservedShard)
+        -> RolloutDecision?
+    {
         guard let method = move.method, method != .keyByKey else { return nil }
-        failedAtomicMoves = target.slotCount > move.target.slots ? 0 : failedAtomicMoves + 1
+        let hasMovedSlots = target.slotCount > move.target.slots
+        failedAtomicMoves = hasMovedSlots ? 0 : failedAtomicMoves + 1
         guard failedAtomicMoves == Self.maxAtomicFailures else { return nil }
         let causes = [source, target].compactMap(\.self).compactMap { shard in
             shard.status.contents.migrationError.map { "; \(shard.master) says: \($0)" }

@@ -33,7 +33,7 @@ extension RolloutController {
         let oldID = progress.nodeIDs[server].flatMap(NodeName.init) ?? status.id
         if oldID != status.id, progress.emptied?.contains(server) != true {
             let hasJoined = members.contains { $0.status?.peer(status.id) != nil }
-            guard hasJoined || !status.ownsSlots && !status.hasKeys else {
+            if !hasJoined, status.ownsSlots || status.hasKeys {
                 return .stop(
                     "the new volume of \(server) has the data of an earlier server; if no one needs that data, "
                         + "empty the volume and delete the pod")

@@ -5,7 +5,8 @@ import RedisCluster
 /// The simulator and `rehearse apply` both run it through `RolloutRunner`. It never assumes that an action worked or
 /// failed, but looks again. So it can resume from its saved progress after any interruption.
 ///
-/// The function for each step returns nil once the step's state holds.
+/// The function for each step returns nil once the step's state holds. So `a() ?? b()` means: reach the state of `a`,
+/// and only then that of `b`. Every decision must pass `checkInvariants`.
 package struct RolloutController: Sendable {
     /// A library's topology refresh may first wait 10 s for the address of a pod that was replaced earlier.
     package static let defaultRedirectionSeconds: Double = 15
@@ -44,10 +45,11 @@ package struct RolloutController: Sendable {
     /// The index of the section that has the current step.
     package var section: Int {
         var end = 0
-        return sections.firstIndex { section in
+        for (index, section) in sections.enumerated() {
             end += section.steps.count
-            return progress.step < end
-        } ?? sections.count - 1
+            if progress.step < end { return index }
+        }
+        return sections.count - 1
     }
 
     /// The servers to observe. Without Kubernetes, a new server has no address before the user has started it.
@@ -64,6 +66,7 @@ package struct RolloutController: Sendable {
             || steps.dropFirst(progress.step).first?.readsWorkers == true
     }
 
+    /// Updates the progress, which the caller must save before it performs the action.
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
         cluster = observed
         now = time
@@ -73,6 +76,13 @@ package struct RolloutController: Sendable {
         if plan.oneWay != nil, progress.hasBegunChange, !progress.isUndoing, cluster.hasStartedRollout {
             progress.hasStartedNewPod = true
         }
+        let decision = advance()
+        checkInvariants(of: decision)
+        return decision
+    }
+
+    /// Passes the steps whose state holds, and returns the decision of the first other one.
+    private mutating func advance() -> RolloutDecision {
         if let decision = readmitToElections() ?? compareStartedServers() { return decision }
         for server in members where !progress.isUndoing && server.pod?.isReady != false {
             if case .failure(let failure) = server.reply, failure.isFinal { return .stop("\(server.name): \(failure)") }
@@ -83,13 +93,13 @@ package struct RolloutController: Sendable {
         while progress.step < steps.count {
             if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
             let step = steps[progress.step]
-            if let decision = awaitHandover() ?? settleMove(before: step) ?? adjustCordons() ?? decide(step) {
+            if let decision = awaitHandover() ?? verifyMove(before: step) ?? adjustCordons() ?? decide(step) {
                 guard case .perform(.deletePod(let server, _)) = decision else { return decision }
                 if let objection = objection(toDeleting: server) { return objection }
                 noteDeparture(of: server)
                 return decision
             }
-            progress.step = progress.step + 1
+            progress.step += 1
             lastSuccess = nil
         }
         progress.isFinished = true
@@ -141,7 +151,7 @@ package struct RolloutController: Sendable {
         case .balanceSlots: balanceSlots()
         case .drainShards(let count, let leaving): drainShards(keeping: count, leaving: leaving)
         case .spreadServers(let leaving): spreadServers(without: leaving)
-        case .hold: (mayBeUnhealthy ? nil : awaitHealth()) ?? awaitWorkloads() ?? hold()
+        case .hold: beginHold()
         case .pinConfiguration(let configMaps): hold() ?? once(.pinConfiguration(configMaps))
         case .applyChange: keepSettings() ?? change(.applyChange)
         case .replacePods(let newVolumes): replacePods(newVolumes: newVolumes)
@@ -164,11 +174,17 @@ package struct RolloutController: Sendable {
     /// For an action whose effect an observation does not show. It is repeated until its success has been saved.
     func once(_ action: RolloutAction) -> RolloutDecision? { lastSuccess == action ? nil : .perform(action) }
 
+    private mutating func beginHold() -> RolloutDecision? {
+        if !mayBeUnhealthy, let decision = awaitHealth() { return decision }
+        return awaitWorkloads() ?? hold()
+    }
+
     private mutating func change(_ action: RolloutAction) -> RolloutDecision? {
         if !progress.hasBegunChange { progress.original.generations = cluster.workloads.map(\.generation) }
         progress.hasBegunChange = true
         // A deployment may have ended the hold since its own step.
-        return (steps.contains(.hold) ? hold() : nil) ?? once(action)
+        if steps.contains(.hold), let decision = hold() { return decision }
+        return once(action)
     }
 
     private mutating func verify() -> RolloutDecision? {
@@ -181,14 +197,17 @@ package struct RolloutController: Sendable {
         if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
             return Self.stop(forForeignChangeOf: "the pod template of \(server.name)")
         }
-        return keepSettings() ?? (progress.roles.isEmpty ? nil : reachRoles()) ?? awaitFlags()
+        if let decision = keepSettings() { return decision }
+        if !progress.roles.isEmpty, let decision = reachRoles() { return decision }
+        return awaitFlags()
     }
 
     /// A forecast would take an outdated `nofailover` flag for a shard that can't fail over.
     private func awaitFlags() -> RolloutDecision? {
         let flagged = Set(members.flatMap { $0.status?.ineligible ?? [] })
         let outdated = members.first { server in
-            server.status.map { flagged.contains($0.id) && !$0.ineligible.contains($0.id) } == true
+            guard let status = server.status else { return false }
+            return flagged.contains(status.id) && !status.ineligible.contains(status.id)
         }
         return outdated.map { .wait("some servers still flag \($0.name) nofailover") }
     }
@@ -197,13 +216,17 @@ package struct RolloutController: Sendable {
 
     /// The servers that belong to the cluster by now. The way back does not wait for a new replica that is broken.
     var members: [ObservedCluster.Server] {
-        let absent =
-            progress.removed
-            + plan.servers.filter(\.isNew).map(\.name).filter { name in
-                !progress.joined.contains(name)
-                    || progress.isUndoing && cluster[name]?.problem != nil && status(of: name)?.ownsSlots != true
-            }
-        return absent.isEmpty ? cluster.servers : cluster.servers.filter { !absent.contains($0.name) }
+        var absent = progress.removed
+        for server in plan.servers where server.isNew {
+            let isIgnored = progress.isUndoing && isBrokenReplica(server.name)
+            if isIgnored || !progress.joined.contains(server.name) { absent.append(server.name) }
+        }
+        guard !absent.isEmpty else { return cluster.servers }
+        return cluster.servers.filter { !absent.contains($0.name) }
+    }
+
+    private func isBrokenReplica(_ server: String) -> Bool {
+        cluster[server]?.problem != nil && status(of: server)?.ownsSlots != true
     }
 
     /// The change itself may be the cure for a pod that does not start.
@@ -212,14 +235,18 @@ package struct RolloutController: Sendable {
     func status(of server: String) -> ServerStatus? { cluster[server]?.status }
 
     func awaitAnswer(of server: String) -> RolloutDecision? {
-        status(of: server) == nil ? .wait(cluster[server]?.silence ?? "\(server) has not been asked yet") : nil
+        guard status(of: server) == nil else { return nil }
+        return .wait(cluster[server]?.noAnswerReason ?? "\(server) has not been asked yet")
     }
 
-    func awaitAnswers() -> RolloutDecision? { members.lazy.compactMap(\.silence).first.map(RolloutDecision.wait) }
+    func awaitAnswers() -> RolloutDecision? {
+        members.lazy.compactMap(\.noAnswerReason).first.map(RolloutDecision.wait)
+    }
 
     private func awaitSync(of servers: [String]) -> RolloutDecision? {
         let behind = servers.first { status(of: $0)?.isInSync != true && status(of: $0)?.ownsSlots != true }
-        return behind.map { resetOldAddress() ?? .wait("\($0) is not in sync with its master") }
+        guard let behind else { return nil }
+        return resetOldAddress() ?? .wait("\(behind) is not in sync with its master")
     }
 
     func awaitHealth() -> RolloutDecision? {
@@ -227,7 +254,9 @@ package struct RolloutController: Sendable {
         guard plan.unverifiable == nil else {
             return members.first { $0.pod?.isReady != true }.map { .wait("\($0.name) is not Ready") }
         }
-        return ObservedCluster.problem(among: members).map { resetOldAddress() ?? meetForgotten() ?? .wait($0) }
+        guard let problem = ObservedCluster.problem(among: members) else { return nil }
+        // Waiting does not cure these two causes.
+        return resetOldAddress() ?? meetForgotten() ?? .wait(problem)
     }
 
     private mutating func noteChangedRoles() {

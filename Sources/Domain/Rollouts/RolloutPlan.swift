@@ -226,7 +226,11 @@ package struct KubernetesTarget: Sendable, Equatable, Codable {
 
     package subscript(image image: String) -> KubernetesTarget {
         get { otherImages?[Self.name(of: image)] ?? self }
-        set { otherImages = (otherImages ?? [:]).merging([Self.name(of: image): newValue]) { $1 } }
+        set {
+            var images = otherImages ?? [:]
+            images[Self.name(of: image)] = newValue
+            otherImages = images
+        }
     }
 
     private static func name(of image: String) -> String {

@@ -60,7 +60,9 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     package internal(set) var cordoned: [String] = []
     /// The replicas that may not run for election while they move, with the node IDs of their old masters.
     package internal(set) var barredReplicas: [String: String] = [:]
+    /// The new `maxmemory` of each server. It is chosen once, so that a repeated step does not raise it again.
     var raisedMaxmemory: [String: Int64] = [:]
+    /// The user has confirmed that the pods get their memory only when they restart.
     var cannotResize: Bool = false
     /// Some StatefulSet may have OnDelete in place of its own strategy.
     package internal(set) var isHolding: Bool = false
@@ -86,7 +88,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         for server in cluster.servers { nodeIDs[server.name] = server.status?.id.text }
         masters = cluster.roles.filter(\.value.isMaster).keys.sorted()
         guard plan.precondition == .healthy, plan.steps.contains(where: \.mayChangeRoles) else { return }
-        (roles, original.roles) = (cluster.roles, cluster.roles)
+        roles = cluster.roles
+        original.roles = roles
         original.survivesEachWorker = plan.kubernetes != nil && RoleLayout(cluster, coversZones: false).isSafe
     }
 

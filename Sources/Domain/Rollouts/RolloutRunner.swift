@@ -47,11 +47,12 @@ package struct RolloutRunner {
     private let patience: Double
     private var saved: RolloutProgress?
     private var reportedSection: Int
+    /// The time of the last sign of progress, from which the timeout runs.
     private var lastAdvance: Double
     private var outdatedPods: Int = 0
     /// The highest value of each server's counters since the last action. A resync that starts over does not advance.
     private var resyncRecords: [String: [String: Int64]] = [:]
-    /// The run has ended because its patience had.
+    /// The run has stopped because nothing advanced for `patience` seconds.
     package private(set) var hasTimedOut: Bool = false
     /// The actions of the current step.
     private var attempts: [RolloutAction: Attempts] = [:]
@@ -68,7 +69,7 @@ package struct RolloutRunner {
     package mutating func run() -> Ending {
         let ending = loop()
         guard ending != .finished else { return ending }
-        takeCordonsBack()
+        uncordonWorkers()
         readmitReplicas()
         return ending
     }
@@ -108,13 +109,15 @@ package struct RolloutRunner {
         for server in observed.servers {
             var counters = server.status?.resyncCounters ?? [:]
             if case .failure(let failure) = server.reply { counters["loaded"] = failure.loadedBytes }
-            for (name, value) in counters where value > resyncRecords[server.name]?[name] ?? 0 {
+            for (name, value) in counters where value > (resyncRecords[server.name]?[name] ?? 0) {
                 resyncRecords[server.name, default: [:]][name] = value
                 lastAdvance = driver.now
             }
         }
     }
 
+    /// One pass of the loop. It decides on a copy of the controller, and keeps that copy only once its progress is
+    /// saved.
     private mutating func turn() throws(CallFailure) -> RolloutDecision {
         var observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
         noteAdvances(in: observed)
@@ -135,12 +138,7 @@ package struct RolloutRunner {
         controller = advanced
         saved = advanced.progress
         if isNewStep { lastAdvance = driver.now }
-        while reportedSection < controller.section {
-            reportedSection += 1
-            let sections = controller.sections
-            driver.report(
-                .section(number: reportedSection + 1, of: sections.count, title: sections[reportedSection].title))
-        }
+        reportNewSections()
         guard case .perform(let action) = decision, !driver.isInterrupted else { return decision }
         // Saving may have taken seconds.
         if needsSaving, let instead = try holdBack(action) { return instead }
@@ -148,6 +146,16 @@ package struct RolloutRunner {
         return decision
     }
 
+    private mutating func reportNewSections() {
+        let sections = controller.sections
+        while reportedSection < controller.section {
+            reportedSection += 1
+            let title = sections[reportedSection].title
+            driver.report(.section(number: reportedSection + 1, of: sections.count, title: title))
+        }
+    }
+
+    /// The decision that replaces an action that is unsafe by now, or was tried too recently or too often.
     private func holdBack(_ action: RolloutAction) throws(CallFailure) -> RolloutDecision? {
         let earlier = attempts[action] ?? Attempts()
         if driver.now < earlier.lastSuccess + Self.effectSeconds {
@@ -161,6 +169,7 @@ package struct RolloutRunner {
     }
 
     private mutating func perform(_ action: RolloutAction) throws(CallFailure) {
+        precondition(saved?.step == controller.progress.step, "a step is saved before its actions")
         var count = attempts[action] ?? Attempts()
         defer { attempts[action] = count }
         driver.report(.action(action))
@@ -172,7 +181,7 @@ package struct RolloutRunner {
         }
         controller.succeeded(action)
         resyncRecords = [:]
-        count.successes = count.successes + 1
+        count.successes += 1
         count.lastSuccess = driver.now
         lastAdvance = driver.now
     }
@@ -190,7 +199,7 @@ package struct RolloutRunner {
     }
 
     /// Cordons affect other people's pods, so they don't outlast a run. The next run sets them again.
-    private mutating func takeCordonsBack() {
+    private mutating func uncordonWorkers() {
         let action = RolloutAction.cordon(controller.progress.cordoned, false)
         guard !controller.progress.cordoned.isEmpty else { return }
         driver.report(.action(action))

@@ -1,6 +1,7 @@
 import RedisCluster
 import Wording
 
+/// Lists up to three names, and counts more.
 private func names(_ names: [String], _ noun: String) -> String {
     names.count > 3 ? "\(names.count) \(noun)s" : Phrase.list(names)
 }
@@ -53,7 +54,10 @@ extension RolloutPlan.Section {
                 lines.append((text, step.subjects))
             }
         }
-        return lines.map { $0.servers.isEmpty ? $0.text : "\($0.text) \(names($0.servers, "server"))" }
+        return lines.map { line in
+            guard !line.servers.isEmpty else { return line.text }
+            return "\(line.text) \(names(line.servers, "server"))"
+        }
     }
 }
 
@@ -155,10 +159,11 @@ extension RolloutCost {
         if let failure { return "WARNING: in the simulation, applying this did not succeed (\(failure))." }
         let minutes = Int((seconds / 60).rounded(.up))
         let time = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
-        let outage = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
+        let downtimeText = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
         let waits = ClientWaitText.sentence((clients ?? []).map { ($0.client, $0.seconds) }, downtime: downtime)
-        return "Applying this takes \(time), with \(outage) of downtime on the servers."
-            + (waits.map { " \($0)" } ?? "")
-            + (losesKeys ? " WARNING: a shard loses its keys." : "")
+        var text = "Applying this takes \(time), with \(downtimeText) of downtime on the servers."
+        if let waits { text += " \(waits)" }
+        if losesKeys { text += " WARNING: a shard loses its keys." }
+        return text
     }
 }

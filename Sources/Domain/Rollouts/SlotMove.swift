@@ -11,17 +11,23 @@ package enum MigrationMethod: String, Sendable, Codable {
     case atomicExport
 
     package init(_ version: ServerVersion) {
-        let imports = version.isAtLeast(ServerVersion(.redis, 8, 4))
-        let withoutImport: Self = version.isAtLeast(ServerVersion(.valkey, 9, 0)) ? .atomicExport : .keyByKey
-        self = imports ? .atomicImport : withoutImport
+        if version.isAtLeast(ServerVersion(.redis, 8, 4)) {
+            self = .atomicImport
+        } else if version.isAtLeast(ServerVersion(.valkey, 9, 0)) {
+            self = .atomicExport
+        } else {
+            self = .keyByKey
+        }
     }
 
     package var phrase: String { self == .keyByKey ? "key by key" : "with atomic slot migration" }
 
     /// The most slots in one call, so that it ends well within its timeout, and memory is checked in between.
     func batchSize(bytesPerSlot: Int64) -> Int {
-        let (slots, bytes): (Int, Int64) = self == .keyByKey ? (512, 256 << 20) : (SlotLayout.slotCount, 2 << 30)
-        return max(1, min(slots, Int(bytes / max(1, bytesPerSlot))))
+        let mebibyte: Int64 = 1 << 20
+        let maxSlots = self == .keyByKey ? 512 : SlotLayout.slotCount
+        let maxBytes = self == .keyByKey ? 256 * mebibyte : 2048 * mebibyte
+        return max(1, min(maxSlots, Int(maxBytes / max(1, bytesPerSlot))))
     }
 }
 
@@ -99,7 +105,9 @@ struct SlotMove: Sendable, Equatable, Codable {
         let left = -source.gain(until: rest)
         let arrived = target.gain(until: now)
         // The successor of a target may lack the last keys that were moved.
-        guard left - arrived > (now.master == target.master ? max(100, left / 10) : 0) else { return nil }
+        let hasFailedOver = now.master != target.master
+        let tolerance = hasFailedOver ? 0 : max(100, left / 10)
+        guard left - arrived > tolerance else { return nil }
         return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
             + "the others are lost, unless your clients have deleted them"
     }
@@ -134,7 +142,8 @@ struct ObservedShard {
         return status.slots.sorted { $0.lowerBound < $1.lowerBound }.compactMap { range in
             let taken = min(left, range.count)
             left -= taken
-            return taken > 0 ? range.lowerBound...range.lowerBound + taken - 1 : nil
+            guard taken > 0 else { return nil }
+            return range.lowerBound...(range.lowerBound + taken - 1)
         }
     }
 
@@ -147,7 +156,10 @@ struct ObservedShard {
 }
 
 extension ObservedCluster {
-    /// Those that own slots.
+    /// Nil unless the server answers as a master. It need not own slots.
+    func shard(ofMaster name: String) -> ObservedShard? { self[name].flatMap { ObservedShard(of: $0, in: self) } }
+
+    /// The shards that own slots.
     var shards: [ObservedShard] {
         servers.filter { $0.status?.ownsSlots == true }.compactMap { ObservedShard(of: $0, in: self) }
     }
@@ -157,7 +169,7 @@ extension ObservedCluster {
 
     /// The shards to give up so that `count` are left: those with the most servers that are leaving anyway.
     func surplusShards(keeping count: Int, leaving: [String]) -> [ObservedShard] {
-        func rank(_ shard: ObservedShard) -> (Int, Int, String) {
+        func rank(_ shard: ObservedShard) -> (leavingServers: Int, largestFirst: Int, master: String) {
             (shard.servers.count(where: leaving.contains), -shard.slotCount, shard.master)
         }
         return Array(shards.sorted { rank($0) < rank($1) }.dropFirst(count))
@@ -167,9 +179,10 @@ extension ObservedCluster {
     func shortage(keeping count: Int, leaving: [String]) -> String? {
         let surplus = surplusShards(keeping: count, leaving: leaving)
         guard let densest = surplus.map(\.bytesPerSlot).max() else { return nil }
-        return shards.filter { shard in !surplus.contains { $0.master == shard.master } }.compactMap { shard in
-            let slots = SlotLayout.slotCount / count - shard.slotCount
-            return slots > 0 ? shard.shortage(for: densest * Int64(slots)) : nil
-        }.first
+        for shard in shards where !surplus.contains(where: { $0.master == shard.master }) {
+            let newSlots = SlotLayout.slotCount / count - shard.slotCount
+            if newSlots > 0, let shortage = shard.shortage(for: densest * Int64(newSlots)) { return shortage }
+        }
+        return nil
     }
 }

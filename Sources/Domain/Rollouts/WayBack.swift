@@ -2,13 +2,30 @@ extension RolloutPlan {
     /// The steps of `--undo`. They depend only on facts that undoing does not change, so it can be resumed too.
     func wayBack(after progress: RolloutProgress) -> [Section] {
         let original = progress.original
+        let settings = original.settings.isEmpty ? [] : fileRestoration(original) + [.restoreSettings]
+        return [
+            Section("Restore the objects", objectRestoration(after: progress)),
+            Section("Restore the settings", settings),
+            Section("Restore the roles", roleRestoration(original)),
+            Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
+            Section("Clean up", change == nil ? [] : [.finishRevert]),
+            Section("Verify the result", [.verify]),
+        ].filter { !$0.steps.isEmpty }
+    }
+
+    private func objectRestoration(after progress: RolloutProgress) -> [RolloutStep] {
         let mayHaveWritten = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
         var objects: [RolloutStep] = mayHaveWritten ? [.revertChange] : []
-        if steps.contains(.hold), mayHaveWritten || !original.strategies.isEmpty {
+        if steps.contains(.hold), mayHaveWritten || !progress.original.strategies.isEmpty {
             objects = [.hold] + objects + [.replacePods(newVolumes: replacesClaims)]
         } else if progress.hasBegunChange, let end = steps.firstIndex(of: .awaitRollout) {
+            // The steps that rolled out the change also roll out its reversal.
             objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
         }
+        return objects
+    }
+
+    private func roleRestoration(_ original: RolloutProgress.Original) -> [RolloutStep] {
         var roles: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
         if movesSlots {
             let added = servers.filter(\.isNew).map(\.name)
@@ -17,18 +34,12 @@ extension RolloutPlan {
         }
         roles += original.replicas.sorted(by: <).map { .shrink(workload: $0.key, replicas: $0.value) }
         if original.survivesEachWorker {
-            let keepsShards = steps.contains { if case .secureLayout(_, true) = $0 { true } else { false } }
+            let keepsShards = steps.contains {
+                if case .secureLayout(_, keepsShards: true) = $0 { true } else { false }
+            }
             roles.append(.secureLayout(coversZones: false, keepsShards: keepsShards))
         }
-        return [
-            Section("Restore the objects", objects),
-            Section(
-                "Restore the settings",
-                original.settings.isEmpty ? [] : fileRestoration(original) + [.restoreSettings]),
-            Section("Restore the roles", roles),
-            Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
-            Section("Clean up", change == nil ? [] : [.finishRevert]), Section("Verify the result", [.verify]),
-        ].filter { !$0.steps.isEmpty }
+        return roles
     }
 
     /// A server prefers its AOF at the start, however old that is.
@@ -58,24 +69,31 @@ extension RolloutPlan {
             default: nil
             }
         }
-        let repair = "The cluster was not healthy before: its roles are not restored, and its faults may return."
-        let version = oneWay.map { "Once a new server has started, there is no way back: \($0)." }
-        let finishes = restartsPods && change == nil ? "Replaced pods keep their new revision." : nil
-        return [version, finishes].compactMap(\.self) + Set(effects).sorted()
-            + (precondition == .healthy ? [] : [repair])
+        var sentences: [String] = []
+        if let oneWay { sentences.append("Once a new server has started, there is no way back: \(oneWay).") }
+        if restartsPods, change == nil { sentences.append("Replaced pods keep their new revision.") }
+        sentences += Set(effects).sorted()
+        if precondition != .healthy {
+            sentences.append(
+                "The cluster was not healthy before: its roles are not restored, and its faults may return.")
+        }
+        return sentences
     }
 }
 
 extension RolloutProgress {
     /// Why the way back would harm this cluster; nil if it would not.
     package func objectionToUndo(_ plan: RolloutPlan, on cluster: ObservedCluster) -> String? {
-        if let reason = plan.oneWay, hasStartedNewPod || hasBegunChange && cluster.hasStartedRollout {
+        if let reason = plan.oneWay, hasStartedNewPod || (hasBegunChange && cluster.hasStartedRollout) {
             return "a new server has started, and \(reason)"
         }
         let added = plan.servers.filter(\.isNew).map(\.name)
         let shards = original.roles.values.count(where: \.isMaster)
-        let share = plan.movesSlots ? Double(shards) / Double(max(1, cluster.shards.count)) : 1
-        if let overflow = cluster.overflow(beyond: plan.oldRoom.map { $0 * share }) { return overflow }
+        if var room = plan.oldRoom {
+            // The data of all present shards must fit into the original number of shards.
+            if plan.movesSlots { room *= Double(shards) / Double(max(1, cluster.shards.count)) }
+            if let overflow = cluster.overflow(beyond: room) { return overflow }
+        }
         if plan.movesSlots, let shortage = cluster.shortage(keeping: shards, leaving: added) { return shortage }
         for server in cluster.servers {
             guard let old = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }), old > 0,
@@ -109,7 +127,7 @@ extension RolloutController {
     }
 
     func restoreCordons() -> RolloutDecision? {
-        let open = cluster.workers.filter { !$0.isCordoned && progress.original.cordoned.contains($0.name) }
-        return open.isEmpty ? nil : .perform(.cordon(open.map(\.name), true))
+        let schedulable = cluster.workers.filter { !$0.isCordoned && progress.original.cordoned.contains($0.name) }
+        return schedulable.isEmpty ? nil : .perform(.cordon(schedulable.map(\.name), true))
     }
 }
