@@ -29,7 +29,7 @@ package final class ClusterState: Sendable {
     package let model: SystemModel
     /// Assumptions make a verdict undecided.
     package let isStrict: Bool
-    /// In the model's order.
+    /// By server number. The masters come first, so server `n` is the master of shard `n` in the input.
     package let servers: [Server]
     /// The workers or hosts that have servers, or could get some.
     package let workers: [String]
@@ -67,17 +67,22 @@ package final class ClusterState: Sendable {
         domains = model.faultDomains
         situations = Situations(model)
         placementRules = evidence.placement == .unknown ? PlacementRules(model) : nil
-        let zoneNames = Dictionary(zones.flatMap { zone in zone.workers.map { ($0, zone.name) } }) { first, _ in first
+        var zoneNames: [String: String] = [:]
+        for zone in zones {
+            for worker in zone.workers where zoneNames[worker] == nil { zoneNames[worker] = zone.name }
         }
         servers = (0..<model.shape.nodes).map { number in
             let record = model.servers[number]
             let worker = placement?[number]
             let zone = worker.flatMap { zoneNames[$0] }
             let role = model.shape.master(of: number).map { Role.replica(of: model.name(ofProcess: $0)) } ?? .master
+            let zoneOrigin: Origin = zone == nil ? .unknown : min(evidence.placement, evidence.workers)
             return Server(
-                id: model.name(ofProcess: number), worker: Fact(worker, evidence.placement),
-                zone: Fact(zone, zone == nil ? .unknown : min(evidence.placement, evidence.workers)),
-                role: Fact(role, evidence.roles.origin), health: record.health,
+                id: model.name(ofProcess: number),
+                worker: Fact(worker, evidence.placement),
+                zone: Fact(zone, zoneOrigin),
+                role: Fact(role, evidence.roles.origin),
+                health: record.health,
                 conf: Fact(model.conf(of: number), record.configuration),
                 writeRefusal: Fact(model.writeRefusal(of: number), record.writeRefusal.origin),
                 blockingImports: Fact(model.blockingImports(of: number), record.importsFrom.origin))
@@ -133,13 +138,14 @@ package final class ClusterState: Sendable {
         let running = servers.filter { $0.health.value != .down }
         let replicas = running.filter { $0.role.value != .master }
         let masters = running.filter { $0.role.value == .master }
-        let checks: [(MissingEvidence, [Origin])] = [
-            (.separateHosts, running.map(\.worker.origin)), (.settings, running.map(\.conf.origin)),
-            (.replicaSync, replicas.map(\.health.origin)), (.writeHealth, running.map(\.writeRefusal.origin)),
-            (.slotMigrations, masters.map(\.blockingImports.origin)),
-        ]
-        let isOperatorAssumed = kubernetes?.resource?.release.isKnown == false
-        return checks.filter { $1.contains(.assumed) }.map(\.0) + (isOperatorAssumed ? [.clusterOperator] : [])
+        var assumed: [MissingEvidence] = []
+        if running.contains(where: { $0.worker.origin == .assumed }) { assumed.append(.separateHosts) }
+        if running.contains(where: { $0.conf.origin == .assumed }) { assumed.append(.settings) }
+        if replicas.contains(where: { $0.health.origin == .assumed }) { assumed.append(.replicaSync) }
+        if running.contains(where: { $0.writeRefusal.origin == .assumed }) { assumed.append(.writeHealth) }
+        if masters.contains(where: { $0.blockingImports.origin == .assumed }) { assumed.append(.slotMigrations) }
+        if kubernetes?.resource?.release.isKnown == false { assumed.append(.clusterOperator) }
+        return assumed
     }
 
     /// Every fault of a kind. A gate passes only if all of them are survived.
@@ -149,8 +155,9 @@ package final class ClusterState: Sendable {
         case .loseZone:
             let racks = domains.filter { $0.key == domains.first?.key }
             let occupied = Set(occupiedWorkers)
-            return (zones.isEmpty ? racks : zones).filter { $0.workers.contains(where: occupied.contains) }
-                .map(Fault.loseDomain) + workersWithoutZone.map(Fault.loseUnknownZone)
+            let zonesOrRacks = zones.isEmpty ? racks : zones
+            let inUse = zonesOrRacks.filter { $0.workers.contains(where: occupied.contains) }
+            return inUse.map(Fault.loseDomain) + workersWithoutZone.map(Fault.loseUnknownZone)
         case .loseWorker: return occupiedWorkers.map(Fault.loseWorker)
         case .drain: return occupiedWorkers.map(Fault.drain)
         case .upgradeWorkers: return occupiedWorkers.isEmpty ? [] : [.upgrade(workers)]

@@ -6,6 +6,28 @@ extension ClusterState {
     /// - Parameter simulated: nil judges by the protocol's rules alone, which is exact for the loss of workers and
     ///   zones unless the simulation finds something worse.
     package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
+        let verdict = decide(fault, simulated: simulated)
+        checkInvariants(of: verdict, for: fault, simulated: simulated)
+        return verdict
+    }
+
+    /// These hold for any input. A bug that broke one would pass a gate that should not pass.
+    private func checkInvariants(of verdict: Verdict, for fault: Fault, simulated: SimulatedResult?) {
+        switch verdict {
+        case .survives(let proof):
+            precondition(likeliestHarm(of: fault) == nil, "a simulation never overrules a harm that the rules find")
+            precondition(simulated == nil || simulated == .passed, "the rules never overrule a simulated harm or doubt")
+            precondition(!hasUnknownConfiguration, "an unknown configuration never survives")
+            precondition(!isStrict || proof.assumptions.isEmpty, "a strict verdict assumes nothing")
+        case .undecided(let needs):
+            // `Verdict.worst` recognises an undecided verdict by its needs.
+            precondition(!needs.isEmpty, "an undecided verdict names the missing evidence")
+        case .fails:
+            break
+        }
+    }
+
+    private func decide(_ fault: Fault, simulated: SimulatedResult?) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
         if model.defect == .noStart || model.defect == .noCreation { return .fails(.noRecovery) }
         if mayBeSavedByTakeover(fault) {
@@ -20,7 +42,7 @@ extension ClusterState {
         switch simulated {
         case .failed(let harm):
             // The simulation used placeholders for the unknown facts, and they may be the cause.
-            let isUnread = needs.contains(.configuration) || needs.contains(.notUnderstood) && model.defect == nil
+            let isUnread = needs.contains(.configuration) || (needs.contains(.notUnderstood) && model.defect == nil)
             let isInDoubt = expected != nil || presentHarm != nil || isUnread
             if mayBeSavedByVersion(fault) { break }
             if !isInDoubt || needs.isEmpty { return .fails(harm) }
@@ -30,7 +52,7 @@ extension ClusterState {
         case .passed, nil: break
         }
         if needs.isEmpty, model.defect?.separatesServers == true { return .fails(.noRecovery) }
-        return accepting(needs, for: fault)
+        return verdictWithoutHarm(of: fault, needs: needs)
     }
 
     /// The worst verdict of all faults of a kind, by the protocol's rules alone.
@@ -51,26 +73,31 @@ extension ClusterState {
             return .undecided(needs: [.placement])
         }
         let mayBePods = kubernetes == nil && !model.evidence.placement.isKnown
-        return mayBePods ? .undecided(needs: [.manifests]) : .survives(Proof(assumptions: []))
+        if mayBePods { return .undecided(needs: [.manifests]) }
+        return .survives(Proof(assumptions: []))
     }
 
-    private func accepting(_ needs: [MissingEvidence], for fault: Fault) -> Verdict {
+    /// No harm is certain, so the fault is survived unless evidence is missing.
+    private func verdictWithoutHarm(of fault: Fault, needs: [MissingEvidence]) -> Verdict {
         let assumptions = assumptions.filter {
             $0 != .clusterOperator || dependsOnOperator(fault) || needsOperatorVersion(fault)
         }
-        let unproven: [MissingEvidence] = needsOperatorVersion(fault) ? [.clusterOperator] : []
-        let all = needs + (isStrict ? assumptions : unproven)
-        return all.isEmpty ? .survives(Proof(assumptions: assumptions)) : .undecided(needs: all)
+        var missing = needs
+        if isStrict {
+            missing += assumptions
+        } else if needsOperatorVersion(fault) {
+            missing.append(.clusterOperator)
+        }
+        guard missing.isEmpty else { return .undecided(needs: missing) }
+        return .survives(Proof(assumptions: assumptions))
     }
 
     /// Some slots refuse writes now, whatever the unknown facts are.
     package var isDownAlready: Bool {
         if !silentMasters.isEmpty { return true }
         guard let harm = presentHarm, harm.stopsWrites, knowsRoles || model.servers.down.isEmpty else { return false }
-        return harm != .writesRefused || !hasUnreadConfiguration
+        return harm != .writesRefused || !hasUnknownConfiguration
     }
-
-    private var hasUnreadConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
 
     // MARK: With the roles and placement that the simulation uses
 
@@ -84,7 +111,7 @@ extension ClusterState {
         case .loseWorkerOfMaster:
             let workers = situation.masters.compactMap { situation.workers[$0] }
             return workers.lazy.compactMap { self.harm(of: .loseWorker($0), in: situation) }.first
-        case .master(let what, let master) where isPermanent(what):
+        case .master(let masterFault, let master) where isPermanent(masterFault):
             let masters = master.map { [$0] } ?? situation.masters
             return masters.lazy.compactMap { lost in self.harm(in: situation) { $0 == lost } }.first
         case .restartAll where kubernetes?.isFlushedAfterFullRestart == true && !model.evidence.acceptsLostKeys:
@@ -101,10 +128,12 @@ extension ClusterState {
         situations.probability { situation in faults.allSatisfy { harm(of: $0, in: situation) == nil } }
     }
 
+    /// A predicate for the numbers of the servers on these workers.
     func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
         let lost = Set(workers)
         return { [servers] server in
-            (situation.workers[server] ?? servers[server].worker.value).map(lost.contains) ?? false
+            guard let worker = situation.workers[server] ?? servers[server].worker.value else { return false }
+            return lost.contains(worker)
         }
     }
 
@@ -121,18 +150,16 @@ extension ClusterState {
     /// Whether a harm holds although some facts are unknown.
     private func isCertain(_ harm: Harm, of fault: Fault) -> Bool {
         // Settings decide these harms.
-        if hasUnreadConfiguration, [.writesRefused, .keysLost, .storageLost].contains(harm) { return false }
+        if hasUnknownConfiguration, [.writesRefused, .keysLost, .storageLost].contains(harm) { return false }
         if case .master = fault { return knowsRoles || areServersAlike }
         if fault == .restartAll || fault == .loseNFS { return true }
-        switch (knowsRoles, knowsPlacement) {
-        case (true, true): return true
-        // The cluster does not exist yet, and the scheduler may well create it this way.
-        case (false, false) where !exists: return true
-        case (_, false):
-            let knowsShape = knowsRoles || model.evidence.roles.knowsReplicas
-            return knowsShape && hasIrreplaceableMaster || hasTooFew(fault)
-        case (false, true): return losesWholeShard(fault) || harm == .noQuorum && hasTooFew(fault)
+        if knowsPlacement {
+            return knowsRoles || losesWholeShard(fault) || (harm == .noQuorum && hasTooFewDomains(for: fault))
         }
+        // The cluster does not exist yet, and the scheduler may well create it this way.
+        if !knowsRoles, !exists { return true }
+        let knowsShape = knowsRoles || model.evidence.roles.knowsReplicas
+        return (knowsShape && hasIrreplaceableMaster) || hasTooFewDomains(for: fault)
     }
 
     /// Only a cluster that has been created has an epoch.
@@ -145,7 +172,7 @@ extension ClusterState {
     }
 
     /// There are so few workers or zones that one of them always holds too many masters.
-    private func hasTooFew(_ fault: Fault) -> Bool {
+    private func hasTooFewDomains(for fault: Fault) -> Bool {
         guard knowsPlacement || model.evidence.workers.isKnown else { return false }
         var domainCount = occupiedWorkers.count
         if case .loseDomain(let domain) = fault, workersWithoutZone.isEmpty || domain.kind != "zone" {
@@ -172,13 +199,13 @@ extension ClusterState {
     /// The unknown facts that could make the fault worse than the simulation shows.
     private func missingStructure(for fault: Fault, isHarmExpected: Bool) -> [MissingEvidence] {
         var needs: [MissingEvidence] = []
-        let isOpen = isHarmExpected || dependsOnStructure(fault)
-        if isOpen, !knowsRoles { needs.append(.roles) }
+        let structureMatters = isHarmExpected || dependsOnStructure(fault)
+        if structureMatters, !knowsRoles { needs.append(.roles) }
         if !knowsRoles, !model.evidence.roles.knowsReplicas { needs.append(.replicaCount) }
-        if isOpen, !knowsPlacement, fault.kind.dependsOnPlacement { needs.append(.placement) }
+        if structureMatters, !knowsPlacement, fault.kind.dependsOnPlacement { needs.append(.placement) }
         if case .loseUnknownZone = fault { needs.append(.zones) }
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
-        if hasUnreadConfiguration { needs.append(.configuration) }
+        if hasUnknownConfiguration { needs.append(.configuration) }
         if !unreadItems(affecting: fault.kind).isEmpty { needs.append(.notUnderstood) }
         if fault.kind == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
         if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
@@ -186,6 +213,7 @@ extension ClusterState {
         return needs
     }
 
+    /// Whether other roles or another placement could give a worse result than the simulated ones.
     private func dependsOnStructure(_ fault: Fault) -> Bool {
         if knowsRoles, knowsPlacement { return false }
         switch fault {

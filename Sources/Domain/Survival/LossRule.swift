@@ -2,6 +2,9 @@ import RedisCluster
 package import SystemModel
 
 /// The exact result of permanently losing some servers, for one placement and one assignment of roles.
+///
+/// Servers are given by their numbers, and a shard lists its master first. In a `Situation`, a server has no worker if
+/// it is down, unscheduled, or a replica that can't take over.
 extension ClusterState {
     /// Nil if every slot accepts writes again and has all its keys.
     package func harm(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
@@ -13,9 +16,10 @@ extension ClusterState {
     /// The harm that remains if replicas need no votes to take over.
     func harmToShards(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         var harms: [Harm] = []
-        var orphans = 0
+        // Masters that accept writes again only if a spare replica migrates to them.
+        var orphanedMasters = 0
         var spares = 0
-        for (number, shard) in situation.shards.enumerated() {
+        for (shardNumber, shard) in situation.shards.enumerated() {
             let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
             let candidates = candidates(of: shard, in: situation, isLost)
             guard !candidates.isEmpty else {
@@ -23,45 +27,52 @@ extension ClusterState {
                 harms.append(hasStaleCandidate ? .keysLost : .shardLost)
                 continue
             }
-            let replacesMaster = !candidates.contains(number)
+            // Imports name the master that the input shows, which has the number of its shard. That is not `shard[0]`
+            // if the situation already includes a failover.
+            let originalMaster = shardNumber
+            let replacesMaster = !candidates.contains(originalMaster)
             let mayRefuseWrites = candidates.contains { servers[$0].writeRefusal.value != nil }
-            if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: number, isLost)) {
+            if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: shardNumber, isLost)) {
                 harms.append(.writesRefused)
             }
             let replicas = members.count - 1
             let needed = candidates.map(replicasNeeded).max() ?? 0
+            // Only one replica migrates, and only to a master that has had replicas and has none left.
             if replicas == 0, needed == 1, shard.count > 1 {
-                orphans += 1
+                orphanedMasters += 1
             } else if replicas < needed {
                 harms.append(.writesRefused)
             }
             spares += spareReplicas(among: members, keeping: needed)
         }
-        if orphans > spares { harms.append(.writesRefused) }
+        if orphanedMasters > spares { harms.append(.writesRefused) }
         if model.evidence.acceptsLostKeys { harms.removeAll { $0 == .keysLost } }
+        // The cases are in order of precedence.
         return Harm.allCases.first(where: harms.contains)
     }
 
     /// The servers that may be the shard's master afterwards.
     private func candidates(of shard: [Int], in situation: Situation, _ isLost: (Int) -> Bool) -> [Int] {
-        let left = shard.filter { !isLost($0) && situation.workers[$0] != nil }
-        if left.first == shard[0] { return [shard[0]] }
-        return left.filter { !servers[$0].conf.value.replicaNoFailover }
+        let master = shard[0]
+        let survivors = shard.filter { !isLost($0) && situation.workers[$0] != nil }
+        if survivors.first == master { return [master] }
+        return survivors.filter { !servers[$0].conf.value.replicaNoFailover }
     }
 
     /// The server is a master, or a replica that acknowledges writes, even one that must not fail over.
     private func isLinked(_ server: Int, in situation: Situation) -> Bool {
-        situation.workers[server] != nil
-            || servers[server].health.value == .ready && servers[server].worker.value != nil
+        if situation.workers[server] != nil { return true }
+        return servers[server].health.value == .ready && servers[server].worker.value != nil
     }
 
-    /// Without the check of the data's age, a replica without a link to its master is elected too.
+    /// With `cluster-replica-validity-factor 0`, a replica without a link to its master is elected too.
     private func isElectableWithStaleData(_ server: Int) -> Bool {
         guard case .cannotTakeOver(let replicaProblem) = servers[server].health.value else { return false }
         let conf = servers[server].conf.value
         return replicaProblem.isOnlyStaleData && conf.replicaValidityFactor == 0 && !conf.replicaNoFailover
     }
 
+    /// A surviving master imports a slot from this shard, and refuses writes if the shard fails over.
     private func hasBlockedImporter(of shard: Int, _ isLost: (Int) -> Bool) -> Bool {
         (0..<model.shape.masters).contains { !isLost($0) && servers[$0].blockingImports.value.contains(shard) }
     }
@@ -77,18 +88,21 @@ extension ClusterState {
         let confs = members.map { servers[$0].conf.value }
         guard confs.allSatisfy(\.allowReplicaMigration) else { return 0 }
         let barrier = confs.map(\.migrationBarrier).max() ?? 1
-        return max(0, members.count - 1 - max(barrier, needed))
+        let replicas = members.count - 1
+        return max(0, replicas - max(barrier, needed))
     }
 
     /// Masters that own slots and are unresponsive according to CLUSTER NODES.
     package var silentMasters: [Int] {
-        situations.likeliest.shards.indices.filter { servers[$0].health == Fact(.down, .server) }
+        let originalMasters = situations.likeliest.shards.indices
+        return originalMasters.filter { servers[$0].health == Fact(.down, .server) }
     }
 
     /// The harm before any fault, with the roles and placement that the simulation uses.
     package var presentHarm: Harm? {
         guard situations.isKnown || !model.servers.down.isEmpty else {
-            // Pods that the scheduler can't place are a result of each run, not a state of the cluster.
+            // Pods that the scheduler can't place are a result of each run, not a state of the cluster. So each server
+            // gets a worker of its own here.
             let placed = Situation(workers: servers.map(\.id), shape: model.shape).counting(model)
             return harm(in: placed) { _ in false }
         }

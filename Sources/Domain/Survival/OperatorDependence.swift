@@ -26,7 +26,8 @@ extension ClusterState {
         if fault == .restartAll || fault.kind == .rollingRestart {
             return clusterOperator != nil || resource.hasDerivedPods
         }
-        return fault.kind.isPlanned && resource.hasDerivedPods || !fault.kind.isLasting && dependsOnOperator(fault)
+        if fault.kind.isPlanned, resource.hasDerivedPods { return true }
+        return !fault.kind.isLasting && dependsOnOperator(fault)
     }
 
     /// The operator's version was not read, and may do better in this fault than the one that is simulated.
@@ -40,8 +41,9 @@ extension ClusterState {
         guard let clusterOperator, clusterOperator.takesOver, let workers = fault.workers,
             !workers.contains(where: { $0 == clusterOperator.worker }), likeliestHarm(of: fault) == .noQuorum
         else { return false }
-        return situations.all.allSatisfy { way in
-            harmToShards(in: way.situation, losing: isOn(workers, in: way.situation)) == nil
+        return situations.all.allSatisfy { possibility in
+            let situation = possibility.situation
+            return harmToShards(in: situation, losing: isOn(workers, in: situation)) == nil
         }
     }
 }

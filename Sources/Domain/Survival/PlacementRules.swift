@@ -17,7 +17,7 @@ struct Exposure {
 
     /// The maximum number of servers in a subset that the fault can take down at once.
     func most(where isIncluded: (Int) -> Bool) -> Int {
-        groups.reduce(0) { $0 + min($1.capacity, $1.servers.count(where: isIncluded)) }
+        groups.reduce(0) { total, group in total + min(group.capacity, group.servers.count(where: isIncluded)) }
     }
 }
 
@@ -54,7 +54,9 @@ struct PlacementRules: Sendable {
         }
         var groups: [[Int]] = []
         for (number, pod) in pods.enumerated() {
-            let fitting = groups.firstIndex { $0.allSatisfy { repels(pod, pods[$0]) || repels(pods[$0], pod) } }
+            let fitting = groups.firstIndex { group in
+                group.allSatisfy { member in repels(pod, pods[member]) || repels(pods[member], pod) }
+            }
             if let fitting { groups[fitting].append(number) } else { groups.append([number]) }
         }
         return groups
@@ -68,6 +70,7 @@ struct PlacementRules: Sendable {
     }
 
     private func exposure(_ key: String, capacity: Int) -> Exposure? {
-        groups[key].map { Exposure(groups: $0.map { Exposure.Group(servers: $0, capacity: capacity) }) }
+        guard let exclusive = groups[key] else { return nil }
+        return Exposure(groups: exclusive.map { Exposure.Group(servers: $0, capacity: capacity) })
     }
 }

@@ -6,7 +6,8 @@ extension ClusterState {
     /// - Parameter kind: nil for any event.
     package func unreadItems(affecting kind: FaultKind? = nil) -> [UnreadItem] {
         model.evidence.unread.filter { item in
-            model.evidence.vouched[item.id] == nil && kind.map(item.scope.includes) ?? true
+            if let kind, !item.scope.includes(kind) { return false }
+            return model.evidence.vouched[item.id] == nil
         }
     }
 }

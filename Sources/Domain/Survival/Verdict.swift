@@ -14,7 +14,8 @@ package enum Verdict: Sendable, Equatable {
     package static func worst(of verdicts: [Verdict]) -> Verdict? {
         if let failure = verdicts.first(where: { $0.harm != nil }) { return failure }
         let needs = Set(verdicts.flatMap(\.needs))
-        return needs.isEmpty ? verdicts.first : .undecided(needs: MissingEvidence.allCases.filter(needs.contains))
+        guard !needs.isEmpty else { return verdicts.first }
+        return .undecided(needs: MissingEvidence.allCases.filter(needs.contains))
     }
 
     /// 0 for survival, 1 for undecided, 2 for failure.

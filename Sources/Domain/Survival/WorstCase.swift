@@ -18,6 +18,7 @@ struct WorstCase {
 
     private var knowsShards: Bool { state.knowsRoles || state.model.evidence.roles.knowsShards }
 
+    /// The most servers of a subset that can be lost, by the tightest bound.
     private func most(where isIncluded: (Int) -> Bool) -> Int {
         exposures.map { $0.most(where: isIncluded) }.min() ?? state.servers.indices.count(where: isIncluded)
     }
@@ -28,7 +29,9 @@ struct WorstCase {
     var masters: Int {
         if state.knowsRoles { return most(of: shards.map { $0[0] }) }
         let anyServers = min(shards.count, most { _ in true })
-        return knowsShards ? min(anyServers, shards.count { most(of: $0) > 0 }) : anyServers
+        guard knowsShards else { return anyServers }
+        let exposedShards = shards.count { most(of: $0) > 0 }
+        return min(anyServers, exposedShards)
     }
 
     /// No roles and no placement make the loss fatal.
@@ -50,18 +53,20 @@ struct WorstCase {
         let needed = 1 + (state.servers.indices.map(state.replicasNeeded).max() ?? 0)
         guard knowsShards else {
             let smallest = shards.map(\.count).min() ?? 0
-            return smallest - state.servers.indices.count(where: cannotReplaceMaster)
-                - most { !cannotReplaceMaster($0) } >= needed
+            // At worst, all of these are in the smallest shard.
+            let ineligible = state.servers.indices.count(where: cannotReplaceMaster)
+            let lost = most { !cannotReplaceMaster($0) }
+            return smallest - ineligible - lost >= needed
         }
         return shards.allSatisfy { shard in
-            let fit = shard.filter { !cannotReplaceMaster($0) }
-            return fit.count - most(of: fit) >= needed
+            let eligible = shard.filter { !cannotReplaceMaster($0) }
+            return eligible.count - most(of: eligible) >= needed
         }
     }
 
     private func cannotReplaceMaster(_ server: Int) -> Bool {
         let isKnownMaster = state.knowsRoles && state.servers[server].role.value == .master
         return state.servers[server].health.value != .ready
-            || state.servers[server].conf.value.replicaNoFailover && !isKnownMaster
+            || (state.servers[server].conf.value.replicaNoFailover && !isKnownMaster)
     }
 }
