@@ -30,8 +30,8 @@ package struct ApplyRequest {
     var callTimeout: Double { min(30, max(5, patience)) }
 
     var passwordVariables: [String: String] {
-        connection.credentials.map { ["REDISCLI_AUTH": $0.password.secret, "REDIS_PASSWORD": $0.password.secret] }
-            ?? [:]
+        guard let password = connection.credentials?.password.secret else { return [:] }
+        return ["REDISCLI_AUTH": password, "REDIS_PASSWORD": password]
     }
 }
 

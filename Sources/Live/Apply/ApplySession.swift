@@ -42,12 +42,11 @@ package struct ApplySession {
             show(target(of: driver))
             let check = Preflight(request: request, folder: folder, driver: driver, prompts: prompts)
             guard let start = try retrying(check.start) else {
-                show([
-                    "",
-                    request.isUndo
-                        ? "This cluster has no rollout on record to undo."
-                        : "This plan is applied already, and verified.",
-                ])
+                if request.isUndo {
+                    show(["", "This cluster has no rollout on record to undo."])
+                } else {
+                    show(["", "This plan is applied already, and verified."])
+                }
                 return .succeeded
             }
             show(description(of: start))
@@ -56,9 +55,11 @@ package struct ApplySession {
                 return .succeeded
             }
             try approve(start, driver)
-            // The question may have been open for long.
-            let record =
-                start.isResumed ? start.record : try retrying { () throws(CallFailure) in try check.repeated(start) }
+            var record = start.record
+            if !start.isResumed {
+                // The cluster may have changed while the question was open.
+                record = try retrying { () throws(CallFailure) in try check.repeated(start) }
+            }
             if plan.change?.isInstallation == true { try driver.kubernetes?.client.createNamespace() }
             try driver.journal.lock()
             return carryOut(record, driver)
@@ -154,15 +155,16 @@ package struct ApplySession {
         lines += Set(progress.barredReplicas.keys).union(progress.proofs?.barred ?? []).sorted().map {
             "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
         }
-        let bare = cluster.serversByShard.filter { $0.allSatisfy { cluster[$0]?.status?.isInSync != true } }
-        lines += bare.map { "The master \($0[0]) has no replica in sync." }
+        for shard in cluster.serversByShard where !shard.contains(where: { cluster[$0]?.status?.isInSync == true }) {
+            lines.append("The master \(shard[0]) has no replica in sync.")
+        }
         if let claim = driver.claims?.claimInTransit {
             lines.append("The claim \(claim) is being deleted, so its next pod starts empty. Its volume is retained.")
         }
         if progress.isMovingSlots { lines.append("Until then, a slot may be open, and clients may miss its keys.") }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
-        let undo =
-            request.isUndo || plan.irreversible != nil || progress.hasStartedNewPod ? "" : ", or add --undo to go back"
+        let canUndo = !request.isUndo && plan.irreversible == nil && !progress.hasStartedNewPod
+        let undo = canUndo ? ", or add --undo to go back" : ""
         return (["Run the same command again to continue\(undo)."] + lines).joined(separator: "\n")
     }
 

@@ -16,7 +16,7 @@ final class BigKeySearch {
     /// The largest keys of each slot that this run has searched.
     private var largest: [Int: [Key]] = [:]
     private var unchecked: Set<String> = []
-    private var mentioned: Set<Int> = []
+    private var slotsWithWarning: Set<Int> = []
 
     /// A sorted set of 177 MB blocked two servers on a busy machine for 19 s. Strings move faster.
     private static let bytesPerSecond: Double = 10e6
@@ -37,12 +37,14 @@ final class BigKeySearch {
     {
         let limits = ["cluster-node-timeout", "proto-max-bulk-len", "client-query-buffer-limit"]
         let settings = try servers.statuses(of: [target], directives: limits)[0].get().settings
-        let values = limits.map { settings[$0].flatMap(Double.init) }
-        let timeout = min(Self.longestCall, values[0].map { $0 / 1000 } ?? plannedTimeout)
-        let mostBytes = min(values[1] ?? 512 * 1024 * 1024, values[2] ?? .infinity)
+        func setting(_ name: String) -> Double? { settings[name].flatMap(Double.init) }
+        let nodeTimeout = setting("cluster-node-timeout").map { $0 / 1000 } ?? plannedTimeout
+        let timeout = min(Self.longestCall, nodeTimeout)
+        let bulkLimit = setting("proto-max-bulk-len") ?? 512 * 1024 * 1024
+        let mostBytes = min(bulkLimit, setting("client-query-buffer-limit") ?? .infinity)
         let info = try servers.info(of: source)
         var result = Inspection.Result()
-        guard info.number("used_memory") ?? .infinity > min(mostBytes, Self.bytesPerSecond) else { return result }
+        guard (info.number("used_memory") ?? .infinity) > min(mostBytes, Self.bytesPerSecond) else { return result }
         let slots = ranges.flatMap(\.self)
         try search(slots.filter { largest[$0] == nil }, on: source, databases: info.databases)
         result.unchecked = unchecked.sorted()
@@ -54,12 +56,12 @@ final class BigKeySearch {
             let subject = "the key \(name) (\(Phrase.bytes(Double(key.bytes))), slot \(slot))"
             let blocking = "\(subject) may block \(source) for \(Int(seconds.rounded(.up))) s"
             if Double(key.bytes) > mostBytes {
-                let text = "\(subject) may exceed \(limits[1]) or \(limits[2]) of \(target)"
+                let text = "\(subject) may exceed proto-max-bulk-len or client-query-buffer-limit of \(target)"
                 result.objections.append(Objection("slot:\(slot)", text))
             } else if seconds > timeout {
                 let text = "\(blocking), and the limit is \(Int(timeout)) s (cluster-node-timeout, at most 60 s)"
                 result.objections.append(Objection("slot:\(slot)", text))
-            } else if mentioned.insert(slot).inserted {
+            } else if slotsWithWarning.insert(slot).inserted {
                 terminal.show("WARNING: \(blocking) while it moves, which the forecast does not include")
             }
         }
@@ -70,6 +72,7 @@ final class BigKeySearch {
         var found: [Int: [Key]] = [:]
         for database in databases where !slots.isEmpty {
             let counts = try ask(slots.map { ["CLUSTER", "COUNTKEYSINSLOT", "\($0)"] }, on: server, database: database)
+            // The keys of several small slots are listed in one call.
             var groups: [[Int]] = []
             var room: Int64 = 0
             for (slot, count) in zip(slots, counts.map { $0.number ?? 0 }) where count > 0 {

@@ -35,14 +35,17 @@ struct ClosingReport {
         let isHealthy = plan.precondition == .healthy
         let start = isHealthy ? "before" : "once all masters answered"
         let countsFailovers = isHealthy && !plan.steps.contains(.awaitRollout)
-        let failovers =
-            countsFailovers ? "\(audit.failovers.count) unplanned" : "not counted, as this plan expects some"
-        let full = audit.wasFull && audit.evictedKeys > 0 ? " (a master was full from the start)" : ""
-        let forecast = progress.isUndoing ? nil : plan.cost.map { ", forecast \(Int($0.seconds)) s" }
+        var failovers = "not counted, as this plan expects some"
+        if countsFailovers { failovers = "\(audit.failovers.count) unplanned" }
+        var evictions = "\(audit.evictedKeys)"
+        if audit.wasFull, audit.evictedKeys > 0 { evictions += " (a master was full from the start)" }
+        var time = "\(Digits.fixed(audit.seconds, 0)) s"
+        if !progress.isUndoing, let cost = plan.cost { time += ", forecast \(Int(cost.seconds)) s" }
         return [
             "Keys:        \(before) \(start), \(after) after; \(audit.expiredKeys) expired",
-            "Evictions:   \(audit.evictedKeys)\(full)", "Failovers:   \(failovers)",
-            "Time:        \(Digits.fixed(audit.seconds, 0)) s\(forecast ?? "")",
+            "Evictions:   \(evictions)",
+            "Failovers:   \(failovers)",
+            "Time:        \(time)",
         ]
     }
 

@@ -23,14 +23,15 @@ final class ClusterJournal: Journal {
         self.terminal = terminal
         self.client = client
         name = ObjectName(resource: "configmap/rehearse-apply-\(cluster)")
-        (key, lease) = (isRecovery ? "recovery" : "rollout", Lease(client: client, name: name))
+        key = isRecovery ? "recovery" : "rollout"
+        lease = Lease(client: client, name: name)
     }
 
     func read() throws(CallFailure) -> ApplyRecord? {
         object = try client.get(name)
         if let holder = object?.text("data", "holder"), !holder.isEmpty, try isActive(holder) {
             throw CallFailure(
-                "another rehearse apply is running on this cluster (\(holder.prefix { $0 != "," })); wait until it has "
+                "another rehearse apply is running on this cluster (\(Lease.displayName(holder))); wait until it has "
                     + "ended", isFinal: true)
         }
         guard let json = object?.text("data", key), !json.isEmpty else { return nil }
@@ -42,7 +43,7 @@ final class ClusterJournal: Journal {
         if let isValid = Lease.isValidOnThisMachine(holder, renewed: object?.text("data", "renewed")) { return isValid }
         let version = object?.text("metadata", "resourceVersion")
         guard version != abandoned else { return false }
-        terminal.show("waiting up to \(Int(Lease.seconds)) s to see whether \(holder.prefix { $0 != "," }) still runs")
+        terminal.show("waiting up to \(Int(Lease.seconds)) s to see whether \(Lease.displayName(holder)) still runs")
         let deadline = ContinuousClock.now + .seconds(Lease.seconds)
         while .now < deadline {
             if terminal.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
@@ -107,6 +108,10 @@ private final class Lease: Sendable {
         let host = String(decoding: name.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
         return "process \(getpid()) on \(host), \(machine)"
     }()
+
+    /// A holder is saved as `process PID on HOST, MACHINE`. Other versions of Rehearse parse that too, so it is a fixed
+    /// format. People see it without the machine.
+    static func displayName(_ holder: String) -> Substring { holder.prefix { $0 != "," } }
 
     /// Nil for a holder on another machine. The lease of a process that has died here ends at once.
     static func isValidOnThisMachine(_ holder: String, renewed: String?) -> Bool? {

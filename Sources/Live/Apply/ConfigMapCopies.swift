@@ -32,7 +32,7 @@ struct ConfigMapCopies {
 
     private func rename(_ old: [String], to new: [String]) throws(CallFailure) {
         guard !old.isEmpty else { return }
-        let names = Dictionary(zip(old, new)) { $1 }
+        let names = Dictionary(zip(old, new)) { _, last in last }
         for live in try client.objects(["get"] + plan.workloads) {
             guard let template = live[at: Fragment.templatePath] else { continue }
             try client.setTemplate(of: live, to: template.renamingConfigMaps(names))

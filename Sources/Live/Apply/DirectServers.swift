@@ -20,7 +20,10 @@ final class DirectServers: ServerConnection {
 
     func address(of server: String) throws(CallFailure) -> ServerAddress {
         if server.contains(":"), let address = ServerAddress(server) { return address }
-        let letters = server.uppercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" }
+        let letters = server.uppercased().map { character -> Character in
+            let isAllowed = character.isASCII && (character.isLetter || character.isNumber)
+            return isAllowed ? character : "_"
+        }
         let answer = try prompts.value(of: "ADDRESS_OF_\(String(letters))", "the address of \(server), as IP:PORT")
         guard let address = ServerAddress(answer) else {
             throw CallFailure("the address of \(server) must be IP:PORT", isFinal: true)
@@ -102,9 +105,8 @@ final class DirectServers: ServerConnection {
         holdsLock = true
         var isNamed = false
         for server in connections.keys.sorted() {
-            let count =
-                try send([["CLIENT", "LIST"]], to: server)[0].components(separatedBy: " name=\(Self.clientName) ").count
-                - 1
+            let clients = try send([["CLIENT", "LIST"]], to: server)[0]
+            let count = clients.components(separatedBy: " name=\(Self.clientName) ").count - 1
             if count > 1 {
                 throw CallFailure("another rehearse apply is connected to \(server); wait until it has ended")
             }

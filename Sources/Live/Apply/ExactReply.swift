@@ -16,7 +16,7 @@ struct ExactCommand: ExpressibleByArrayLiteral, Sendable {
         for argument in arguments {
             bytes.append(UInt8(ascii: "\""))
             for byte in argument {
-                if byte >= 0x23, byte < 0x7F, byte != UInt8(ascii: "\\") {
+                if byte >= UInt8(ascii: "#"), byte <= UInt8(ascii: "~"), byte != UInt8(ascii: "\\") {
                     bytes.append(byte)
                 } else {
                     bytes += "\\x\(String(byte >> 4, radix: 16))\(String(byte & 15, radix: 16))".utf8
@@ -89,7 +89,7 @@ struct ExactReply {
     /// The error for an unknown command repeats its arguments, which may have a password.
     var error: String? { isError ? texts.joined().components(separatedBy: ", with args")[0] : nil }
 
-    /// Nil if the server lacks the command or forbids it. Any other error, such as LOADING, may pass.
+    /// Nil if the server lacks the command or forbids it. Any other error, such as LOADING, is thrown.
     func ifAllowed(on server: String) throws(CallFailure) -> ExactReply? {
         if let error, error.hasPrefix("NOPERM") || error.lowercased().hasPrefix("err unknown") { return nil }
         return try checked(on: server)

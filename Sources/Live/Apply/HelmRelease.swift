@@ -11,6 +11,12 @@ final class HelmRelease {
         let number: Int
         let status: String
         let description: String
+
+        /// Helm records the origin of a revision only in its description.
+        var isRollback: Bool { description.hasPrefix("Rollback") }
+        var isByRehearse: Bool { description.hasPrefix(HelmRelease.markPrefix) }
+
+        func isRollback(to number: Int) -> Bool { description == "Rollback to \(number)" }
     }
 
     private let spec: ObjectChange.Release
@@ -22,10 +28,12 @@ final class HelmRelease {
     /// The chart's hooks that an upgrade would run, according to the last rendering.
     private(set) var hooks: [String] = []
     private let name: String
+    /// The description that this plan gives its revisions, by which a later run recognises them.
     private let mark: String
     private var plan: RolloutPlan { folder.plan }
     private var isInstallation: Bool { plan.change?.isInstallation == true }
 
+    private static let markPrefix: String = "rehearse apply"
     private static let heldSuffix = ", with updateStrategy OnDelete"
 
     init(
@@ -40,11 +48,14 @@ final class HelmRelease {
         self.client = client
         self.prompts = prompts
         self.request = request
-        name =
-            if let known = spec.name { known } else { try prompts.value(of: "RELEASE", "the name of the Helm release") }
+        if let known = spec.name {
+            name = known
+        } else {
+            name = try prompts.value(of: "RELEASE", "the name of the Helm release")
+        }
         let patches = try? folder.text(of: "\(PostRenderer.folder)/kustomization.yaml")
         let contents = try spec.valuesFiles.map(folder.text) + [folder.id, patches ?? ""]
-        mark = "rehearse apply \(SHA256.digits(of: Array(contents.joined().utf8)).prefix(8))"
+        mark = "\(Self.markPrefix) \(SHA256.digits(of: Array(contents.joined().utf8)).prefix(8))"
     }
 
     @discardableResult
@@ -90,7 +101,8 @@ final class HelmRelease {
     }
 
     func hasChange() throws(CallFailure) -> Bool {
-        try latest(skippingFailed: true).map { $0.status == "deployed" && $0.description.hasPrefix(mark) } == true
+        guard let revision = try latest(skippingFailed: true) else { return false }
+        return revision.status == "deployed" && revision.description.hasPrefix(mark)
     }
 
     private func manifest(of revision: Int? = nil) throws(CallFailure) -> String {
@@ -168,7 +180,8 @@ final class HelmRelease {
         let old = try secrets(in: deployedManifest()).filter { !request.accepted.contains($0.key) }
         let new = old.isEmpty ? [:] : try secrets(in: rendered)
         for secret in old.keys.sorted() {
-            for (key, value) in new[secret] ?? [:] where old[secret]?[key] ?? value != value {
+            for (key, value) in new[secret] ?? [:] {
+                guard let oldValue = old[secret]?[key], oldValue != value else { continue }
                 if key.hasSuffix(".conf"), try secrets(in: rendering())[secret]?[key] == value { continue }
                 throw CallFailure(
                     "the upgrade would replace \(key) in \(secret), so new servers and clients may be unable to log "
@@ -198,10 +211,10 @@ final class HelmRelease {
         let answer = try runUpgrade(["--dry-run=server", "-o", "json"], variant)
         // Helm prints its progress first if it pulls the chart from a registry.
         let release = try Fragment(json: String(answer.drop { $0 != "{" }))
-        hooks = (release["hooks"]?.items ?? []).filter {
-            $0["events"]?.texts.contains { $0.hasSuffix("upgrade") } == true
+        let upgradeHooks = (release["hooks"]?.items ?? []).filter { hook in
+            hook["events"]?.texts.contains { $0.hasSuffix("upgrade") } == true
         }
-        .map { "\($0.text("kind")?.lowercased() ?? "")/\($0.text("name") ?? "")" }
+        hooks = upgradeHooks.map { "\($0.text("kind")?.lowercased() ?? "")/\($0.text("name") ?? "")" }
         guard let manifest = release.text("manifest") else {
             throw CallFailure("the dry run of helm upgrade shows no manifest")
         }
@@ -221,8 +234,11 @@ final class HelmRelease {
             guard let live = try client.get(set.objectName), live.needsRecreation(toBecome: set) else { continue }
             try SetRecreation(client: client, resource: set.objectName.resource).delete(live)
         }
-        try runUpgrade(
-            ["--description", mark + (holding ? Self.heldSuffix : "")], holding ? .holding(plan.workloads) : .planned)
+        if holding {
+            try runUpgrade(["--description", mark + Self.heldSuffix], .holding(plan.workloads))
+        } else {
+            try runUpgrade(["--description", mark], .planned)
+        }
     }
 
     /// Records the chart's own strategy in a second revision, so that a later rollback does not bring OnDelete back. It
@@ -252,8 +268,8 @@ final class HelmRelease {
         let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
         var arguments = ["upgrade", name, chart, isInstallation ? "--install" : "--reset-values", "-f", "-"]
         let values = try deployedValues()
-        arguments += request.variables["HELM_VALUES"].map { ["-f", $0] } ?? []
-        arguments += spec.version.map { ["--version", $0] } ?? []
+        if let file = request.variables["HELM_VALUES"] { arguments += ["-f", file] }
+        if let version = spec.version { arguments += ["--version", version] }
         if variant != .withoutPlan { arguments += spec.valuesFiles.flatMap { ["-f", folder.path($0)] } }
         return try postRenderers().withProgram(variant) { program throws(CallFailure) in
             try helm(arguments + options, program: program, input: values, isSlow: true)
@@ -264,8 +280,8 @@ final class HelmRelease {
 
     private func isRolledBack(to revision: Int) throws(CallFailure) -> Bool {
         guard let latest = try latest(), latest.number != revision else { return true }
-        if latest.status == "deployed", latest.description == "Rollback to \(revision)" { return true }
-        let isOwn = latest.description.hasPrefix(latest.status == "failed" ? "Rollback" : "rehearse apply")
+        if latest.status == "deployed", latest.isRollback(to: revision) { return true }
+        let isOwn = latest.status == "failed" ? latest.isRollback : latest.isByRehearse
         if isOwn { return false }
         // A later upgrade with the same values, such as the first sync, has changed nothing.
         let history = try Fragment(json: helm(["history", name, "-o", "json"])).items ?? []

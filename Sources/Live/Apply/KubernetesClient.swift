@@ -26,7 +26,7 @@ package struct KubectlOptions: Sendable {
             + groups.map { "--kube-as-group=\($0)" }
     }
 
-    private static func arguments(_ options: [(String, String?)]) -> [String] {
+    private static func arguments(_ options: [(name: String, value: String?)]) -> [String] {
         options.compactMap { name, value in value.map { "\(name)=\($0)" } }
     }
 }
@@ -67,9 +67,11 @@ struct KubernetesClient: Sendable {
         self.timeout = timeout
         self.options.context = name
         let file = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
-        let usual = context == nil ? try? String(contentsOfFile: file, encoding: .utf8) : context?["namespace"]?.text
-        namespace = options.namespace ?? usual ?? "default"
+        var defaultNamespace = context?["namespace"]?.text
+        if context == nil { defaultNamespace = try? String(contentsOfFile: file, encoding: .utf8) }
+        namespace = options.namespace ?? defaultNamespace ?? "default"
         let address = entry("cluster", named: options.cluster ?? context?["cluster"]?.text)?["server"]?.text
+        // The address is printed, so a user and a password in it are removed.
         server = address?.replacing(/\/\/[^\/]*@/, with: "//") ?? "kubectl's default"
     }
 

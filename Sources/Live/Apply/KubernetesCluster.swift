@@ -32,31 +32,40 @@ final class KubernetesCluster: ServerConnection {
         let steps = plan.steps
         for verb in ["create", "update", "patch"] { try client.require(verb, "configmaps") }
         if plan.unverifiable == nil { try client.require("create", "pods", subresource: "exec") }
-        var needs: Set<[String]> = []
-        for step in steps {
-            switch step {
-            case .replacePods, .move: needs.insert(["delete", "pods"])
-            case .cordon, .uncordon: needs.insert(["patch", "nodes"])
-            case .pinConfiguration: needs.insert(["delete", "configmaps"])
-            case .hold, .scale, .shrink: needs.formUnion(plan.workloads.map { ["patch", $0] })
-            case .scaleResource(let resource, _): needs.insert(["patch", resource])
-            default: break
-            }
+        for (verb, resources) in neededPermissions.sorted(by: { $0.key < $1.key }) {
+            for resource in resources.sorted() { try client.require(verb, resource) }
         }
-        for set in plan.change?.recreated ?? [] {
-            needs.formUnion(
-                [["delete", set], ["create", "statefulsets"]] + ["create", "get", "delete"].map { [$0, "secrets"] })
-        }
-        if plan.replacesClaims {
-            needs.formUnion([
-                ["delete", "persistentvolumeclaims"], ["get", "persistentvolumes"], ["patch", "persistentvolumes"],
-            ])
-        }
-        for need in needs.sorted(by: { $0.lexicographicallyPrecedes($1) }) { try client.require(need[0], need[1]) }
         guard steps.contains(where: { if case .resize = $0 { true } else { false } }) else { return }
         let resources = try Fragment(json: client.run(["get", "--raw", "/api/v1"]))["resources"]?.items ?? []
         supportsResize = resources.contains { $0.text("name") == "pods/resize" }
         if supportsResize { try client.require("patch", "pods", subresource: "resize") }
+    }
+
+    /// The resources that the steps use, by verb.
+    private var neededPermissions: [String: Set<String>] {
+        var permissions: [String: Set<String>] = [:]
+        func need(_ verb: String, _ resources: [String]) { permissions[verb, default: []].formUnion(resources) }
+        for step in plan.steps {
+            switch step {
+            case .replacePods, .move: need("delete", ["pods"])
+            case .cordon, .uncordon: need("patch", ["nodes"])
+            case .pinConfiguration: need("delete", ["configmaps"])
+            case .hold, .scale, .shrink: need("patch", plan.workloads)
+            case .scaleResource(let resource, _): need("patch", [resource])
+            default: break
+            }
+        }
+        for set in plan.change?.recreated ?? [] {
+            need("delete", [set, "secrets"])
+            need("create", ["statefulsets", "secrets"])
+            need("get", ["secrets"])
+        }
+        if plan.replacesClaims {
+            need("delete", ["persistentvolumeclaims"])
+            need("get", ["persistentvolumes"])
+            need("patch", ["persistentvolumes"])
+        }
+        return permissions
     }
 
     // MARK: Reading
@@ -66,7 +75,9 @@ final class KubernetesCluster: ServerConnection {
         workloads = plan.workloads.isEmpty ? [] : try client.objects(["get", "--ignore-not-found"] + plan.workloads)
         let selectors = workloads.map { Self.labels($0[at: ["spec", "selector", "matchLabels"]]) }
         let common = (selectors.first ?? [:]).filter { label in selectors.allSatisfy { $0[label.key] == label.value } }
-        let selector = workloads.count < plan.workloads.count ? [] : common.map { "\($0)=\($1)" }.sorted()
+        // The labels of a missing workload are unknown, and its pods may still run.
+        let isWorkloadMissing = workloads.count < plan.workloads.count
+        let selector = isWorkloadMissing ? [] : common.map { "\($0.key)=\($0.value)" }.sorted()
         let all = try client.objects(["get", "pods", "--selector=\(selector.joined(separator: ","))"])
         let servers = plan.servers.map { server in
             let workload = workloads.first { $0.objectName.resource == server.workload }
@@ -80,7 +91,7 @@ final class KubernetesCluster: ServerConnection {
     }
 
     private static func labels(_ map: Fragment?) -> [String: String] {
-        Dictionary((map?.entries ?? []).map { ($0.key, $0.value.text ?? "") }) { $1 }
+        Dictionary((map?.entries ?? []).map { ($0.key, $0.value.text ?? "") }) { _, last in last }
     }
 
     private static func condition(_ type: String, of object: Fragment) -> Fragment? {
@@ -95,9 +106,8 @@ final class KubernetesCluster: ServerConnection {
             let hash = pod.text("metadata", "labels", "pod-template-hash") ?? ""
             return pod.text("metadata", "generateName") == "\(server.name)-\(hash)-"
         }
-        return own.max {
-            $0.text("metadata", "creationTimestamp") ?? "" < $1.text("metadata", "creationTimestamp") ?? ""
-        }
+        func creationTime(_ pod: Fragment) -> String { pod.text("metadata", "creationTimestamp") ?? "" }
+        return own.max { creationTime($0) < creationTime($1) }
     }
 
     private static func container(_ name: String?, in list: Fragment?) -> Fragment? {
@@ -113,16 +123,20 @@ final class KubernetesCluster: ServerConnection {
                 .map { Int64($0.units) }
         }
         var pod = ObservedCluster.Pod(worker: object.text("spec", "nodeName"))
-        pod.isRunning =
-            status.map { $0[at: ["state", "running"]] != nil } ?? (object.text("status", "phase") == "Running")
+        if let status {
+            pod.isRunning = status[at: ["state", "running"]] != nil
+        } else {
+            pod.isRunning = object.text("status", "phase") == "Running"
+        }
         pod.isReady = Self.condition("Ready", of: object)?.text("status") == "True"
         pod.isTerminating = object[at: ["metadata", "deletionTimestamp"]] != nil
-        pod.isOutdated =
-            workload?.text("kind") == "Deployment"
-            ? workload?.text("status", "updatedReplicas") != workload?.text("status", "replicas")
-            : object.text("metadata", "labels", "controller-revision-hash")
-                != workload?.text("status", "updateRevision")
-        pod.memoryLimit = (limit(spec), limit(status))
+        if workload?.text("kind") == "Deployment" {
+            pod.isOutdated = workload?.text("status", "updatedReplicas") != workload?.text("status", "replicas")
+        } else {
+            let revision = object.text("metadata", "labels", "controller-revision-hash")
+            pod.isOutdated = revision != workload?.text("status", "updateRevision")
+        }
+        pod.memoryLimit = (wanted: limit(spec), actual: limit(status))
         let policy = spec?["resizePolicy"]?.items?.first { $0.text("resourceName") == "memory" }
         pod.canResize =
             supportsResize && policy?.text("restartPolicy") != "RestartContainer"
@@ -131,10 +145,10 @@ final class KubernetesCluster: ServerConnection {
     }
 
     private static func workload(_ object: Fragment) -> ObservedCluster.Workload {
-        let strategy = object[at: ["spec", "updateStrategy"]]
+        let strategy: Fragment = object[at: ["spec", "updateStrategy"]] ?? ["type": "RollingUpdate"]
         var workload = ObservedCluster.Workload(
             name: object.objectName.resource, replicas: object.text("spec", "replicas").flatMap { Int($0) } ?? 1,
-            strategy: strategy?.text("type") == "OnDelete" ? nil : (strategy ?? ["type": "RollingUpdate"]).json,
+            strategy: strategy.text("type") == "OnDelete" ? nil : strategy.json,
             isCurrent: object.text("metadata", "generation") == object.text("status", "observedGeneration"))
         workload.generation = object.text("metadata", "generation").flatMap { Int($0) } ?? 0
         return workload
@@ -202,11 +216,13 @@ final class KubernetesCluster: ServerConnection {
     }
 
     func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply] {
-        let program = target(of: server).client
-        // The login to Redis 4 is a pipeline that takes no arguments.
-        let isPipeline = program.contains { $0.hasSuffix("| sed 1d") }
-        let command =
-            isPipeline ? program.map { $0.replacing("| sed 1d", with: "--csv | sed 1d") } : program + ["--csv"]
+        var command = target(of: server).client
+        if command.contains(where: { $0.hasSuffix("| sed 1d") }) {
+            // The login to Redis 4 is a pipeline that takes no arguments.
+            command = command.map { $0.replacing("| sed 1d", with: "--csv | sed 1d") }
+        } else {
+            command.append("--csv")
+        }
         let input = commands.map(\.line).joined()
         let call = client.start(try exec(in: server) + command, input: input, timeout: max(120, client.timeout))
         let lines = try call.secretOutput().utf8.split(separator: 0x0A, omittingEmptySubsequences: false).dropLast()
@@ -216,6 +232,7 @@ final class KubernetesCluster: ServerConnection {
         return lines.map { ExactReply(csv: Substring($0)) }
     }
 
+    /// Runs the part of the client's script that finds the password, and prints the result.
     func password(on server: String) throws(CallFailure) -> String? {
         let script = target(of: server).client.first { $0.contains("; exec ") } ?? ""
         let login = script.ranges(of: "; exec ").last.map { String(script[..<$0.lowerBound]) } ?? ":"

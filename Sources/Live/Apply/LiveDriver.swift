@@ -118,7 +118,8 @@ final class LiveDriver: RolloutDriver {
 
     private func applyChange(_ backup: ObjectBackup) throws(CallFailure) {
         let writer = try required(objects)
-        let foreign = backup.revision?.isChanged == true ? try inspect(.foreignChanges).objections.map(\.name) : []
+        var foreign: [String] = []
+        if backup.revision?.isChanged == true { foreign = try inspect(.foreignChanges).objections.map(\.name) }
         let isOverwritten = foreign.contains { $0.hasPrefix("configmap/") && !request.accepted.contains($0) }
         try writer.apply(backup, isOverwritten: isOverwritten, remember: remember)
         if let volumes = try claims?.afterChange(backup.volumes) { try remember { $0.volumes = volumes } }
@@ -173,6 +174,7 @@ final class LiveDriver: RolloutDriver {
         try journal.write(record)
     }
 
+    /// Changes the backup, and returns once that is saved.
     private func remember(_ edit: (inout ObjectBackup) -> Void) throws(CallFailure) {
         guard var changed = record else { throw CallFailure("the rollout has not begun", isFinal: true) }
         edit(&changed.objects)
@@ -188,7 +190,11 @@ final class LiveDriver: RolloutDriver {
     }
 
     private func confirm(_ text: String) throws(CallFailure) {
-        try request.isApproved ? prompts.terminal.show("WARNING: \(text)") : prompts.manualStep("confirm: \(text)")
+        if request.isApproved {
+            prompts.terminal.show("WARNING: \(text)")
+        } else {
+            try prompts.manualStep("confirm: \(text)")
+        }
     }
 
     func perform(_ action: RolloutAction) throws(CallFailure) {
@@ -256,18 +262,27 @@ private struct ProgressLog {
         let seconds = max(0, Int(now - (start ?? now)))
         let time = "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)"
         let clock = String(repeating: " ", count: max(0, 6 - time.count)) + time
-        let (text, silence): (String?, Double) =
-            switch event {
-            case .section(let number, let total, let title): ("[\(number)/\(total)] \(title)", 0)
-            case .action(.tell(let text)): ("NOTE: \(text)", 0)
-            case .action(.ask): (nil, 0)
-            case .action(let action): ("\(clock)  \(action.summary)", 0)
-            case .waiting(let reason): ("\(clock)  waiting: \(reason)", event == last?.event ? 60 : 10)
-            case .retrying(let reason): ("\(clock)  trying again: \(reason)", event == last?.event ? 60 : 0)
-            }
         start = start ?? now
+        let silence = requiredSilence(before: event)
         guard silence == 0 || now >= (last?.time ?? 0) + silence else { return nil }
         last = (event, now)
-        return text
+        switch event {
+        case .section(let number, let total, let title): return "[\(number)/\(total)] \(title)"
+        case .action(.tell(let text)): return "NOTE: \(text)"
+        case .action(.ask): return nil
+        case .action(let action): return "\(clock)  \(action.summary)"
+        case .waiting(let reason): return "\(clock)  waiting: \(reason)"
+        case .retrying(let reason): return "\(clock)  trying again: \(reason)"
+        }
+    }
+
+    /// The time since the last line after which this event is shown, s.
+    private func requiredSilence(before event: RolloutRunner.Event) -> Double {
+        let isRepeated = event == last?.event
+        switch event {
+        case .section, .action: return 0
+        case .waiting: return isRepeated ? 60 : 10
+        case .retrying: return isRepeated ? 60 : 0
+        }
     }
 }

@@ -58,33 +58,34 @@ struct FieldBackup: Codable {
         self.path = path
         oldDigest = Self.digest(old)
         newDigest = Self.digest(new)
-        let source = Self.arguments(new)
-        let arguments = Self.arguments(old)
-        let positions = Dictionary(grouping: source.indices) { source[$0] }
+        let newWords = Self.words(new)
+        let oldWords = Self.words(old)
+        let positions = Dictionary(grouping: newWords.indices) { newWords[$0] }
         var index = 0
-        while index < arguments.count {
-            let runs = (positions[arguments[index]] ?? []).prefix(64).map { start in
-                (start: start, count: zip(source[start...], arguments[index...]).prefix(while: ==).count)
+        while index < oldWords.count {
+            // The longest run of old words from here on that the new value has too.
+            let runs = (positions[oldWords[index]] ?? []).prefix(64).map { start in
+                (start: start, count: zip(newWords[start...], oldWords[index...]).prefix(while: ==).count)
             }
-            guard let run = runs.max(by: { $0.count < $1.count }) else {
-                guard !Self.mayBeSecret(arguments[index], after: arguments[..<index]) else {
-                    throw CallFailure(
-                        "the change would replace a password in \(path.joined(separator: ".")), so the input is not "
-                            + "what the cluster runs; make the plan from a dump", isFinal: true)
-                }
-                pieces.append(.removed(text: arguments[index]))
-                index += 1
+            if let run = runs.max(by: { $0.count < $1.count }) {
+                pieces.append(.kept(from: run.start, count: run.count))
+                index += run.count
                 continue
             }
-            pieces.append(.kept(from: run.start, count: run.count))
-            index += run.count
+            guard !Self.mayBeSecret(oldWords[index], after: oldWords[..<index]) else {
+                throw CallFailure(
+                    "the change would replace a password in \(path.joined(separator: ".")), so the input is not "
+                        + "what the cluster runs; make the plan from a dump", isFinal: true)
+            }
+            pieces.append(.removed(text: oldWords[index]))
+            index += 1
         }
     }
 
     /// The object with the old value; nil if somebody else has changed the field since.
     func restored(in object: Fragment) -> Fragment? {
         let current = Self.json(object[at: path])
-        let source = Self.arguments(current)
+        let source = Self.words(current)
         let old = pieces.map { piece in
             switch piece {
             case .kept(let from, let count): source.dropFirst(max(0, from)).prefix(max(0, count)).joined()
@@ -92,7 +93,10 @@ struct FieldBackup: Codable {
             }
         }.joined()
         guard Self.digest(current) == newDigest, Self.digest(old) == oldDigest, let value = try? Fragment(json: old)
-        else { return Self.digest(current) == oldDigest ? object : nil }
+        else {
+            let isRestoredAlready = Self.digest(current) == oldDigest
+            return isRestoredAlready ? object : nil
+        }
         var object = object
         object[at: path] = value == .null ? nil : value
         return object
@@ -106,19 +110,19 @@ struct FieldBackup: Codable {
     private static let delimiters = Set(" \"'\\,:={}[]".unicodeScalars)
 
     /// Each delimiter is a word of its own, and so is the letter of an escape such as `\n`.
-    private static func arguments(_ text: String) -> [String] {
-        var arguments: [String] = []
+    private static func words(_ text: String) -> [String] {
+        var words: [String] = []
         var isInWord = false
         for scalar in text.unicodeScalars {
-            let isDelimiter = delimiters.contains(scalar) || arguments.last == "\\"
+            let isDelimiter = delimiters.contains(scalar) || words.last == "\\"
             if isInWord, !isDelimiter {
-                arguments[arguments.count - 1].unicodeScalars.append(scalar)
+                words[words.count - 1].unicodeScalars.append(scalar)
             } else {
-                arguments.append(String(scalar))
+                words.append(String(scalar))
             }
             isInWord = !isDelimiter
         }
-        return arguments
+        return words
     }
 
     private static func mayBeSecret(_ word: String, after earlier: ArraySlice<String>) -> Bool {
@@ -126,6 +130,7 @@ struct FieldBackup: Codable {
         let name = earlier.last { $0.count > 1 && $0 != "value" }?.lowercased() ?? ""
         let isACLRule = word.hasPrefix(">") && !word.hasPrefix(">/") && !word.hasPrefix(">&")
         let isInURL = earlier.last == ":" && word.contains("@")
-        return isACLRule || isInURL || name == "-a" || !name.hasPrefix("$") && SecretNames.isSecret(name)
+        let followsSecretName = !name.hasPrefix("$") && SecretNames.isSecret(name)
+        return isACLRule || isInURL || name == "-a" || followsSecretName
     }
 }

@@ -17,8 +17,10 @@ struct ObjectEdit {
         self.old = old
         self.new = new
         guard let old else { return }
-        let ofRollout = old.text("kind") == "StatefulSet" ? [["spec", "updateStrategy"], ["spec", "replicas"]] : []
-        for path in ofRollout + [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]] {
+        var kept: [[String]] = []
+        if old.text("kind") == "StatefulSet" { kept = [["spec", "updateStrategy"], ["spec", "replicas"]] }
+        kept += [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]]
+        for path in kept {
             self.new[at: path] = old[at: path]
         }
     }
@@ -28,9 +30,11 @@ struct ObjectEdit {
     var mergePatch: Fragment { MergePatch.difference(old, new) }
 
     var isEmpty: Bool {
-        var sides = [old ?? [:], new]
-        for index in sides.indices { sides[index][at: Self.lastApplied] = "" }
-        return sides[0].isSame(as: sides[1])
+        var before = old ?? [:]
+        var after = new
+        before[at: Self.lastApplied] = ""
+        after[at: Self.lastApplied] = ""
+        return before.isSame(as: after)
     }
 
     var needsRecreation: Bool { old?.needsRecreation(toBecome: new) == true }
@@ -71,14 +75,16 @@ struct PendingEdits {
         for name in workloads where !renamed.isEmpty && !edits.contains(where: { $0.name.resource == name }) {
             if let live = try client.get(ObjectName(resource: name)) { edits.append(ObjectEdit(from: live, to: live)) }
         }
-        var last = edits.filter { workloads.contains($0.name.resource) }
-        for index in last.indices {
+        var workloadEdits = edits.filter { workloads.contains($0.name.resource) }
+        for index in workloadEdits.indices {
             for (old, new) in renamed {
-                let template = last[index].new[at: ["spec", "template"]]?.json ?? "{}"
-                last[index].new[at: ["spec", "template"]] = try Fragment(json: template.replacing(old, with: new))
+                let template = workloadEdits[index].new[at: Fragment.templatePath]?.json ?? "{}"
+                let changed = try Fragment(json: template.replacing(old, with: new))
+                workloadEdits[index].new[at: Fragment.templatePath] = changed
             }
         }
-        return (edits.filter { !workloads.contains($0.name.resource) } + last).filter { !$0.isEmpty }
+        let otherEdits = edits.filter { !workloads.contains($0.name.resource) }
+        return (otherEdits + workloadEdits).filter { !$0.isEmpty }
     }
 
     private func applying(_ manifest: Fragment) throws(CallFailure) -> ObjectEdit {
@@ -104,7 +110,8 @@ struct PendingEdits {
         do {
             let result = try client.objects(
                 ["apply", "--dry-run=server", "-f", "-"], in: name.namespace, input: object.json)
-            return ObjectEdit(from: live, to: live == nil ? object : result.first ?? object)
+            guard let live else { return ObjectEdit(from: nil, to: object) }
+            return ObjectEdit(from: live, to: result.first ?? object)
         } catch {
             // A new binding can't be validated before its role exists, nor a new object before its namespace.
             guard live == nil, error.description.contains("(NotFound)") else { throw error }
@@ -170,7 +177,8 @@ struct GeneratedConfigMap {
         guard changed.text("kind") == "ConfigMap", let oldName = changed.text("metadata", "name"),
             let stem = ObjectChange.generatorName(ofConfigMap: oldName)
         else { return nil }
-        (self.oldName, name) = (oldName, "\(stem)-\(Self.hash(of: changed))")
+        self.oldName = oldName
+        name = "\(stem)-\(Self.hash(of: changed))"
         var object = changed
         object[at: ["metadata"]] = ["name": .string(name)]
         object[at: ["metadata", "labels"]] = changed[at: ["metadata", "labels"]]

@@ -44,8 +44,8 @@ final class ObjectWriter {
 
     /// Checks that the objects are those of the plan's input.
     func checkFingerprints() throws(CallFailure) {
-        for (resource, planned) in Dictionary(grouping: change.fingerprints, by: \.resource).sorted(by: { $0.0 < $1.0 })
-        {
+        let byResource = Dictionary(grouping: change.fingerprints, by: \.resource)
+        for (resource, planned) in byResource.sorted(by: { $0.key < $1.key }) {
             let found = try client.get(ObjectName(resource: resource)).map(ObjectChange.Fingerprint.all) ?? []
             guard let changed = planned.first(where: { !found.contains($0) }) else { continue }
             throw CallFailure(
@@ -70,12 +70,14 @@ final class ObjectWriter {
                     + "INSTALLED=yes", isFinal: true)
         }
         for edit in edits where plan.irreversible == nil && edit.old != nil {
+            // This throws if the backup would have to contain a password.
             _ = try FieldBackup.all(from: edit.old, to: edit.new)
         }
         let ofRelease = try release?.preview() ?? []
         for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
             let isOtherImage = edit.changesImages && change.changesImages != true && !wasWritten
-            guard isOtherImage || edit.changesTemplate && !plan.restartsPods else { continue }
+            let isUnplannedRestart = edit.changesTemplate && !plan.restartsPods
+            guard isOtherImage || isUnplannedRestart else { continue }
             let effect = isOtherImage ? "change the images" : "restart the pods"
             throw CallFailure(
                 "the files would \(effect) of \(edit.name.resource), which the plan does not intend; make a new plan "
@@ -143,7 +145,10 @@ final class ObjectWriter {
         }
         for edit in try pending.all() {
             if plan.irreversible == nil, let entry = try Self.entry(for: edit, in: backup) {
-                try remember { $0.entries = $0.entries.filter { $0.name != edit.name } + [entry] }
+                try remember { saved in
+                    saved.entries.removeAll { $0.name == edit.name }
+                    saved.entries.append(entry)
+                }
             }
             try client.write(edit)
         }
@@ -162,7 +167,8 @@ final class ObjectWriter {
             for field in fields { original = original.flatMap(field.restored) }
             if original == nil { return nil }
         }
-        return .init(name: edit.name, fields: original == nil ? nil : try FieldBackup.all(from: original, to: edit.new))
+        guard let original else { return .init(name: edit.name, fields: nil) }
+        return .init(name: edit.name, fields: try FieldBackup.all(from: original, to: edit.new))
     }
 
     private func createPassword(_ name: String) throws(CallFailure) {

@@ -36,7 +36,8 @@ struct OwnRevision: Codable {
     func changes(in now: OwnRevision) -> [String] { digests.filter { now.digests[$0.key] != $0.value }.keys.sorted() }
 
     func isForeign(_ workload: Fragment) -> Bool {
-        digests[workload.objectName.resource].map { $0 != Self.digest(workload[at: Fragment.templatePath]) } == true
+        guard let own = digests[workload.objectName.resource] else { return false }
+        return own != Self.digest(workload[at: Fragment.templatePath])
     }
 
     /// Writing the plan's files again leaves the fields that somebody else has added. Kubernetes has kept the whole
@@ -80,7 +81,8 @@ extension Fragment {
     var configMapNames: [String] {
         guard let entries else { return (items ?? []).flatMap(\.configMapNames) }
         return entries.flatMap { entry -> [String] in
-            Self.configMapFields.contains(entry.key) ? entry.value["name"]?.texts ?? [] : entry.value.configMapNames
+            guard Self.configMapFields.contains(entry.key) else { return entry.value.configMapNames }
+            return entry.value["name"]?.texts ?? []
         }
     }
 

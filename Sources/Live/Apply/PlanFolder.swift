@@ -26,17 +26,18 @@ struct PlanFolder {
 
     private static func absence(in folder: String, isRecovery: Bool) -> Diagnostic {
         let launcher = "\(folder)/\(isRecovery ? PatchIndex.recoveryLauncherName : PatchIndex.launcherName)"
-        let (why, instead) =
-            if SourceFile.exists("\(folder)/\(RolloutPlan.fileName)") {
-                ("the cluster was not down when the folder was written", "leave out --recover")
-            } else if (try? SourceFile.read(launcher))?.text.contains("main() {") == true {
-                (
-                    "an older Rehearse wrote this folder",
-                    "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
-                )
-            } else {
-                ("\(folder)/\(RolloutPlan.fileName) does not exist", "write one: rehearse CLUSTER --patch FOLDER")
-            }
+        let why: String
+        let instead: String
+        if SourceFile.exists("\(folder)/\(RolloutPlan.fileName)") {
+            why = "the cluster was not down when the folder was written"
+            instead = "leave out --recover"
+        } else if (try? SourceFile.read(launcher))?.text.contains("main() {") == true {
+            why = "an older Rehearse wrote this folder"
+            instead = "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
+        } else {
+            why = "\(folder)/\(RolloutPlan.fileName) does not exist"
+            instead = "write one: rehearse CLUSTER --patch FOLDER"
+        }
         return Diagnostic(at: .start(of: folder), "no plan to apply", why, instead: instead)
     }
 
@@ -76,8 +77,8 @@ struct PlanFolder {
             throw damage("a duration or a size is out of range")
         }
         let names = plan.servers.map(\.name)
-        if let stranger = plan.steps.flatMap(\.servers).first(where: { !names.contains($0) }) {
-            throw damage("a step names \(stranger), which is not among its servers")
+        if let unknown = plan.steps.flatMap(\.servers).first(where: { !names.contains($0) }) {
+            throw damage("a step names \(unknown), which is not among its servers")
         }
         return plan
     }
@@ -90,8 +91,8 @@ struct PlanFolder {
                 context.codingPath
             default: []
             }
-        return path.isEmpty
-            ? "format" : path.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
+        guard !path.isEmpty else { return "format" }
+        return path.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
     }
 
     /// A digest that stays the same if only the texts for people are edited.
@@ -110,7 +111,8 @@ struct PlanFolder {
     var editedFiles: [Objection] {
         (plan.fileDigests ?? [:]).sorted(by: <).compactMap { file, digest in
             guard let text = try? text(of: file) else { return Objection("file:\(file)", "\(file) is missing") }
-            return ObjectChange.digest(ofFile: text) == digest ? nil : Objection("file:\(file)", "\(file) was edited")
+            guard ObjectChange.digest(ofFile: text) != digest else { return nil }
+            return Objection("file:\(file)", "\(file) was edited")
         }
     }
 

@@ -56,6 +56,7 @@ struct Preflight {
         return isInDoubt ? try resumed(record, on: cluster) : nil
     }
 
+    /// Throws unless `--accept` names every objection.
     private func refuse(_ objections: [Objection], message: ([Objection]) -> String) throws(CallFailure) {
         let open = objections.filter { !request.accepted.contains($0.name) }
         if !open.isEmpty { throw CallFailure(message(open), isFinal: true) }
@@ -71,14 +72,14 @@ struct Preflight {
         ]
     }
 
+    /// The saved record, if it is this plan's and has not been undone. Throws if another plan's record is in the way.
     private func ownRecord() throws(CallFailure) -> ApplyRecord? {
         guard let record = try driver.journal.read(), !(record.progress.isUndoing && record.progress.isFinished) else {
             return nil
         }
-        guard record.plan != folder.id, record.content != folder.contentID else { return record }
-        let origin =
-            record.folder == folder.name
-            ? "an earlier \(folder.file), which has changed since" : "another folder (\(record.folder))"
+        if record.plan == folder.id || record.content == folder.contentID { return record }
+        var origin = "another folder (\(record.folder))"
+        if record.folder == folder.name { origin = "an earlier \(folder.file), which has changed since" }
         if request.isUndo {
             throw CallFailure(
                 "only the latest plan can be undone, and that came from \(origin)",
@@ -104,12 +105,11 @@ struct Preflight {
         let asksServers = plan.unverifiable == nil
         let record = try newRecord()
         let hasIDs = plan.servers.contains { $0.nodeID != nil && $0.nodeID == record.progress.nodeIDs[$0.name] }
-        let checks: [String?] = [
-            hasIDs ? "node IDs" : "names (but no node ID)",
-            asksServers && plan.precondition == .healthy ? "health" : nil, plan.change.map { _ in "objects" },
-            plan.kubernetes.map { _ in "permissions" },
-        ]
-        var start = Start(record: record, isResumed: false, checks: checks.compactMap(\.self))
+        var checks = [hasIDs ? "node IDs" : "names (but no node ID)"]
+        if asksServers, plan.precondition == .healthy { checks.append("health") }
+        if plan.change != nil { checks.append("objects") }
+        if plan.kubernetes != nil { checks.append("permissions") }
+        var start = Start(record: record, isResumed: false, checks: checks)
         let cluster = driver.lastObservation
         let hasOutdatedPods = cluster.servers.contains { $0.pod?.isOutdated == true }
         start.objects = try driver.objects?.preview(isResumed: false, hasOutdatedPods: hasOutdatedPods) ?? []
@@ -188,7 +188,7 @@ struct Preflight {
                 server.pod?.isOutdated == true && (server.status == nil || !progress.isHolding)
             }
             let unwritten = try driver.objects?.unwrittenPart()
-            isUndone = unwritten != nil || hasStrayPod && plan.steps.contains(.hold)
+            isUndone = unwritten != nil || (hasStrayPod && plan.steps.contains(.hold))
         }
         start.record.progress = controller.resumed(on: cluster, hasForeignChanges: isUndone)
     }
@@ -203,20 +203,31 @@ struct Preflight {
         }
         let checks = ["node IDs", "the progress in \(driver.journal.location)"]
         var start = Start(record: record, isResumed: record.progress.isUndoing == request.isUndo, checks: checks)
-        guard request.isUndo else {
-            if record.progress.isUndoing {
-                start.preparations = ["confirm that you give up the unfinished undo; to finish it, stop and add --undo"]
-            }
-            start.isResumed = true
-            start.record.progress.abandonUndo()
-            if !record.progress.hasBegunChange, plan.change?.hasManualEdits == false {
-                try driver.objects?.checkFingerprints()
-            }
-            let wasWritten = record.objects.revision?.isChanged == true
-            start.objects = try driver.objects?.preview(isResumed: true, wasWritten: wasWritten) ?? []
-            try repeatUndoneSteps(&start, on: cluster)
-            return start
+        if request.isUndo {
+            try prepareUndo(&start, on: cluster)
+        } else {
+            try prepareContinuation(&start)
         }
+        try repeatUndoneSteps(&start, on: cluster)
+        return start
+    }
+
+    private func prepareContinuation(_ start: inout Start) throws(CallFailure) {
+        let record = start.record
+        if record.progress.isUndoing {
+            start.preparations = ["confirm that you give up the unfinished undo; to finish it, stop and add --undo"]
+        }
+        start.isResumed = true
+        start.record.progress.abandonUndo()
+        if !record.progress.hasBegunChange, plan.change?.hasManualEdits == false {
+            try driver.objects?.checkFingerprints()
+        }
+        let wasWritten = record.objects.revision?.isChanged == true
+        start.objects = try driver.objects?.preview(isResumed: true, wasWritten: wasWritten) ?? []
+    }
+
+    private func prepareUndo(_ start: inout Start, on cluster: ObservedCluster) throws(CallFailure) {
+        let record = start.record
         if !start.isResumed, let objection = record.progress.objectionToUndo(plan, on: cluster) {
             throw CallFailure(objection, isFinal: true)
         }
@@ -228,8 +239,6 @@ struct Preflight {
         start.record.progress.beginUndo()
         start.objects = try driver.objects?.reversals(record.objects).map { "restore \($0.name.resource)" } ?? []
         start.objects += record.objects.entries.filter { $0.fields == nil }.map { "delete \($0.name.resource)" }
-        try repeatUndoneSteps(&start, on: cluster)
-        return start
     }
 
     /// The record for the cluster as it is after the user's approval.

@@ -35,7 +35,7 @@ final class ServerClaims {
         self.client = client
         changes = (plan.claims ?? []).flatMap { change -> [Change] in
             plan.servers.filter { $0.workload == change.workload && !$0.isNew }.map {
-                ($0.name, "\(change.template)-\($0.name)", change.method)
+                (server: $0.name, claim: "\(change.template)-\($0.name)", method: change.method)
             }
         }
         if changes.isEmpty { return nil }
@@ -52,7 +52,8 @@ final class ServerClaims {
     private func name(ofVolume volume: String) -> ObjectName { ObjectName(resource: "persistentvolume/\(volume)") }
 
     private func isOutdated(_ claim: String, _ record: VolumeRecord?) -> Bool {
-        claims[claim]?.text("metadata", "uid").map { record?.outdated.contains($0) == true } == true
+        guard let record, let uid = claims[claim]?.text("metadata", "uid") else { return false }
+        return record.outdated.contains(uid)
     }
 
     /// Adds the state of their claims to the pods, which must have been read before.
@@ -83,17 +84,20 @@ final class ServerClaims {
         if size("status", "capacity", "storage") >= bytes { return .ready }
         if size("spec", "resources", "requests", "storage") < bytes { return .tooSmall }
         let conditions = claims[name]?[at: ["status", "conditions"]]?.items ?? []
-        return conditions.contains { $0.text("type") == "FileSystemResizePending" }
-            ? .growingFileSystem : .growingVolume
+        let awaitsKubelet = conditions.contains { $0.text("type") == "FileSystemResizePending" }
+        return awaitsKubelet ? .growingFileSystem : .growingVolume
     }
 
     /// - Parameter isDryRun: the API server only checks the storage class, the quota and the permission.
     func expand(of server: String, isDryRun: Bool = false) throws(CallFailure) {
-        for case (server, let claim, .expand(let bytes)) in changes
-        where state(of: claim, growingTo: bytes) == .tooSmall {
+        for change in changes where change.server == server {
+            let claim = change.claim
+            guard case .expand(let bytes) = change.method, state(of: claim, growingTo: bytes) == .tooSmall else {
+                continue
+            }
+            let size = bytes.isMultiple(of: 1024) ? "\(bytes / 1024)Ki" : "\(bytes)"
             var patch: Fragment = [:]
-            patch[at: ["spec", "resources", "requests", "storage"]] = .string(
-                bytes.isMultiple(of: 1024) ? "\(bytes / 1024)Ki" : "\(bytes)")
+            patch[at: ["spec", "resources", "requests", "storage"]] = .string(size)
             try client.patch(
                 ObjectName(resource: "persistentvolumeclaim/\(claim)"), patch.json,
                 options: isDryRun ? ["--dry-run=server"] : [])
@@ -200,8 +204,9 @@ final class ServerClaims {
             commands.append(command(["delete", "pv"] + manual) + "    # and then remove their files")
         }
         if !abandoned.isEmpty { commands.append(command(["delete", "pvc", "-n", client.namespace] + abandoned)) }
-        let condition = progress.audit?.losses.isEmpty == false ? ", once you are sure that nothing is missing" : ""
-        return commands.isEmpty
-            ? [] : ["", "The old volumes still have their data. To free them\(condition):"] + commands
+        guard !commands.isEmpty else { return [] }
+        let hasLosses = progress.audit?.losses.isEmpty == false
+        let condition = hasLosses ? ", once you are sure that nothing is missing" : ""
+        return ["", "The old volumes still have their data. To free them\(condition):"] + commands
     }
 }

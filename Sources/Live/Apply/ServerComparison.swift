@@ -42,6 +42,7 @@ struct ServerComparison {
         }
     }
 
+    /// One part of both profiles. If either server refuses to show it, it is listed as unchecked.
     private mutating func read<Part>(_ part: (ServerProfile) -> Part?, _ noun: String, by command: String)
         -> (own: Part, wanted: Part)?
     {
@@ -73,9 +74,9 @@ struct ServerComparison {
                     Objection(name, "\(server.name) has another \(spelling) than \(reference.name)"))
                 continue
             }
-            let shown = [own, wanted].map { $0.isEmpty ? "\"\"" : $0 }
-            let text = "\(server.name) has \(spelling) \(shown[0]), and \(reference.name) has \(shown[1])"
-            result.objections.append(Objection(name, text, line: "\(spelling) \(shown[1])"))
+            func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : value }
+            let text = "\(server.name) has \(spelling) \(shown(own)), and \(reference.name) has \(shown(wanted))"
+            result.objections.append(Objection(name, text, line: "\(spelling) \(shown(wanted))"))
         }
     }
 
@@ -86,15 +87,15 @@ struct ServerComparison {
             return true
         }
         // No plan intends a limit that is too low for the data.
-        if name == "maxmemory", let limit = Double(own), limit > 0, wanted == "0" || limit < Double(wanted) ?? 0,
-            limit < reference.info.number("used_memory") ?? 0
-        {
-            return false
+        if name == "maxmemory", let limit = Double(own), limit > 0 {
+            let isLower = wanted == "0" || limit < (Double(wanted) ?? 0)
+            let usedMemory = reference.info.number("used_memory") ?? 0
+            if isLower, limit < usedMemory { return false }
         }
-        func usual(_ profile: ServerProfile) -> String? {
+        func defaultValue(on profile: ServerProfile) -> String? {
             profile.version.flatMap { TunableDirectives.defaultValue(of: name, in: $0) }
         }
-        return isPlanned(name) || own == usual(server) && wanted == usual(reference)
+        return isPlanned(name) || (own == defaultValue(on: server) && wanted == defaultValue(on: reference))
     }
 
     // MARK: Users and functions
@@ -142,18 +143,21 @@ struct ServerComparison {
 
     /// INFO has the keys and the replication offset of one instant, so the offsets limit the difference.
     static func keyDifferences(of replica: ServerProfile, from master: ServerProfile) -> [Objection] {
-        let offsets = [replica, master].map { $0.info.number("master_repl_offset") ?? 0 }
-        let inFlight = abs(offsets[0] - offsets[1]) / bytesPerKey
+        func offset(_ profile: ServerProfile) -> Double { profile.info.number("master_repl_offset") ?? 0 }
+        let inFlight = abs(offset(replica) - offset(master)) / bytesPerKey
         return Set(replica.info.databases + master.info.databases).sorted().compactMap { database in
-            let keys = [replica, master].map { $0.info.part("keys", of: "db\(database)") ?? 0 }
-            let expiring = [replica, master].map { $0.info.part("expires", of: "db\(database)") ?? 0 }
-            let lasting = abs(keys[0] - expiring[0] - (keys[1] - expiring[1]))
+            func keys(_ profile: ServerProfile) -> Double { profile.info.part("keys", of: "db\(database)") ?? 0 }
+            func expiring(_ profile: ServerProfile) -> Double { profile.info.part("expires", of: "db\(database)") ?? 0 }
+            func persistent(_ profile: ServerProfile) -> Double { keys(profile) - expiring(profile) }
+            let persistentDifference = abs(persistent(replica) - persistent(master))
             // A master may keep a quarter of its expiring keys past their time, which a restart drops.
-            guard lasting > inFlight || expiring[1] * 0.75 - expiring[0] > inFlight else { return nil }
+            let missingExpiring = expiring(master) * 0.75 - expiring(replica)
+            guard persistentDifference > inFlight || missingExpiring > inFlight else { return nil }
+            let count = Phrase.count(Int(keys(replica)), "key")
             return Objection(
                 "keys",
-                "\(replica.name) has \(Phrase.count(Int(keys[0]), "key")) in database \(database), and its master "
-                    + "\(master.name) has \(Int(keys[1])); give it a full resync")
+                "\(replica.name) has \(count) in database \(database), and its master "
+                    + "\(master.name) has \(Int(keys(master))); give it a full resync")
         }
     }
 }

@@ -22,9 +22,9 @@ protocol ServerConnection: AnyObject {
 extension ServerConnection {
     func podAddresses(of server: String) -> [String] { [] }
 
-    func statuses(of servers: [String], directives: [String], withMigrations: Bool = false) -> [Result<
-        ServerStatus, CallFailure
-    >] {
+    func statuses(
+        of servers: [String], directives: [String], withMigrations: Bool = false
+    ) -> [Result<ServerStatus, CallFailure>] {
         let migrations = withMigrations ? [["CLUSTER", "GETSLOTMIGRATIONS"]] : []
         // The role comes last, so that it is as recent as it can be.
         let commands =
@@ -54,8 +54,9 @@ extension ServerConnection {
     func meet(_ other: String, from servers: [String]) throws(CallFailure) {
         let address = try address(of: other)
         let settings = try statuses(of: [other], directives: ["cluster-port"])[0].get().settings
-        let bus = [settings["cluster-port"] ?? "0"].filter { $0 != "0" }
-        try order(["CLUSTER", "MEET", address.host, "\(address.port)"] + bus, on: servers)
+        var command = ["CLUSTER", "MEET", address.host, "\(address.port)"]
+        if let busPort = settings["cluster-port"], busPort != "0" { command.append(busPort) }
+        try order(command, on: servers)
     }
 
     /// Sends a command whose reply must be OK.
@@ -71,32 +72,37 @@ extension ServerConnection {
 }
 
 extension ServerStatus {
+    /// - Parameter replies: in the order of the commands that `ServerConnection.statuses` sends.
     init(replies: [String], directives: [String], podAddresses: [String] = []) throws(CallFailure) {
-        let texts = Array(replies.suffix(3))
-        func unexpected(_ index: Int) -> CallFailure {
-            CallFailure(
-                texts[index].isEmpty ? "an empty reply" : String(texts[index].prefix { !$0.isNewline }.prefix(200)))
+        let clusterInfoText = replies[replies.count - 3]
+        let infoText = replies[replies.count - 2]
+        let nodesText = replies[replies.count - 1]
+        func unexpected(_ reply: String) -> CallFailure {
+            guard !reply.isEmpty else { return CallFailure("an empty reply") }
+            return CallFailure(String(reply.prefix { !$0.isNewline }.prefix(200)))
         }
-        let info = InfoReply(texts[1])
+        let info = InfoReply(infoText)
         if info["loading"] == "1" {
             var failure = CallFailure("it is loading its data")
             failure.loadedBytes = info["loading_loaded_bytes"].flatMap { Int64($0) }
             throw failure
         }
-        guard let state = InfoReply(texts[0])["cluster_state"] else { throw unexpected(0) }
+        guard let state = InfoReply(clusterInfoText)["cluster_state"] else { throw unexpected(clusterInfoText) }
         guard info["loading"] == "0", let role = info["role"],
             let offset = info["master_repl_offset"].flatMap({ Int64($0) }),
             let memory = info["used_memory"].flatMap({ Int64($0) })
-        else { throw unexpected(1) }
-        guard let view = try? ClusterView(parsing: texts[2]), let own = view.myself.flatMap({ view[$0] }) else {
-            throw unexpected(2)
+        else { throw unexpected(infoText) }
+        guard let view = try? ClusterView(parsing: nodesText), let own = view.myself.flatMap({ view[$0] }) else {
+            throw unexpected(nodesText)
         }
         guard (role == "master") == (own.master == nil) else { throw CallFailure("its role is changing") }
         let peers = view.nodes.filter { $0.id != own.id && !$0.flags.has(.handshake) }.map {
             Peer(id: $0.id, master: $0.master, isReachable: $0.isConnected && !$0.flags.has([.failing, .noAddress]))
         }
         self.init(id: own.id, master: own.master, slots: own.slots, peers: peers)
-        (isClusterOK, self.offset, usedMemory) = (state == "ok", offset, memory)
+        isClusterOK = state == "ok"
+        self.offset = offset
+        usedMemory = memory
         runID = info["run_id"] ?? ""
         let growing = [
             "master_sync_in_progress", "master_sync_read_bytes", "loading_loaded_bytes", "current_save_keys_processed",

@@ -39,11 +39,12 @@ final class ServerInspector {
 
     /// - Parameter kept: the names that must stay as they are, although the plan changes their lines in the files.
     func compare(_ name: String, with other: String, keeping kept: [String]) throws(CallFailure) -> Inspection.Result {
-        let infos = try [name, other].map(servers.info)
-        let runs = infos.map { $0["run_id"] }
+        let ownInfo = try servers.info(of: name)
+        let otherInfo = try servers.info(of: other)
+        let runs = [ownInfo["run_id"], otherInfo["run_id"]]
         let isItsReplica =
-            infos[0]["master_link_status"] == "up" && infos[1]["role"] == "master"
-            && infos[0]["master_replid"] == infos[1]["master_replid"]
+            ownInfo["master_link_status"] == "up" && otherInfo["role"] == "master"
+            && ownInfo["master_replid"] == otherInfo["master_replid"]
         if !isItsReplica, let known = recent[runs], .now < known.until { return known.result }
         let own = try servers.profile(of: name)
         let reference = try servers.profile(of: other)
@@ -103,7 +104,8 @@ final class ServerInspector {
         let changes = RuntimeChanges(of: profiles.map(\.report), startingWith: startup, version: version)
         let running = changes.settings.filter(\.isOnAllServers).map(\.name) + changes.users.map { "user:\($0)" }
         let catchesUp = !planned.isEmpty && planned.isSubset(of: running)
-        let kept = plan.pinnedConfigMaps.isEmpty || catchesUp ? planned : configured
+        let restartsWithOldFiles = !plan.pinnedConfigMaps.isEmpty && !catchesUp
+        let kept = restartsWithOldFiles ? configured : planned
         var losses = changes.objections.filter { !kept.contains($0.name) }
         for user in changes.users {
             guard let index = losses.firstIndex(where: { $0.name == "user:\(user)" }) else { continue }

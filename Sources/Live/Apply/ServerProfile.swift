@@ -56,14 +56,20 @@ extension ServerConnection {
             ["CONFIG", "GET", "*"], ["ACL", "LIST"], ["FUNCTION", "LIST", "WITHCODE"], ["MODULE", "LIST"], ["FT._LIST"],
         ]
         let replies = try query(commands, on: server)
-        let allowed = try replies.map { reply throws(CallFailure) in try reply.ifAllowed(on: server) }
+        let config = try replies[0].ifAllowed(on: server)
+        let acl = try replies[1].ifAllowed(on: server)
+        let functions = try replies[2].ifAllowed(on: server)
+        let modules = try replies[3].ifAllowed(on: server)
+        let indexes = try replies[4].ifAllowed(on: server)
+        // A server that does not know FT._LIST has no indexes.
+        let hidesIndexes = replies[4].error?.hasPrefix("NOPERM") == true
         var profile = ServerProfile(name: server, info: try info(of: server))
         let major = profile.version?.major ?? .max
-        profile.settings = allowed[0].map { TunableDirectives.byCurrentName($0.pairs) }
-        profile.users = major < 6 ? [:] : allowed[1]?.users
-        profile.libraries = major < 7 ? [:] : allowed[2]?.libraries
-        profile.modules = allowed[3]?.modules
-        profile.indexes = replies[4].error?.hasPrefix("NOPERM") == true ? nil : Set(allowed[4]?.texts ?? [])
+        profile.settings = config.map { TunableDirectives.byCurrentName($0.pairs) }
+        profile.users = major < 6 ? [:] : acl?.users
+        profile.libraries = major < 7 ? [:] : functions?.libraries
+        profile.modules = modules?.modules
+        profile.indexes = hidesIndexes ? nil : Set(indexes?.texts ?? [])
         return profile
     }
 
@@ -81,12 +87,14 @@ extension InfoReply {
 extension ExactReply {
     fileprivate var pairs: [String: String] {
         let words = texts
-        return Dictionary(stride(from: 1, to: words.count, by: 2).map { (words[$0 - 1], words[$0]) }) { $1 }
+        return Dictionary(stride(from: 1, to: words.count, by: 2).map { (words[$0 - 1], words[$0]) }) { _, last in last
+        }
     }
 
+    /// Each line is `user NAME RULE...`.
     fileprivate var users: [String: [String]] {
         let lines = texts.map { $0.split(separator: " ").map(String.init) }.filter { $0.count > 1 }
-        return Dictionary(lines.map { ($0[1], Array($0.dropFirst(2))) }) { $1 }
+        return Dictionary(lines.map { ($0[1], Array($0.dropFirst(2))) }) { _, last in last }
     }
 
     /// Each library begins with its name, and ends with its code.

@@ -13,8 +13,8 @@ struct SlotCommands {
         let statuses = servers.statuses(of: [source, target], directives: [])
         self.servers = servers
         sourceStatus = try statuses[0].get()
-        self.source = (source, try statuses[0].get().id.text)
-        self.target = (target, try statuses[1].get().id.text)
+        self.source = (name: source, id: sourceStatus.id.text)
+        self.target = (name: target, id: try statuses[1].get().id.text)
     }
 
     /// An atomic migration goes on after this returns.
@@ -84,12 +84,13 @@ struct SlotCommands {
                 let words = ["MIGRATE", address.host, "\(address.port)", "", "\(database)", "\(timeout)"]
                 let migration = ExactCommand(words + replacing + login + ["KEYS"], then: keys)
                 let replies = try servers.query([migration, listing], on: source.name, database: database)
-                if replies[0].error?.contains("BUSYKEY") == true, replacing.isEmpty {
+                let migrationError = replies[0].error
+                if migrationError?.contains("BUSYKEY") == true, replacing.isEmpty {
                     try confirm(
                         "some keys of slot \(slot) are on both \(source.name) and \(target.name) after a failure; the "
                             + "copies on \(source.name), which clients see now, will replace the others")
                     replacing = ["REPLACE"]
-                } else if let error = replies[0].error {
+                } else if let error = migrationError {
                     throw CallFailure("MIGRATE of slot \(slot) failed, so it stays with \(source.name): \(error)")
                 }
                 keys = try replies[1].checked(on: source.name).values
@@ -121,36 +122,40 @@ extension ShardContents {
     init(info: InfoReply, view: ClusterView, others: String) {
         self.init()
         func whole(_ number: Double?) -> Int64 { number.flatMap { Int64(exactly: $0) } ?? 0 }
-        method =
-            ServerVersion(product: info.program.name, version: info.program.version).map(MigrationMethod.init) ?? method
+        if let version = ServerVersion(product: info.program.name, version: info.program.version) {
+            method = MigrationMethod(version)
+        }
         for node in view.nodes where !node.slots.isEmpty {
             slotCounts[node.id] = node.slots.reduce(0) { $0 + $1.count }
         }
-        openSlots = view.myself.flatMap { view[$0] }?.moves.map(\.slot) ?? []
-        for move in view.myself.flatMap({ view[$0] })?.moves ?? [] {
+        let moves = view.myself.flatMap { view[$0] }?.moves ?? []
+        openSlots = moves.map(\.slot)
+        for move in moves {
             destinations[move.slot] = move.direction == .migratingTo ? move.node : view.myself
         }
         keys = info.databases.reduce(0) { $0 + whole(info.part("keys", of: "db\($1)")) }
         // used_memory_dataset would leave out the tables that hold the keys.
         let overhead = ["used_memory_startup", "mem_replication_backlog", "mem_clients_normal"]
-        dataBytes = max(0, overhead.reduce(whole(info.number("used_memory"))) { $0 - whole(info.number($1)) })
-        maxmemory = info["maxmemory"].flatMap { Int64($0) }.flatMap { $0 > 0 ? $0 : nil }
-        (expiredKeys, evictedKeys) = (whole(info.number("expired_keys")), whole(info.number("evicted_keys")))
+        let overheadBytes = overhead.map { whole(info.number($0)) }.reduce(0, +)
+        dataBytes = max(0, whole(info.number("used_memory")) - overheadBytes)
+        if let limit = info["maxmemory"].flatMap({ Int64($0) }), limit > 0 { maxmemory = limit }
+        expiredKeys = whole(info.number("expired_keys"))
+        evictedKeys = whole(info.number("evicted_keys"))
         let fields = InfoReply(others)
         migrateCalls = whole(fields.part("calls", of: "cmdstat_migrate"))
         handoverCalls = whole(fields.part("calls", of: "cmdstat_cluster|failover"))
         removalCalls = Self.removingCommands.reduce(0) { $0 + whole(fields.part("calls", of: "cmdstat_\($1)")) }
         // Atomic slot migrations don't appear in CLUSTER NODES.
         let lines = others.split(whereSeparator: \.isNewline)
-        let states = zip(lines, lines.dropFirst()).filter { $0.0 == "state" }.map(\.1)
+        let states = zip(lines, lines.dropFirst()).compactMap { field, value in field == "state" ? value : nil }
         let all = others.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         let message = all.indices.dropFirst().first { all[$0 - 1] == "message" && !all[$0].isEmpty }
         migrationError = message.map { String(all[$0]) }
-        let signs = [
+        let gauges = [
             fields.number("cluster_slot_migration_active_tasks"), info.number("mem_cluster_slot_import"),
             info.number("mem_cluster_slot_export"),
         ]
-        hasAtomicMigration =
-            signs.contains { $0 ?? 0 > 0 } || states.contains { !["success", "failed", "cancelled"].contains($0) }
+        let hasUnfinishedTask = states.contains { !["success", "failed", "cancelled"].contains($0) }
+        hasAtomicMigration = hasUnfinishedTask || gauges.contains { ($0 ?? 0) > 0 }
     }
 }
