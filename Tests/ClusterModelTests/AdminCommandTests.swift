@@ -150,7 +150,8 @@ struct AdminCommandTests {
         let outcome = simulation.replicate(0)
         #expect((0..<6).allSatisfy { slots(simulation, of: 0, seenBy: $0) == 4461 })
         #expect((0..<6).allSatisfy { slots(simulation, of: 1, seenBy: $0) == 6462 })
-        #expect(simulation.nodes[3].clusterSlotsText(simulation.bus).contains("1) (integer) 0\n   2) (integer) 999\n"))
+        let ranges = simulation.nodes[3].clusterView(simulation.bus).nodes.flatMap(\.slots)
+        #expect(ranges.contains(0...999))
         #expect(outcome.recovered && outcome.anySlotUnserved == 0 && outcome.promotions == 0)
         #expect(simulation.replicate(0) == outcome && simulation.replicate(1).recovered)
     }

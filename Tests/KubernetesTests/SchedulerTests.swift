@@ -93,7 +93,7 @@ struct SchedulerTests {
         let objects = ClusterObjects(nodes: [ReferenceCluster.node("a"), ReferenceCluster.node("b")], pods: [resident])
         let decision = Scheduler(version: version).evaluate(pod: Pod(name: "p", labels: ["app": "redis"]), in: objects)
         #expect(decision.tied == ["b"])
-        #expect(!decision.decidedByScore)
+        #expect(decision.nodes.filter { $0.feasible }.count <= 1)
     }
 
     @Test("affinity reaches namespaces by their labels in the current release")

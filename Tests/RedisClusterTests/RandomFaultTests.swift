@@ -70,8 +70,8 @@ struct RandomFaultTests {
             }
         }
         for p in remembering.nodes.indices {
-            let text = remembering.nodes[p].clusterNodesText(remembering.bus)
-            #expect(text == forgetting.nodes[p].clusterNodesText(forgetting.bus), "seed \(seed)")
+            let text = remembering.nodes[p].clusterView(remembering.bus).text
+            #expect(text == forgetting.nodes[p].clusterView(forgetting.bus).text, "seed \(seed)")
         }
     }
 

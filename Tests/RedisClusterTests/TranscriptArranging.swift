@@ -226,10 +226,10 @@ extension ManualCluster {
         let p = try node(command, 1)
         let text =
             switch command.words[0] {
-            case "nodes": nodes[p].clusterNodesText(bus)
+            case "nodes": nodes[p].clusterView(bus).text
             case "info": nodes[p].clusterInfoText(bus)
-            case "slots": nodes[p].clusterSlotsText(bus)
-            case "role": nodes[p].roleText(bus, replicas: attachedReplicas(of: p))
+            case "slots": nodes[p].clusterSlots(bus).text
+            case "role": nodes[p].role(bus, replicas: attachedReplicas(of: p)).text
             case "conf": lives[p].disk.text(bus, port: nodes[p].conf.port)
             default: throw command.fail("ask what?")
             }

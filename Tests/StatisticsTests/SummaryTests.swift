@@ -49,9 +49,11 @@ import Testing
         let pair = try #require(Summary([8600, 8700])).quantileEstimate(0.99)
         #expect(pair.interval.low == pair.value, "an interval holds its own estimate")
         let tail = hundred.quantileEstimate(0.99).interval
-        #expect(tail.low == 97 && tail.high == .infinity && !tail.isBounded)
+        #expect(tail.low == 97 && tail.high == .infinity)
         let one = try #require(Summary([7]))
-        #expect(one.quantile(0.99) == 7 && one.standardDeviation == 0 && !one.meanEstimate().interval.isBounded)
+        #expect(one.quantile(0.99) == 7 && one.standardDeviation == 0)
+        let interval = one.meanEstimate().interval
+        #expect(!interval.low.isFinite || !interval.high.isFinite)
     }
 
     /// Over many samples, the interval contains the true quantile at least as often as stated.

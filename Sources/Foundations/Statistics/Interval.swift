@@ -8,8 +8,6 @@ package struct Interval: Sendable, Equatable {
         self.high = high
     }
 
-    package var isBounded: Bool { low.isFinite && high.isFinite }
-
     package func contains(_ value: Double) -> Bool { low <= value && value <= high }
 }
 

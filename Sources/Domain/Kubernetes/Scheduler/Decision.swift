@@ -48,7 +48,4 @@ package struct Decision: Sendable, Equatable {
     package var tied: [String]
     /// The event's text for a pod that stays pending, as `kubectl describe pod` shows it; nil if a node was found.
     package var unschedulableReason: String?
-
-    /// False if upstream takes the only feasible node without scoring. The scores are then only informational.
-    package var decidedByScore: Bool { nodes.count(where: \.feasible) > 1 }
 }
