@@ -1,4 +1,7 @@
 /// One value of a YAML or JSON text, with its position. Aliases are resolved and merge keys applied.
+///
+/// Readers of models use `YAMLNode`, which adds file locations and diagnostics. This tree is separate so that parsing
+/// stays in an optimised module: building `YAMLNode`s directly in SavedText takes about twice as long.
 package struct YAMLValue: Sendable {
     package enum Content: Sendable {
         case scalar(String, Style)
