@@ -1,6 +1,7 @@
 package import ClusterModel
 import DiscreteEvent
 import Kubernetes
+import Survival
 package import SystemModel
 
 /// Planned maintenance of the pods.
@@ -15,10 +16,10 @@ package enum Maintenance: Sendable, Equatable {
 
     package var action: Action {
         switch self {
-        case .rollingRestart: .rollingRestart()
-        case .restartInTurn: .rollingRestart(inTurn: true)
+        case .rollingRestart: Fault.rollingRestart.action
+        case .restartInTurn: Fault.restartInTurn.action
         case .drain(let workers): .drain(.union(workers.map { .node($0) }))
-        case .upgrade(let workers): .upgradeWorkers(.union(workers.map { .node($0) }), nil)
+        case .upgrade(let workers): Fault.upgrade(workers).action
         }
     }
 

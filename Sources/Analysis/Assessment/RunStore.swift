@@ -110,34 +110,12 @@ final class RunStore: Sendable {
 
 extension StandardFaults {
     package func scenario(of fault: Fault, horizon: Int64) -> Scenario {
-        var steps = [Scenario.Step(at: 0, action: fault.action)]
-        if case .spotInterruption(let worker) = fault {
-            let spot = SpotInterruption(model)
-            if spot.warning == .nodeShutdown { steps = [Scenario.Step(at: 0, action: .shutDownNode(.node(worker)))] }
-            steps.append(Scenario.Step(at: spot.notice, action: .crashNode(.node(worker), duration: nil)))
-        }
+        let steps: [Scenario.Step] = fault.steps(in: model)
         return scenario(fault.kind.rawValue, fault.kind.rawValue, steps, horizon: horizon + (steps.last?.at ?? 0))
     }
 }
 
 extension Fault {
-    /// The first scenario step that inflicts it.
-    fileprivate var action: Action {
-        switch self {
-        case .loseWorker(let worker), .loseUnknownZone(let worker): .crashNode(.node(worker), duration: nil)
-        case .loseWorkerOfMaster: .crashNode(.workerOf(.masters(count: 1)), duration: nil)
-        case .loseDomain(let domain): .crashNode(.union(domain.workers.map { .node($0) }), duration: nil)
-        case .drain(let worker), .spotInterruption(let worker): Maintenance.drain(workers: [worker]).action
-        case .upgrade(let workers): Maintenance.upgrade(workers: workers).action
-        case .master(let what, let master): what.action(on: master.map(Target.process) ?? .masters(count: 1))
-        case .restartAll: .deletePod(.all, graceSeconds: nil)
-        case .rollingRestart: Maintenance.rollingRestart.action
-        case .restartInTurn: Maintenance.restartInTurn.action
-        case .storageStall: .nfs(.stall, .all, duration: 30_000_000_000)
-        case .loseNFS: .nfs(.restart, .all, duration: nil)
-        }
-    }
-
     package var maintenance: Maintenance? {
         switch self {
         case .drain(let worker): .drain(workers: [worker])
@@ -145,17 +123,6 @@ extension Fault {
         case .rollingRestart: .rollingRestart
         case .restartInTurn: .restartInTurn
         default: nil
-        }
-    }
-}
-
-extension Fault.MasterFault {
-    fileprivate func action(on target: Target) -> Action {
-        switch self {
-        case .deletePod: .deletePod(target, graceSeconds: nil)
-        case .freeze: .freeze(target, duration: nil)
-        case .crash: .kill(target, restartAfter: nil, newAddress: false)
-        case .outOfMemory: .outOfMemory(target, .now, duration: nil, restartAfter: nil)
         }
     }
 }
