@@ -11,7 +11,10 @@ let layers: [String: [String]] = [
         "Wording", "OperatingSystem",
     ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording"],
-    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "HelmCharts"],
+    "Input": [
+        "SavedText", "ContainerScripts", "InputFields", "RedisText", "Manifests", "Settings", "ModelSources",
+        "PodAnalysis", "ModelFile", "Scenarios", "Patching", "HelmCharts",
+    ],
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
@@ -161,41 +164,89 @@ let package = Package(
         module("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
         // Traces a container's commands to the servers that they start and the files that they write.
         module("ContainerScripts", ["Kubernetes", "SavedText"]),
-        // Reads manifests and environment files into a SystemModel, or reports diagnostics.
+        // The parts that all readers share: fields, units, notes and findings.
+        module("InputFields", ["SavedText", "SystemModel"]),
+        // Reads the texts of Redis: redis.conf, CLUSTER NODES, INFO and CONFIG GET.
+        module("RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel", "YAML"]),
+        // Decodes Kubernetes objects, expands operators' resources, and lays manifests over a dump.
+        module(
+            "Manifests", ["InputFields", "Kubernetes", "RedisCluster", "SavedText", "SystemModel", "Wording", "YAML"]),
+        // Reads environment.yaml, demand.yaml and `--set`.
+        module(
+            "Settings",
+            [
+                "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "RedisCluster", "RedisText", "SavedText",
+                "SystemModel",
+            ]),
+        // Finds a model's files, chooses among them, and applies patches.
+        module(
+            "ModelSources",
+            [
+                "ContainerScripts", "InputFields", "Kubernetes", "Manifests", "OperatingSystem", "RedisCluster",
+                "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel", "YAML",
+            ]),
+        // Finds the workloads that run servers, and how their pods configure, start, probe and stop them.
+        module(
+            "PodAnalysis",
+            [
+                "ContainerScripts", "Indirection", "InputFields", "Kubernetes", "Manifests", "ModelSources",
+                "RedisCluster", "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel", "Wording",
+                "YAML",
+            ]),
+        // Assembles a SystemModel from these readers, or reports diagnostics.
         module(
             "ModelFile",
             [
-                "ContainerScripts", "DiscreteEvent", "Indirection", "Kubernetes", "OperatingSystem", "Parallelism",
-                "RedisCluster",
-                "Rollouts", "Runbook", "SavedText", "SystemModel", "Wording", "YAML",
+                "ContainerScripts", "DiscreteEvent", "Indirection", "InputFields", "Kubernetes", "Manifests",
+                "ModelSources", "Parallelism", "PodAnalysis", "RedisCluster", "RedisText", "Rollouts", "Runbook",
+                "SavedText", "Settings", "SystemModel", "Wording",
             ]),
-        // Reads scenarios, expectations and experiments, and validates them against a model.
+        // Reads scenarios, expectations and experiments, and validates them. Has the built-in scenarios.
         module(
             "Scenarios",
-            ["DiscreteEvent", "Kubernetes", "ModelFile", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
+            [
+                "DiscreteEvent", "InputFields", "Kubernetes", "ModelFile", "ModelSources", "Parallelism", "Quantities",
+                "RedisCluster", "RedisText", "SavedText", "Settings", "Survival", "SystemModel",
+            ]),
         // Writes changes into a model's files, and compares two models.
         module(
             "Patching",
-            ["Indirection", "Kubernetes", "ModelFile", "RedisCluster", "Rollouts", "SavedText", "SystemModel"]),
+            [
+                "Indirection", "InputFields", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "PodAnalysis",
+                "RedisCluster", "Rollouts", "SavedText", "Settings", "SystemModel",
+            ]),
         // Renders a chart by running Helm.
-        module("HelmCharts", ["ModelFile", "OperatingSystem", "SavedText", "Wording"]),
+        module(
+            "HelmCharts",
+            ["InputFields", "Manifests", "ModelFile", "ModelSources", "OperatingSystem", "SavedText", "Wording"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         module(
             "Findings",
             [
-                "DiscreteEvent", "Kubernetes", "ModelFile", "Randomness", "RedisCluster", "SavedText", "Scenarios",
-                "Survival", "SystemModel", "Wording",
+                "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "Randomness",
+                "RedisCluster", "SavedText", "Scenarios", "Settings", "Survival", "SystemModel", "Wording",
             ]),
         // Lists the fields that differ between two versions of a cluster, and classifies each.
-        module("FieldChanges", ["Kubernetes", "ModelFile", "RedisCluster", "SavedText", "SystemModel", "Wording"]),
+        module(
+            "FieldChanges",
+            [
+                "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "RedisCluster", "SavedText",
+                "SystemModel", "Wording",
+            ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
-        module("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
+        module(
+            "Dataset",
+            [
+                "Capacity", "DiscreteEvent", "InputFields", "ModelFile", "RedisCluster", "RedisText", "Settings",
+                "SystemModel",
+            ]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
         module(
             "Alternatives",
             [
-                "Capacity", "Dataset", "DiscreteEvent", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
-                "Runbook", "SavedText", "SystemModel", "Wording",
+                "Capacity", "Dataset", "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile",
+                "ModelSources", "Patching", "PodAnalysis", "RedisCluster", "Runbook", "SavedText", "Settings",
+                "SystemModel", "Wording",
             ]),
         // The simulation of processes, network, storage and control plane.
         optimised(
@@ -253,7 +304,7 @@ let package = Package(
         // The search for a new cluster that meets a goal, and its files.
         module(
             "Design",
-            ["Capacity", "ModelFile", "Planning", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"]),
+            ["Capacity", "Manifests", "Planning", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -262,7 +313,7 @@ let package = Package(
         optimised("Recording", ["JSON", "RedisCluster"]),
         // The retained history of a cluster, and its metrics. No I/O.
         optimised(
-            "FlightRecorder", ["Kubernetes", "ModelFile", "Recording", "RedisCluster", "Survival", "SystemModel"]),
+            "FlightRecorder", ["Kubernetes", "Recording", "RedisCluster", "RedisText", "Survival", "SystemModel"]),
         // Pages and metrics over HTTP, on one thread.
         module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
@@ -273,9 +324,9 @@ let package = Package(
         module(
             "LiveModel",
             [
-                "Dataset", "DiscreteEvent", "LiveCapacity", "LiveCluster", "ModelFile", "OperatingSystem", "RESP",
-                "RedisClient",
-                "RedisCluster", "SavedText", "SystemModel",
+                "Dataset", "DiscreteEvent", "InputFields", "LiveCapacity", "LiveCluster", "ModelFile",
+                "OperatingSystem", "PodAnalysis", "RESP", "RedisClient", "RedisCluster", "RedisText", "SavedText",
+                "Settings", "SystemModel",
             ]),
         // Preloaded into a lab's servers to slow down their storage.
         c("SlowStorage"),
@@ -303,10 +354,9 @@ let package = Package(
         module(
             "PatchFolders",
             [
-                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "OperatingSystem", "Patching",
-                "Planning",
-                "RedisCluster",
-                "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "Manifests", "ModelFile", "ModelSources",
+                "OperatingSystem", "Patching", "Planning", "PodAnalysis", "RedisCluster", "RedisText", "Rollouts",
+                "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The typed results of all commands, and their JSON.
         module("Results", ["JSON", "Quantities", "Wording"]),
@@ -314,9 +364,9 @@ let package = Package(
         module(
             "Requests",
             [
-                "Alternatives", "Parallelism", "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts",
-                "Indirection", "ModelFile", "Planning",
-                "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
+                "Alternatives", "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection",
+                "InputFields", "ModelFile", "ModelSources", "Parallelism", "Planning", "Results", "SavedText",
+                "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Follows a run or a recording, and keeps the changes that a page draws.
         module(
@@ -326,18 +376,18 @@ let package = Package(
         module(
             "DesignFolders",
             [
-                "Alternatives", "Capacity", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders",
-                "Patching", "Planning",
-                "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+                "Alternatives", "Capacity", "Design", "HelmCharts", "Kubernetes", "Manifests", "ModelFile",
+                "ModelSources", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Rollouts",
+                "Runbook", "SavedText", "Settings", "Survival", "SystemModel", "Wording",
             ]),
         // Simulates the rollout of a user's change, and writes the plan that makes it safely.
         module(
             "SafeChanges",
             [
                 "Assessment", "Capacity", "ClusterModel", "Dataset", "FieldChanges", "HelmCharts", "Indirection",
-                "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests",
-                "Results",
-                "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording",
+                "InputFields", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "PatchFolders", "Patching",
+                "Planning", "PodAnalysis", "RedisCluster", "Requests", "Results", "RolloutSimulation", "Rollouts",
+                "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The answer of each command: a function from a request to a result.
         module(
@@ -345,11 +395,10 @@ let package = Package(
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
                 "Design", "DesignFolders", "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts",
-                "Indirection", "JSON",
-                "Kubernetes", "ModelFile", "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning",
-                "Quantities",
-                "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation",
-                "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies",
+                "Indirection", "InputFields", "JSON", "Kubernetes", "Manifests", "ModelFile", "ModelSources",
+                "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness",
+                "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts",
+                "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Statistics", "Studies",
                 "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
@@ -369,8 +418,9 @@ let package = Package(
         module(
             "Apply",
             [
-                "JSON", "Kubernetes", "LiveCluster", "LiveModel", "ModelFile", "OperatingSystem", "Patching", "RESP",
-                "RedisClient", "RedisCluster", "Rollouts", "Runbook", "SavedText", "SystemModel", "Wording",
+                "JSON", "Kubernetes", "LiveCluster", "LiveModel", "Manifests", "ModelFile", "ModelSources",
+                "OperatingSystem", "Patching", "RESP", "RedisClient", "RedisCluster", "RedisText", "Rollouts",
+                "Runbook", "SavedText", "SystemModel", "Wording",
             ], resources: [.embedInCode("kubectl-rehearse")]),
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
@@ -379,13 +429,11 @@ let package = Package(
             "Commands",
             [
                 "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
-                "HelmCharts", "JSON",
-                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "OperatingSystem",
-                "PatchFolders",
-                "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests",
-                "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics",
-                "StatusServer", "Survival", "SystemModel", "Watch", "Wording",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "HelmCharts", "InputFields", "JSON", "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel",
+                "ModelFile", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "Recording", "RedisClient",
+                "RedisCluster", "RedisText", "Replay", "Reports", "Requests", "Results", "Runbook", "SafeChanges",
+                "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival", "SystemModel",
+                "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),

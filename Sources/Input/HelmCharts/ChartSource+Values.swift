@@ -1,4 +1,6 @@
+import Manifests
 import ModelFile
+import ModelSources
 package import SavedText
 
 extension ChartSource {

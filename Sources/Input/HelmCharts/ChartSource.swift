@@ -1,5 +1,8 @@
 import Foundation
-package import ModelFile
+import InputFields
+package import Manifests
+import ModelFile
+import ModelSources
 package import SavedText
 import Wording
 

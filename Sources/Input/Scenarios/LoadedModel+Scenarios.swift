@@ -1,5 +1,7 @@
 package import ModelFile
+import ModelSources
 package import SavedText
+import Settings
 package import SystemModel
 
 extension LoadedModel {

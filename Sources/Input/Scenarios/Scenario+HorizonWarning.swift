@@ -1,4 +1,3 @@
-import ModelFile
 import SavedText
 package import SystemModel
 

@@ -1,3 +1,4 @@
+import Manifests
 package import SavedText
 import SystemModel
 

@@ -1,26 +1,14 @@
+package import InputFields
 package import SavedText
 
 /// The result of `check`: how the files were read, and the findings.
 package struct CheckReport: Sendable {
-    /// One statement about the model, with its source location if there is one.
-    package struct Line: Sendable, Equatable {
-        package var subject: String
-        package var text: String
-        package var location: InputLocation?
-
-        package init(_ subject: String, _ text: String, at location: InputLocation? = nil) {
-            self.subject = subject
-            self.text = text
-            self.location = location
-        }
-    }
-
     package var model: String
-    package var understood: [Line]
+    package var understood: [ModelStatement]
     /// The assumptions made for values that the files don't specify.
-    package var assumed: [Line]
+    package var assumed: [ModelStatement]
     /// The numbers of the environment that are estimates.
-    package var guessed: [Line]
+    package var guessed: [ModelStatement]
     package var ignored: [IgnoredField]
     package var findings: [Finding]
     /// The scenarios that can be run, with their questions and parameters.
@@ -29,7 +17,8 @@ package struct CheckReport: Sendable {
     package var scenarioErrors: [Diagnostic]
 
     package init(
-        model: String, understood: [Line], assumed: [Line], guessed: [Line], ignored: [IgnoredField],
+        model: String, understood: [ModelStatement], assumed: [ModelStatement], guessed: [ModelStatement],
+        ignored: [IgnoredField],
         findings: [Finding], scenarios: [ScenarioSummary], scenarioErrors: [Diagnostic]
     ) {
         self.model = model

@@ -1,3 +1,7 @@
+package import InputFields
+import Manifests
+import ModelSources
+import RedisText
 package import SavedText
 
 /// The source lines of findings, for tools that annotate a change.

@@ -1,3 +1,7 @@
+import InputFields
+import Manifests
+import ModelSources
+import RedisText
 package import SavedText
 
 /// The files of a model, for writing a patch.
@@ -14,7 +18,7 @@ extension LoadedModel {
 
     /// The user's own scenario files, by path.
     package var ownScenarioTexts: [(path: String, text: String)] {
-        scenarioFiles.filter { !$0.isBuiltIn }.compactMap { try? $0.source.get() }.map { ($0.path, $0.text) }
+        ownScenarios.compactMap { try? $0.source.get() }.map { ($0.path, $0.text) }
     }
 
     /// Whether the file at a path holds the output of CLUSTER NODES.
@@ -38,7 +42,7 @@ extension LoadedModel {
     /// There is a kustomization among the manifests. It may give them a namespace and labels.
     package var isKustomized: Bool {
         (ignored.compactMap(\.first.file) + modelFiles.map(\.path)).contains {
-            Kustomization.names.contains(ModelDirectory.name(of: $0).lowercased())
+            Kustomization.names.contains(PathText.name(of: $0).lowercased())
         }
     }
 

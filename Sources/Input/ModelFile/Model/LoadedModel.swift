@@ -1,23 +1,20 @@
 package import Indirection
-import RedisCluster
+package import InputFields
+import Manifests
+package import ModelSources
+package import Parallelism
+package import PodAnalysis
+package import RedisText
 package import SavedText
 package import SystemModel
 
 /// A model as read from its directory, with details of how it was read.
 package struct LoadedModel: Sendable {
     @Indirect package internal(set) var model: SystemModel
-    /// The names of the scenarios: the model's own first, then the built-in ones.
-    package var scenarioNames: [String] { scenarioFiles.map(\.name) }
-    /// The names of the scenarios in the model's files.
-    package var ownScenarioNames: [String] { scenarioFiles.filter { !$0.isBuiltIn }.map(\.name) }
-    /// The default scenario: a master dies.
-    package let firstScenario: String
-    /// Whether that scenario is a file named on the command line.
-    package let isScenarioGiven: Bool
     /// A readable summary of how the files were interpreted.
-    package let understood: [CheckReport.Line]
-    package internal(set) var assumed: [CheckReport.Line]
-    package internal(set) var guessed: [CheckReport.Line]
+    package let understood: [ModelStatement]
+    package internal(set) var assumed: [ModelStatement]
+    package internal(set) var guessed: [ModelStatement]
     package let ignored: [IgnoredField]
     /// Input that is valid but may not do what the user expects.
     package internal(set) var warnings: [Diagnostic]
@@ -30,9 +27,14 @@ package struct LoadedModel: Sendable {
     package internal(set) var workloadReports: [ServerReport] = []
     /// The date to which that workload grows once it is measured.
     package internal(set) var today: CivilDate?
-    package let scenarioFiles: [ScenarioFile]
+    /// The scenarios among the model's files.
+    package let ownScenarios: [ScenarioFile]
+    /// The model before any later change. The built-in scenarios take their defaults from it.
+    @Indirect package private(set) var modelAsRead: SystemModel
+    /// The built-in scenarios, once they are asked for. Most readings never need them.
+    package let builtInScenarios = Once<[ScenarioFile]>()
     /// The same servers spread over zones and racks, if the files put them all on one host.
-    @Indirect private(set) var spread: SystemModel?
+    @Indirect package private(set) var spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
     /// The location for messages about the model as a whole.
@@ -56,33 +58,29 @@ package struct LoadedModel: Sendable {
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
     package let writtenDirectives: [String: String]
+    /// Nil without Kubernetes.
     @Indirect package private(set) var writtenConfiguration: WrittenConfiguration?
     package internal(set) var runtimeChanges = RuntimeChanges()
     package let editable: EditableObjects
 
     init(
-        model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes,
-        sizeConflicts: [Diagnostic] = [],
+        _ arranged: ArrangedModel, directory: ModelDirectory, conf: RedisConfReader,
+        writtenConfiguration: WrittenConfiguration? = nil, sizeConflicts: [Diagnostic] = [],
         editable: EditableObjects? = nil
     ) {
         var all = directory.notes
-        all += notes
+        all += arranged.notes
         all += conf.notes
         self.sizeConflicts = sizeConflicts
         warnings = all.warnings
-        var model = model
+        var model = arranged.model
         func value(_ name: String) -> String? { conf.others.last { $0.name == name }?.arguments.first?.lowercased() }
         model.formatOptions.writesPlainAOF = value("aof-use-rdb-preamble") == "no"
         model.formatOptions.triesNewerFiles = value("rdb-version-check") == "relaxed"
         self.model = model
-        let own = directory.scenarios
-        let spread = Self.spread(model)
-        self.spread = spread
-        let others = BuiltInScenarios(model).files + Self.defaultLayoutScenarios(spread)
-        scenarioFiles = own + others.filter { file in !own.contains { $0.name == file.name } }
-        let given = own.filter(\.isGiven)
-        isScenarioGiven = given.count == 1
-        firstScenario = given.count == 1 ? given[0].name : BuiltInScenarios.first(of: model)
+        modelAsRead = model
+        spread = Self.spread(model)
+        ownScenarios = directory.scenarios
         modelFiles = directory.files.values.sorted { $0.path < $1.path }
         generatedTexts = modelFiles.compactMap { directory.inputFiles.generatedText(at: $0.path) }
 
@@ -97,7 +95,7 @@ package struct LoadedModel: Sendable {
         givenDirectives = conf.given.map(\.name)
         let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
         writtenDirectives = conf.writtenOthers.merging(written) { $1 }
-        writtenConfiguration = conf.written
+        self.writtenConfiguration = writtenConfiguration
         self.editable = editable ?? EditableObjects(directory)
         locations = FindingLocations(directory, conf)
         understood = ModelInterpretation.lines(of: model, conf: conf)
@@ -129,7 +127,6 @@ package struct LoadedModel: Sendable {
         loaded.model = model
         return loaded
     }
-
 }
 
 extension LoadedModel {

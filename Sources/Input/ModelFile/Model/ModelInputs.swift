@@ -1,11 +1,12 @@
-import SavedText
+package import InputFields
+package import SavedText
+import Settings
 import SystemModel
 
 /// The inputs of a result: the files that were read, and the assumptions behind the numbers.
 extension LoadedModel {
-    /// The files that a run of a scenario has read, sorted by their paths within the model's directory.
-    package func inputFiles(scenario name: String?) -> [InputFile] {
-        let scenario = name.flatMap { name in try? scenarioFiles.first { $0.name == name }?.source.get() }
+    /// The model's files and a scenario's, sorted by their paths within the model's directory.
+    package func inputFiles(with scenario: SourceFile?) -> [InputFile] {
         let files = modelFiles + (scenario.map { [$0] } ?? [])
         return files.map { InputFile(path: relative($0.path), sha256: $0.sha256) }.sorted { $0.path < $1.path }
     }
@@ -16,7 +17,7 @@ extension LoadedModel {
 
     /// Every assumption behind a forecast, with estimates first.
     package var assumptions: [Assumption] {
-        let numbers = model.environment.provenance.filter { ModelInterpretation.isRelevant($0.path, model) }.map {
+        let numbers = model.environment.provenance.filter { SettingPath.isRelevant($0.path, model) }.map {
             entry in
             Assumption(
                 subject: "environment.\(entry.path)", value: entry.value, source: entry.source,

@@ -1,18 +1,23 @@
+import InputFields
 import Kubernetes
+import Manifests
+import PodAnalysis
 import RedisCluster
+import RedisText
+import Settings
 import SystemModel
 
 /// Summarizes how a model's files were interpreted.
 enum ModelInterpretation {
-    static func lines(of model: SystemModel, conf: RedisConfReader) -> [CheckReport.Line] {
-        var lines: [CheckReport.Line] = []
+    static func lines(of model: SystemModel, conf: RedisConfReader) -> [ModelStatement] {
+        var lines: [ModelStatement] = []
         switch model.deployment {
         case .processes(let deployment): lines += processes(deployment, model.shape)
         case .kubernetes(let deployment): lines += kubernetes(deployment)
         }
         let shape = model.shape
         lines.append(
-            CheckReport.Line(
+            ModelStatement(
                 "cluster",
                 "\(shape.displayName), \(model.engineName)"
             ))
@@ -20,28 +25,28 @@ enum ModelInterpretation {
         return lines + directives(conf, model.engine) + sizingDirectives(conf)
     }
 
-    private static func sizingDirectives(_ conf: RedisConfReader) -> [CheckReport.Line] {
+    private static func sizingDirectives(_ conf: RedisConfReader) -> [ModelStatement] {
         let names = conf.others.map(\.name).filter(SizingDirectiveReader.follows)
         let distinct = names.enumerated().filter { names.firstIndex(of: $0.element) == $0.offset }.map(\.element)
         guard !distinct.isEmpty else { return [] }
-        return [CheckReport.Line("redis.conf", "used by capacity only: \(distinct.joined(separator: ", "))")]
+        return [ModelStatement("redis.conf", "used by capacity only: \(distinct.joined(separator: ", "))")]
     }
 
     /// The directives that each text sets and no later text overrides.
-    private static func directives(_ conf: RedisConfReader, _ engine: Engine) -> [CheckReport.Line] {
+    private static func directives(_ conf: RedisConfReader, _ engine: Engine) -> [ModelStatement] {
         let origins = conf.given.map(\.origin)
         guard !origins.isEmpty else {
-            return [CheckReport.Line("redis.conf", "nothing is set: the defaults of \(engine.server)")]
+            return [ModelStatement("redis.conf", "nothing is set: the defaults of \(engine.server)")]
         }
         return origins.enumerated().filter { origins.firstIndex(of: $0.element) == $0.offset }.map { _, origin in
             let set = conf.given.filter { $0.origin == origin }.map { "\($0.name) \($0.value)" }
             let text = set.joined(separator: ", ")
-            return CheckReport.Line("redis.conf", origin == "redis.conf" ? text : "\(origin): \(text)")
+            return ModelStatement("redis.conf", origin == "redis.conf" ? text : "\(origin): \(text)")
         }
     }
 
     /// Describes only the existing cluster state that environment.yaml gives.
-    private static func created(_ model: SystemModel) -> [CheckReport.Line] {
+    private static func created(_ model: SystemModel) -> [ModelStatement] {
         let initialState = model.initialState
         guard initialState != InitialClusterState() else { return [] }
         let layout = initialState.layout(model.shape)
@@ -52,34 +57,34 @@ enum ModelInterpretation {
         }
         let epoch = initialState.currentEpoch(model.shape)
         return [
-            CheckReport.Line(
+            ModelStatement(
                 "cluster/created", "masters have \(masters.joined(separator: ", ")); current epoch \(epoch)")
         ]
     }
 
-    private static func processes(_ deployment: ProcessDeployment, _ shape: ClusterShape) -> [CheckReport.Line] {
+    private static func processes(_ deployment: ProcessDeployment, _ shape: ClusterShape) -> [ModelStatement] {
         let storage = deployment.storage == .nfs ? "files on NFS" : "files on a local disk"
         let hosts = deployment.hosts.enumerated().map { index, host in
             let indices = deployment.placement.indices.filter { deployment.placement[$0] == index }
-            return CheckReport.Line(
+            return ModelStatement(
                 "host/\(host)", "processes \(indices.map(String.init).joined(separator: ", ")); \(storage)")
         }
         guard !deployment.domains.isEmpty else { return hosts }
         let domains = HostTopology.lines(of: deployment, shape)
         guard deployment.hosts.count == shape.nodes else { return domains + hosts }
-        return domains + [CheckReport.Line("hosts", "one for each server; \(storage)")]
+        return domains + [ModelStatement("hosts", "one for each server; \(storage)")]
     }
 
-    private static func kubernetes(_ deployment: KubernetesDeployment) -> [CheckReport.Line] {
+    private static func kubernetes(_ deployment: KubernetesDeployment) -> [ModelStatement] {
         let objects = deployment.objects
         var lines = [
-            CheckReport.Line(
+            ModelStatement(
                 "kubernetes", "the rules of \(deployment.version == .v117 ? "v1.17" : "the current release")")
         ]
         let assumed = objects.nodes.filter(\.isAssumed)
         if !assumed.isEmpty {
             let domains = assumed.map { node in node.name + (node.zone.map { " (\($0))" } ?? "") }
-            lines.append(CheckReport.Line("nodes", "\(domains.joined(separator: ", ")); no Node object describes them"))
+            lines.append(ModelStatement("nodes", "\(domains.joined(separator: ", ")); no Node object describes them"))
         }
         for node in objects.nodes where !node.isAssumed {
             let taints = node.taints.map { "\($0.key):\($0.effect.rawValue)" }
@@ -89,7 +94,7 @@ enum ModelInterpretation {
             let devices = node.allocatable.others.entries.filter { $0.key != ResourceAmounts.ephemeralStorage }
                 .map { ", \($0.value) \($0.key)" }.joined()
             lines.append(
-                CheckReport.Line(
+                ModelStatement(
                     "node/\(node.name)", "\(node.allocatable.cpuMilli)m cpu, \(memory) MiB\(devices)\(remarks)"))
         }
         lines += sets(of: deployment)
@@ -98,21 +103,21 @@ enum ModelInterpretation {
             let distinct = servers.enumerated().filter { servers.firstIndex(of: $0.element) == $0.offset }.map(
                 \.element)
             let from = distinct.isEmpty ? "" : ", NFS server \(distinct.joined(separator: ", "))"
-            lines.append(CheckReport.Line("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(from)"))
+            lines.append(ModelStatement("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(from)"))
         }
         for service in objects.services {
             let nodePorts = service.ports.compactMap(\.nodePort).map { " \($0)" }.joined()
             let kind = service.isHeadless ? "headless" : service.kind.rawValue + nodePorts
-            lines.append(CheckReport.Line("service/\(service.name)", kind))
+            lines.append(ModelStatement("service/\(service.name)", kind))
         }
         let bound = objects.pods.filter { $0.nodeName != nil }.count
-        if bound > 0 { lines.append(CheckReport.Line("pods", "\(bound) already placed")) }
+        if bound > 0 { lines.append(ModelStatement("pods", "\(bound) already placed")) }
         return lines
     }
 
-    private static func sets(of deployment: KubernetesDeployment) -> [CheckReport.Line] {
+    private static func sets(of deployment: KubernetesDeployment) -> [ModelStatement] {
         let roster = deployment.roster
-        var lines: [CheckReport.Line] = []
+        var lines: [ModelStatement] = []
         // A property that several StatefulSets share is reported once.
         var alike: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
@@ -131,67 +136,44 @@ enum ModelInterpretation {
             let pods = "\(first.replicas) pod\(first.replicas == 1 ? "" : "s")"
             lines.append(
                 sets.count < 3
-                    ? CheckReport.Line(sets.reference, "\(pods)\(sets.count > 1 ? " each" : ""), \(text)")
-                    : CheckReport.Line(
+                    ? ModelStatement(sets.reference, "\(pods)\(sets.count > 1 ? " each" : ""), \(text)")
+                    : ModelStatement(
                         "\(sets.count) \(sets.kind)", "\(first.name) to \(last.name), \(pods) each, \(text)"))
         }
         if roster.sets.count > 1 {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
-            lines.append(CheckReport.Line("cluster/pods", "by number: \(names.joined(separator: ", "))"))
+            lines.append(ModelStatement("cluster/pods", "by number: \(names.joined(separator: ", "))"))
         }
         // One line per StatefulSet if they differ.
         let isAlike = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
         for (pod, stop) in zip(isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }, deployment.stops) {
             let steps = stop.hook.map(\.displayName) + (stop.signalReachesServer ? [] : ["waits for SIGKILL"])
-            if !steps.isEmpty { lines.append(CheckReport.Line("stopping \(pod)", steps.joined(separator: ", then "))) }
+            if !steps.isEmpty { lines.append(ModelStatement("stopping \(pod)", steps.joined(separator: ", then "))) }
         }
         return lines + probes(of: deployment)
     }
 
-    private static func probes(of deployment: KubernetesDeployment) -> [CheckReport.Line] {
+    private static func probes(of deployment: KubernetesDeployment) -> [ModelStatement] {
         let kinds = [("startup", \Container.startupProbe), ("liveness", \Container.livenessProbe)]
         return kinds.flatMap { name, probe in
             let all = deployment.containers.map { $0[keyPath: probe] }
             let isAlike = all.allSatisfy { $0 == all[0] }
             return zip(isAlike ? [""] : deployment.roster.sets.map { " of \($0.name)" }, all).compactMap {
                 whose, probe in
-                probe.map { CheckReport.Line("\(name) probe\(whose)", $0.displayName) }
+                probe.map { ModelStatement("\(name) probe\(whose)", $0.displayName) }
             }
         }
     }
 
     /// Settings that the environment leaves at their defaults, of the sections that matter to the model.
-    static func defaults(of model: SystemModel) -> [CheckReport.Line] {
+    static func defaults(of model: SystemModel) -> [ModelStatement] {
         model.environment.provenance
-            .filter { $0.source == Environment.Provenance.defaultSource && isRelevant($0.path, model) }
-            .map { CheckReport.Line($0.path, $0.value) }
+            .filter { $0.source == Environment.Provenance.defaultSource && SettingPath.isRelevant($0.path, model) }
+            .map { ModelStatement($0.path, $0.value) }
     }
 
-    static func guesses(of model: SystemModel) -> [CheckReport.Line] {
-        model.environment.provenance.filter { $0.isGuess && isRelevant($0.path, model) }
-            .map { CheckReport.Line($0.path, "\($0.value) (\($0.source))") }
-    }
-
-    /// Whether anything in the model depends on a setting of the environment.
-    static func isRelevant(_ path: String, _ model: SystemModel) -> Bool {
-        switch model.deployment {
-        case .processes(let deployment):
-            let ofSeveralHosts = ["network.staleNeighbour", "network.unreachableAfter", "disturbances.networkLoss"]
-            let podSettings = ["network.backend", LoadedModel.neighbours]
-            if path.hasPrefix("kubernetesTimings.") || podSettings.contains(path) { return false }
-            if deployment.hosts.count == 1, ofSeveralHosts.contains(where: path.hasPrefix) { return false }
-            return appliesToStorage(path, onNFS: deployment.storage == .nfs)
-        case .kubernetes(let deployment):
-            if path == "kubernetesTimings.diskMove", !deployment.roster.sets.contains(where: deployment.hasDisks) {
-                return false
-            }
-            return appliesToStorage(path, onNFS: deployment.dataOnNFS)
-        }
-    }
-
-    /// False for settings that apply only to the other kind of storage.
-    private static func appliesToStorage(_ path: String, onNFS: Bool) -> Bool {
-        let others = onNFS ? ["disk."] : ["nfs.", "disturbances.storageStall"]
-        return !others.contains(where: path.hasPrefix)
+    static func guesses(of model: SystemModel) -> [ModelStatement] {
+        model.environment.provenance.filter { $0.isGuess && SettingPath.isRelevant($0.path, model) }
+            .map { ModelStatement($0.path, "\($0.value) (\($0.source))") }
     }
 }

@@ -1,4 +1,5 @@
 import Kubernetes
+import PodAnalysis
 import SystemModel
 
 extension LoadedModel {

@@ -1,4 +1,6 @@
+import PodAnalysis
 package import RedisCluster
+package import RedisText
 package import Rollouts
 import SavedText
 import SystemModel
@@ -82,5 +84,12 @@ extension LoadedModel {
             model.evidence.unread.append(
                 UnreadItem(id: id, clause: objection.text, location: locations.model.description, scope: .restarts))
         }
+    }
+
+    /// Nil unless the files alone decide it. An operator configures its servers after their start.
+    package var startup: StartupSettings? {
+        guard let writtenConfiguration, writtenConfiguration.isComplete else { return nil }
+        if case .resource = owner { return nil }
+        return writtenConfiguration.startup
     }
 }

@@ -1,4 +1,6 @@
+import ModelSources
 import RedisCluster
+import RedisText
 import SavedText
 import SystemModel
 

@@ -1,12 +1,17 @@
+import InputFields
 import Kubernetes
+import Manifests
+import ModelSources
+import PodAnalysis
 import RedisCluster
+import RedisText
 import SavedText
 import SystemModel
 
 /// Completes the servers' records with what the servers themselves report, and with `--set`.
 struct ServerFactsReader {
     private(set) var model: SystemModel
-    private(set) var notes = Notes()
+    private(set) var notes: Notes
     let directory: ModelDirectory
     /// The configuration that the servers have in common.
     let conf: RedisConfReader
@@ -37,17 +42,18 @@ struct ServerFactsReader {
         var isHypothetical = false
     }
 
-    /// - Parameter own: the configuration that the files give a server.
-    init(
-        _ model: SystemModel, _ directory: ModelDirectory, _ structure: Structure, conf: RedisConfReader,
-        own: (Int) -> RedisConfReader
-    ) {
-        (self.model, self.directory, self.conf) = (model, directory, conf)
-        (listing, uncertainties) = (structure.listing, structure.uncertainties)
+    init(_ draft: ModelDraft) {
+        let structure: Structure = draft.structure
+        model = draft.model
+        notes = draft.notes
+        directory = draft.directory
+        conf = draft.conf
+        listing = structure.listing
+        uncertainties = structure.uncertainties
         lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
-        for server in servers { take(own(server), for: server) }
+        for server in servers { take(draft.confOfServer(server), for: server) }
         readReports(isHypothetical: structure.isHypothetical)
-        self.model.evidence.clients = directory.clients(ofServers: model.shape.nodes)
+        model.evidence.clients = directory.clients(ofServers: model.shape.nodes)
         readMigrations()
         dropRedundantDirectives()
         readListingUncertainties()

@@ -1,4 +1,5 @@
 import RedisCluster
+import RedisText
 import SystemModel
 
 /// Finds the servers of a model by node ID, pod name or address.

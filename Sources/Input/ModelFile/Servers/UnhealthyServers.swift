@@ -1,3 +1,4 @@
+import InputFields
 import RedisCluster
 import SavedText
 import SystemModel

@@ -1,5 +1,8 @@
 import Indirection
+import InputFields
+import Manifests
 package import ModelFile
+package import ModelSources
 import SavedText
 package import SystemModel
 

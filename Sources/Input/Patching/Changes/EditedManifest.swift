@@ -1,4 +1,4 @@
-import ModelFile
+import Manifests
 import SavedText
 import SystemModel
 
@@ -14,7 +14,7 @@ enum EditedManifest {
         let example = file.text.contains(": &") ? ", for example because it shares a YAML anchor" : ""
         let unsafe = UnsafeEdit("\(file.path) can't be edited safely there\(example)")
         guard let documents = try? YAMLReader.manifests(of: file) else { throw unsafe }
-        let listed = ListedObject.all(in: ModelDirectory.apart(documents))
+        let listed = ListedObject.all(in: ListedObject.apart(documents))
         let targets = listed.map { object in
             let own = patches.map { $0.node(at: object.node.location) }.filter {
                 ObjectKey($0)?.matches(object.key) == true
@@ -40,7 +40,7 @@ enum EditedManifest {
             guard let text = editor.patch.text,
                 let again = try? YAMLReader.manifests(of: SourceFile(path: file.path, text: text))
             else { continue }
-            let found = ListedObject.all(in: ModelDirectory.apart(again)).map { Fragment($0.node) }
+            let found = ListedObject.all(in: ListedObject.apart(again)).map { Fragment($0.node) }
             let wanted = targets + objects
             if found.count == wanted.count, wanted.allSatisfy({ found.contains(where: $0.isSame) }) { return text }
         }

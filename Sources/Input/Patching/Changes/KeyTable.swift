@@ -1,3 +1,4 @@
+import Manifests
 import ModelFile
 import SystemModel
 
@@ -197,8 +198,8 @@ extension KeyTable.Setting {
         switch self {
         case .hook, .startHook: ["lifecycle"]
         case .resources: ["resources"]
-        case .affinity: EditableObjects.podPath + ["affinity"]
-        case .spread: EditableObjects.podPath + ["topologySpreadConstraints"]
+        case .affinity: WorkloadPath.podSpec + ["affinity"]
+        case .spread: WorkloadPath.podSpec + ["topologySpreadConstraints"]
         case .readiness: ["readinessProbe"]
         case .replicas: ["spec", "replicas"]
         case .claims, .directives, .budget, .objects, .address: nil

@@ -1,4 +1,5 @@
-import ModelFile
+import Manifests
+import PodAnalysis
 import SystemModel
 
 extension Fragment {

@@ -1,3 +1,4 @@
+import Manifests
 import ModelFile
 import SavedText
 import SystemModel
@@ -47,12 +48,12 @@ struct ObjectEditor {
     /// The server's container in a version of the workload with this index.
     func container(of workload: Int, in object: Fragment) -> Fragment? {
         containerIndex(of: workload, in: object).flatMap {
-            object[at: EditableObjects.podPath + ["containers"]]?.items?[$0]
+            object[at: WorkloadPath.podSpec + ["containers"]]?.items?[$0]
         }
     }
 
     private func containerIndex(of workload: Int, in object: Fragment) -> Int? {
-        let containers = object[at: EditableObjects.podPath + ["containers"]]?.items ?? []
+        let containers = object[at: WorkloadPath.podSpec + ["containers"]]?.items ?? []
         return containers.firstIndex { $0["name"]?.text == originals.workloads[workload].container }
             ?? containers.indices.first
     }
@@ -72,10 +73,10 @@ struct ObjectEditor {
             switch edit {
             case .workload(let entries): Self.set(entries, at: ["spec"], in: &object)
             case .workloadItem(let key, let item): Self.append(item, at: ["spec", key], in: &object)
-            case .pod(let entries): Self.set(entries, at: EditableObjects.podPath, in: &object)
-            case .podItem(let key, let item): Self.append(item, at: EditableObjects.podPath + [key], in: &object)
+            case .pod(let entries): Self.set(entries, at: WorkloadPath.podSpec, in: &object)
+            case .podItem(let key, let item): Self.append(item, at: WorkloadPath.podSpec + [key], in: &object)
             case .withoutVolume(let volume):
-                let path = EditableObjects.podPath + ["volumes"]
+                let path = WorkloadPath.podSpec + ["volumes"]
                 object[at: path] = object[at: path]?.items.map { .list($0.filter { $0["name"]?.text != volume }) }
             default: try editContainer(edit, of: index, in: &object)
             }
@@ -85,7 +86,7 @@ struct ObjectEditor {
 
     private func editContainer(_ edit: FileChange.Edit, of workload: Int, in object: inout Fragment) throws(UnsafeEdit)
     {
-        guard var containers = object[at: EditableObjects.podPath + ["containers"]]?.items,
+        guard var containers = object[at: WorkloadPath.podSpec + ["containers"]]?.items,
             let index = containerIndex(of: workload, in: object)
         else { return }
         switch edit {
@@ -106,7 +107,7 @@ struct ObjectEditor {
                 script, before: replacesHandlers ? nil : containers[index]["readinessProbe"])
         default: return
         }
-        object[at: EditableObjects.podPath + ["containers"]] = .list(containers)
+        object[at: WorkloadPath.podSpec + ["containers"]] = .list(containers)
     }
 
     /// A hook has one handler, so the existing one becomes the last command of the new one.
@@ -169,7 +170,7 @@ struct ObjectEditor {
         else { return added.append(object) }
         // The user's schedule stays.
         var job = Object(old.node)
-        let pod = ["spec", "jobTemplate"] + EditableObjects.podPath
+        let pod = ["spec", "jobTemplate"] + WorkloadPath.podSpec
         for list in ["initContainers", "containers"] { job.after[at: pod + [list]] = object[at: pod + [list]] }
         updated = [job]
     }
@@ -195,7 +196,7 @@ struct ObjectEditor {
         for index in workloads.indices {
             let server = containerIndex(of: index, in: workloads[index].after)
             for list in ["containers", "initContainers"] {
-                guard var containers = workloads[index].after[at: EditableObjects.podPath + [list]]?.items else {
+                guard var containers = workloads[index].after[at: WorkloadPath.podSpec + [list]]?.items else {
                     continue
                 }
                 for position in containers.indices where list != "containers" || position == server {
@@ -205,7 +206,7 @@ struct ObjectEditor {
                         containers[position][at: [key]] = part
                     }
                 }
-                workloads[index].after[at: EditableObjects.podPath + [list]] = .list(containers)
+                workloads[index].after[at: WorkloadPath.podSpec + [list]] = .list(containers)
             }
         }
     }

@@ -1,5 +1,6 @@
 import Kubernetes
-import ModelFile
+import Manifests
+import PodAnalysis
 package import Rollouts
 import SavedText
 package import SystemModel
@@ -10,7 +11,7 @@ extension ObjectChange.Fingerprint {
     package static func all(of object: Fragment) -> [Self] {
         let resource = "\(object["kind"]?.text?.lowercased() ?? "")/\(object["metadata"]?["name"]?.text ?? "")"
         var fields: [(name: String, value: Fragment?)] = (object["data"]?.entries ?? []).map { ($0.key, $0.value) }
-        if let pod = object[at: EditableObjects.podPath] {
+        if let pod = object[at: WorkloadPath.podSpec] {
             fields += ["affinity", "nodeSelector", "topologySpreadConstraints"].map { ($0, pod[$0]) }
             fields += [
                 ("minReadySeconds", object[at: ["spec", "minReadySeconds"]] ?? 0),

@@ -1,4 +1,4 @@
-import ModelFile
+import Manifests
 import SystemModel
 
 /// Adds options to the command line of the server in a container.

@@ -1,3 +1,4 @@
+import InputFields
 import Kubernetes
 package import ModelFile
 import RedisCluster

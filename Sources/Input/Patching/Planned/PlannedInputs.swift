@@ -1,5 +1,7 @@
-package import ModelFile
+package import InputFields
+import Manifests
 package import SavedText
+import Settings
 package import SystemModel
 
 /// The `--set` options and the workload of a cluster that has no files yet, as documents to write.

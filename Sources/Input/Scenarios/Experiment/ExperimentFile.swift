@@ -1,4 +1,5 @@
-import ModelFile
+import InputFields
+import RedisText
 package import SavedText
 package import SystemModel
 

@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 package import SavedText
 package import SystemModel
 

@@ -1,6 +1,7 @@
+import InputFields
 import Kubernetes
-import ModelFile
 import SavedText
+import Settings
 import SystemModel
 
 /// Reads a failure domain that a step targets as a whole: all workers of a zone, a rack, or any other topology label.

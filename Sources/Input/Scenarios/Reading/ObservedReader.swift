@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import Quantities
 import SavedText
 import SystemModel

@@ -1,5 +1,6 @@
-import ModelFile
+import InputFields
 import SavedText
+import Settings
 
 /// The declared parameters of a scenario, their effective values, and their use in its steps.
 struct ScenarioParameters {

@@ -1,5 +1,8 @@
+import InputFields
 import ModelFile
+import ModelSources
 import SavedText
+import Settings
 import SystemModel
 
 /// Reads a scenario file and checks it against the model it is for.

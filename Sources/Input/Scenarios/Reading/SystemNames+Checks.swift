@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import SavedText
 
 /// Checks the names in a scenario against those of the model.

@@ -1,4 +1,3 @@
-import ModelFile
 import SystemModel
 
 /// The facts about a step's targets that are known before the simulation runs.

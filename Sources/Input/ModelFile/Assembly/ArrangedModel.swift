@@ -1,0 +1,44 @@
+import InputFields
+import Kubernetes
+import ModelSources
+import RedisText
+import Runbook
+import SavedText
+import Settings
+import SystemModel
+
+/// The last stage of a model: it has the workers, the placement and the roles that patches and edits leave. The notes
+/// on its health come only now, because a patch may repair servers.
+struct ArrangedModel {
+    let model: SystemModel
+    private(set) var notes: Notes
+
+    /// A model without manifests.
+    ///
+    /// - Parameter location: the place in the files that describes the servers.
+    init(_ account: InputAccount, _ input: ReaderInput, at location: InputLocation) {
+        model = input.directory.arranged(account.model, in: nil, input.log)
+        notes = account.notes
+        notes += UnhealthyServers(of: model, at: location, isExplained: false).notes
+    }
+
+    /// - Parameter outdated: nil if this model is itself that of an older revision.
+    init(_ account: InputAccount, of pods: AccountedPods, outdated: OutdatedPods?, in namespace: String?) {
+        let input: ReaderInput = pods.cluster.serverSets.input
+        var unarranged: SystemModel = account.model
+        outdated?.describe(in: &unarranged) { directory in
+            let older = ReaderInput(
+                directory: directory, file: input.file, overrides: input.overrides, log: DiagnosticLog())
+            return KubernetesModelReader.read(older, readsRevisions: false)?.model
+        }
+        notes = account.notes
+        if let workers = WorkerCount(input.overrides, input.log) { notes += workers.apply(to: &unarranged) }
+        model = input.directory.arranged(unarranged, in: namespace, input.log)
+        if model.evidence.hasStaleAddresses, let stale = pods.cluster.staleAddresses {
+            notes += stale.notes(RedisCLI(model))
+        }
+        let location = input.directory.listing?.location ?? pods.location(of: pods.deployment.roster.sets[0])
+        notes += UnhealthyServers(of: model, at: location, isExplained: pods.hasStaleAddresses).notes
+        notes.warnings += LooseConfiguration.warnings(input.directory, pods.conf, pods.file.engine)
+    }
+}

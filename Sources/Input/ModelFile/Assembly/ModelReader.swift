@@ -1,0 +1,107 @@
+import InputFields
+import Manifests
+package import ModelSources
+import RedisText
+package import SavedText
+import Settings
+import SystemModel
+
+/// Reads files into a validated model, or reports all their errors.
+package enum ModelReader {
+    /// Reads files on disk, with `--set` options applied.
+    package static func read(_ paths: [String], overrides: [String] = []) throws(ModelError) -> LoadedModel {
+        try read(ModelInput(paths, overrides: overrides))
+    }
+
+    package static func read(directory path: String, overrides: [String] = []) throws(ModelError) -> LoadedModel {
+        try read([path], overrides: overrides)
+    }
+
+    package static func read(_ input: ModelInput) throws(ModelError) -> LoadedModel {
+        let log = DiagnosticLog()
+        let typed = input.overrides.compactMap { Override($0, log: log) }
+        let directory = try ModelDirectory.read(input, log)
+        let ofPatches = directory.outcomes.flatMap(\.settings)
+        let overrides = (input.observed + ofPatches).compactMap { Override($0, log: log) } + typed
+        // Stop here: a parse error would later look like missing input.
+        try log.throwIfFailed()
+        let environment = environmentNode(of: directory, overrides, log)
+        guard let environment else {
+            if let refusal = ForeignFormat.refusal(inFolder: directory.path) { throw ModelError([refusal]) }
+            throw ModelError([
+                Diagnostic(
+                    at: directory.location, "no model",
+                    "there are no manifests, no environment.yaml and no CLUSTER NODES output",
+                    instead: "add the output of kubectl get -o yaml or of redis-cli cluster nodes")
+            ])
+        }
+        let file = EnvironmentFile(environment, log: log)
+        let ofDemand = DemandReader.split(input.overrides).demand
+        var demand = directory.demand.map { DemandReader.read($0, overrides: ofDemand, log) }
+        if demand == nil, !ofDemand.isEmpty { demand = try DemandReader.read(overrides: ofDemand) }
+        let parsed = ReaderInput(directory: directory, file: file, overrides: overrides, log: log)
+        let loaded = directory.hasManifests ? KubernetesModelReader.read(parsed) : ProcessModelReader.read(parsed)
+        try log.throwIfFailed()
+        guard var loaded else {
+            throw ModelError([
+                Diagnostic(
+                    at: directory.location, "no model", "its files don't describe a Redis Cluster",
+                    instead: "compare it with one of the shipped models")
+            ])
+        }
+        let ineffective = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil).all(
+            of: typed)
+        loaded.warnings = ineffective + loaded.warnings
+        if directory.demand == nil, directory.reports.contains(where: { $0.keyCount("keys") > 0 && !$0.isLoading }) {
+            loaded.workloadReports = directory.reports
+            demand = try DemandReader.read(overrides: ofDemand)
+        }
+        loaded.today = input.today
+        loaded.demand = loaded.workloadReports.isEmpty ? demand?.advanced(to: input.today) : demand
+        return demand == nil ? loaded.withoutDemand : loaded
+    }
+
+    /// The environment's document with `--set` applied. The file is optional if there are manifests or CLUSTER NODES.
+    private static func environmentNode(
+        of directory: ModelDirectory, _ overrides: [Override], _ log: DiagnosticLog
+    ) -> YAMLNode? {
+        guard var root = directory.environment ?? implied(directory) else { return nil }
+        if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
+            root["spec"]?["engine"] == nil
+        {
+            let engine = YAMLNode(
+                content: .scalar(Engine.nearest(to: version).rawValue, .quoted), location: report.location)
+            root = root.replacing(["spec", "engine"], by: engine) ?? root
+        }
+        for override in overrides {
+            guard case .environment(let path) = override.reach else { continue }
+            // Setting the size that the file already has is not a resize, so its per-server lists stay valid.
+            if path.first == "cluster", path.reduce(root["spec"], { $0?[$1] })?.text == override.value { continue }
+            if let replaced = root.replacing(["spec"] + path[...], by: override.node) {
+                root = replaced
+            } else {
+                log.error(
+                    at: override.location, "the path \(path.joined(separator: "."))",
+                    "it goes through a value that is not a mapping",
+                    instead: "use the path of the value itself")
+            }
+        }
+        for outcome in directory.outcomes { outcome.apply(toEnvironment: &root) }
+        return root
+    }
+
+    private static func implied(_ directory: ModelDirectory) -> YAMLNode? {
+        guard directory.hasManifests || directory.listing != nil else { return nil }
+        let location = directory.isFolder ? .start(of: directory.path + "/environment.yaml") : directory.location
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
+        func entry(_ key: String, _ value: YAMLNode) -> YAMLNode.Entry {
+            YAMLNode.Entry(key: key, keyLocation: location, value: value)
+        }
+        let metadata = YAMLNode(content: .mapping([entry("name", text(directory.name))]), location: location)
+        return YAMLNode(
+            content: .mapping([
+                entry("apiVersion", text(FileHeader.apiVersion)), entry("kind", text("Environment")),
+                entry("metadata", metadata),
+            ]), location: location)
+    }
+}

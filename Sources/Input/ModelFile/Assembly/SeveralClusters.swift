@@ -1,0 +1,33 @@
+import Kubernetes
+import Manifests
+package import ModelSources
+import PodAnalysis
+import SavedText
+
+extension ModelReader {
+    /// If these files contain several clusters, returns the names of each cluster's workloads, in the form of
+    /// `environment.redis.statefulSet`. Empty if there is one cluster or the files can't be read.
+    package static func clusters(in input: ModelInput) -> [[String]] {
+        let log = DiagnosticLog()
+        guard let directory = try? ModelDirectory.read(input, log), log.errors.isEmpty, directory.hasManifests,
+            directory.environment?["spec"]?["redis"] == nil
+        else { return [] }
+        var manifests = ManifestSet(notes: ManifestNotes(log: log))
+        manifests.add(all: directory.manifests)
+        _ = manifests.findNamespace()
+        _ = manifests.adoptServerWorkloads(named: [])
+        let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
+        var clusters: [[StatefulSet]] = []
+        for set in manifests.objects.statefulSets where RedisSetFinder.runsRedis(set) && set.replicas > 0 {
+            guard !clusters.joined().contains(set) else { continue }
+            clusters.append(choice.family(of: set)?.sets ?? [set])
+        }
+        // Single servers next to a cluster don't count as clusters.
+        clusters = clusters.filter { $0.reduce(0) { $0 + $1.replicas } >= 3 }
+        guard clusters.count > 1 else { return [] }
+        let names = clusters.joined().map(\.name)
+        return clusters.map { sets in
+            sets.map { set in names.count { $0 == set.name } > 1 ? "\(set.namespace)/\(set.name)" : set.name }
+        }
+    }
+}

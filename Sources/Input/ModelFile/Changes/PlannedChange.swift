@@ -1,0 +1,206 @@
+package import Kubernetes
+package import Manifests
+package import ModelSources
+import PodAnalysis
+package import SavedText
+import SystemModel
+
+/// Two versions of a cluster's manifests, each applied on top of the same dump: the state before and after a pull
+/// request.
+package struct PlannedChange {
+    /// The files of the running cluster.
+    package let live: [String]
+    /// Empty if the manifests that were applied are not given.
+    package let old: [String]
+    package let new: [String]
+    /// The objects of the old manifests that the new ones lack.
+    private let removed: [ObjectKey]
+    /// Each object of the new manifests that differs from its old version, and those without one.
+    private let changes: [ManifestOverlay.Replacement]
+    private let added: [ObjectKey]
+    private let written: [ObjectKey]
+    private let obstacles: [Diagnostic]
+    private let shared: ModelInput
+    /// The objects of the new manifests that are changed or added.
+    package let changedObjects: [ListedObject]
+    /// The claims, volumes and namespaces in each version of the manifests. A model has those of the dump instead.
+    package let writtenState: (old: [ListedObject], new: [ListedObject])
+    /// The cluster does not run the old manifests, so the change is compared with the dump instead.
+    package let isOldOutdated: Bool
+    /// See `ReadingContext.ignoresServers`.
+    package var ignoresServers: Bool = false
+    package var reader: (ModelInput) throws(ModelError) -> LoadedModel = { input throws(ModelError) in
+        try ModelReader.read(input)
+    }
+
+    /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
+    ///
+    /// - Parameters:
+    ///   - old: manifests, or a dump.
+    ///   - isPartial: the new manifests have only the objects that change.
+    package init?(on shared: ModelInput, old: [String], new: [String], isPartial: Bool = false) throws(ModelError) {
+
+        let (live, files) = (shared.paths, shared.files)
+        let (before, after) = (try Side(old, in: files), try Side(new, in: files))
+        let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
+        guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
+        guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
+        (self.live, self.old, self.new) = before.isDump ? (old + live, [], new) : (live, old, new)
+        let keys = after.objects.map(\.key)
+        written = keys
+        removed = (before.isDump || isPartial ? [] : before.objects).filter { object in
+            let policy = object.node["metadata"]?["annotations"]?["helm.sh/resource-policy"]?.text
+            return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
+        }.map(\.key)
+        obstacles = after.obstacles
+        let running = try Side(live, in: files).objects
+        self.shared =
+            isPartial ? Self.completing(new[0], in: shared, with: before, except: running + after.objects) : shared
+        isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }
+        let known = isOldOutdated ? running + before.objects : before.objects + running
+        let pairs = after.objects.filter { !$0.key.isState }.map { object in
+            (new: object, old: known.first { $0.key.matches(object.key) })
+        }
+        // Dumps have only the kinds that a model reads.
+        added = pairs.filter { $0.old == nil }.map(\.new.key).filter { key in
+            !before.isDump && !old.isEmpty || key.isWorkload || key.kind == "PodDisruptionBudget"
+        }
+        changes = pairs.compactMap { pair in
+            pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
+        }.filter(\.changesAnything)
+        let hasBoth = before.isManifests && !isPartial
+        writtenState = hasBoth ? (before.objects.filter(\.key.isState), after.objects.filter(\.key.isState)) : ([], [])
+        let volumes = after.objects.filter { object in
+            object.key.kind.hasPrefix("PersistentVolume") && !known.contains { $0.key.matches(object.key) }
+        }
+        changedObjects =
+            volumes
+            + pairs.filter { [changes] pair in
+                pair.old == nil || changes.contains { $0.key == pair.old?.key }
+            }.map(\.new)
+    }
+
+    /// The old objects that neither a dump nor a partial file has, such as Secrets, stay as they are.
+    private static func completing(_ path: String, in input: ModelInput, with old: Side, except present: [ListedObject])
+        -> ModelInput
+    {
+        let missing = old.objects.filter { object in !present.contains { $0.key.matches(object.key) } }
+        guard old.isManifests, !missing.isEmpty, let text = try? input.files.read(path).text else { return input }
+        var input = input
+        input.files.edited[path] = text + "\n---\n" + Fragment.file(of: missing.map { Fragment($0.node) })
+        return input
+    }
+
+    /// A live workload has other images or another size than in the old manifests, or has the new template already.
+    private static func hasDrifted(_ live: ListedObject, from old: Side, to new: Side) -> Bool {
+        guard live.key.isWorkload else { return false }
+        let written = [old, new].compactMap { $0.objects.first { $0.key.matches(live.key) }?.node }
+        guard written.count == 2 else { return false }
+        let images = [live.node, written[0]].map { workload in
+            (workload.value(at: WorkloadPath.podSpec + ["containers"])?.elements ?? []).map {
+                $0["image"]?.text?.prefix { $0 != "@" }.split(separator: "/").last
+            }
+        }
+        let applied = written.map { ManifestOverlay.Replacement(key: live.key, live: live.node, written: $0) }
+        return images[0] != images[1] || applied[0].scaling != nil
+            || applied[0].changesTemplate && !applied[1].changesTemplate
+    }
+
+    package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
+        try read(isOldOutdated ? [] : old, removing: [], overrides: overrides)
+    }
+
+    package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
+        var loaded = try read(new, removing: removed, overrides: overrides)
+        let changesClaims = changes.contains {
+            !AppliedForm.isSame("volumeClaimTemplates", in: $0.live["spec"], $0.written["spec"])
+        }
+        guard changesClaims || !loaded.runtimeChanges.objections.isEmpty else { return loaded }
+        let today = try before(overrides: overrides)
+        let retired = VolumeChange(from: today, to: loaded).retired
+        if !retired.isEmpty { loaded = try read(new, removing: removed, retiring: retired, overrides: overrides) }
+        guard let new = loaded.writtenConfiguration, let old = today.writtenConfiguration else { return loaded }
+        // The running servers are meant to differ from the lines that the change edits.
+        let edited = new.differences(from: old)
+        var runtime = loaded.runtimeChanges
+        runtime.settings.removeAll { edited.contains($0.name) }
+        runtime.users.removeAll { edited.contains("user:\($0)") }
+        loaded.setRuntimeChanges(runtime)
+        return loaded
+    }
+
+    /// A changed object as it is in the old manifests, or else in the dump.
+    package func oldVersion(of key: ObjectKey) -> YAMLNode? { changes.first { $0.key.matches(key) }?.live }
+
+    /// The ConfigMaps that keep their names, and get other contents.
+    package var editedConfigMaps: [ObjectKey] {
+        changes.filter { $0.key.kind == "ConfigMap" && $0.changesData }.map(\.key)
+    }
+
+    private func read(
+        _ written: [String], removing removed: [ObjectKey], retiring retired: [ObjectKey] = [], overrides: [String]
+    ) throws(ModelError)
+        -> LoadedModel
+    {
+        var input = shared
+        (input.paths, input.overrides) = (live + written, overrides)
+        input.context = ReadingContext(
+            written: written.map(shared.files.path), removed: removed, retired: retired, ignoresServers: ignoresServers)
+        return try reader(input)
+    }
+
+    /// The objects that are changed, added and deleted, as a sentence; nil if there are none.
+    package var summary: String? {
+        let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)].filter { !$0.1.isEmpty }
+        let clauses = parts.map { verb, keys in "\(verb) \(keys.map(\.reference).joined(separator: ", "))" }
+        return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
+    }
+
+    /// Whether the content of a ConfigMap or a Secret changes.
+    package var changesConfiguration: Bool { changes.contains(where: \.changesData) }
+
+    /// Whether the new manifests lack all these workloads, or the custom resource that owns them.
+    ///
+    /// - Throws: if they may only be missing because a part of the new manifests could not be read.
+    package func deletes(_ sets: [StatefulSet], of owner: ManifestOwner) throws(ModelError) -> Bool {
+        var isDeleted = !sets.isEmpty && sets.allSatisfy(deletes)
+        if case .resource(let resource) = owner {
+            let key = ObjectKey(resource.kind, sets.first?.namespace, resource.name)
+            isDeleted = isDeleted || removed.contains(where: key.matches)
+        }
+        if isDeleted, !obstacles.isEmpty { throw ModelError(obstacles) }
+        return isDeleted
+    }
+
+    private func deletes(_ set: StatefulSet) -> Bool {
+        removed.contains { $0.isWorkload && $0.name == set.name && $0.namespace ?? set.namespace == set.namespace }
+    }
+
+    /// Whether it is unknown if the new manifests delete a live object: they lack it, and the old manifests are not
+    /// given.
+    package func mayDelete(_ kind: String, _ name: String) -> Bool {
+        old.isEmpty && !written.contains { $0.kind == kind && $0.name == name }
+    }
+
+    private struct Side {
+        var objects: [ListedObject] = []
+        var isFolder = false
+        var isDump = false
+        /// The input has Kubernetes objects, and nothing that only a running cluster or a whole model has.
+        var isManifests = false
+        /// Why some objects could not be read.
+        var obstacles: [Diagnostic] = []
+
+        init(_ paths: [String], in files: InputFiles) throws(ModelError) {
+            guard !paths.isEmpty else { return }
+            // Errors in the files are reported when the model is read.
+            let log = DiagnosticLog()
+            let directory = try ModelDirectory.read(ModelInput(paths, files: files), log)
+            obstacles = log.errors + directory.unrendered.prefix(1).map(\.refusal)
+            objects = ListedObject.all(in: directory.manifests)
+            isFolder = directory.isFolder
+            isDump = objects.contains { $0.key.kind == "Pod" && $0.node["spec"]?["nodeName"] != nil }
+            isManifests = !objects.isEmpty && !isDump && !objects.contains { $0.key.kind == "Node" && $0.isLive }
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package import Kubernetes
+import Manifests
+import RedisCluster
+package import Rollouts
+import SavedText
+import SystemModel
+
+/// The work that gives running pods the volumes of new claim templates. Kubernetes itself leaves their claims alone.
+package struct VolumeChange: Sendable {
+    package private(set) var claims: [RolloutPlan.ClaimChange] = []
+    /// Why the input does not allow it, and what to provide.
+    package private(set) var obstacle: String?
+    /// Some pods get a claim with a new name.
+    package private(set) var addsClaims: Bool = false
+    package private(set) var shrinks: Bool = false
+    /// The claims and volumes that are replaced.
+    private(set) var retired: [ObjectKey] = []
+
+    package var replacedWorkloads: Set<String> { Set(claims.filter { $0.method == .replace }.map(\.workload)) }
+    package var expands: Bool { claims.contains { if case .expand = $0.method { true } else { false } } }
+
+    package init(from today: LoadedModel, to after: LoadedModel) {
+        self.init(from: today, to: after.model.kubernetes?.roster.sets ?? [], storageOf: after)
+    }
+
+    /// - Parameter provider: the input with the storage classes and the free volumes.
+    package init(from today: LoadedModel, to sets: [StatefulSet], storageOf provider: LoadedModel) {
+        guard let deployment = today.model.kubernetes, let objects = provider.model.kubernetes?.objects else { return }
+        lazy var pool = VolumePool(today.model, deployment, offered: objects, listed: provider.editable.listed)
+        for new in sets {
+            guard
+                let old = deployment.roster.sets.first(where: { $0.name == new.name && $0.namespace == new.namespace }),
+                old.volumeClaimTemplates != new.volumeClaimTemplates
+            else { continue }
+            add(from: old, to: new, &pool)
+        }
+        guard obstacle == nil, addsClaims || !replacedWorkloads.isEmpty else { return }
+        if !(0..<today.model.shape.masters).allSatisfy(today.model.shape.hasReplicas) {
+            obstacle = "a new volume gets its data from another server of its shard; give every master a replica first"
+        } else if let reason = deployment.login.obstacle(toRunning: [
+            "cluster|meet", "cluster|forget", "cluster|replicate",
+        ]) {
+            obstacle = reason
+        } else if provider.model.conf.replicaValidityFactor == 0,
+            let reason = deployment.login.obstacle(toRunning: ["config|set"])
+        {
+            obstacle =
+                "with cluster-replica-validity-factor 0, only CONFIG SET keeps an empty replica from being elected, "
+                + "and \(reason)"
+        }
+    }
+
+    private mutating func add(from old: StatefulSet, to new: StatefulSet, _ pool: inout VolumePool) {
+        var methods: [String: RolloutPlan.ClaimChange.Method] = [:]
+        for (index, before) in old.volumeClaimTemplates.enumerated() {
+            guard let after = new.volumeClaimTemplates.first(where: { $0.name == before.name }) else {
+                methods[before.name] = .abandon
+                continue
+            }
+            let existing = (0..<old.replicas).map { pool.existing(old.claims(ordinal: $0)[index]) }
+            methods[before.name] = method(from: before, to: after, for: existing, pool)
+        }
+        // A server that kept its data and lost nodes.conf would claim the slots of its keys, so it loses both.
+        let replaces = methods.values.contains(.replace)
+        for (index, template) in new.volumeClaimTemplates.enumerated() {
+            let isNew = !old.volumeClaimTemplates.contains { $0.name == template.name }
+            guard isNew || replaces else { continue }
+            let wanted = (0..<new.replicas).map { new.claims(ordinal: $0)[index] }
+            obstacle = obstacle ?? pool.reserve(wanted)
+            addsClaims = addsClaims || isNew
+            guard !isNew else { continue }
+            methods[template.name] = .replace
+            for claim in wanted.map(pool.existing) {
+                retired.append(ObjectKey("PersistentVolumeClaim", claim.namespace, claim.name))
+                if let volume = claim.volumeName { retired.append(ObjectKey("PersistentVolume", nil, volume)) }
+            }
+        }
+        let today = (0..<old.replicas).flatMap(old.claims(ordinal:)).map(pool.existing)
+        let sizes: [Int] = [today, new.volumeClaimTemplates].map { $0.map(\.requestBytes).max() ?? 0 }
+        if sizes[1] < sizes[0] { shrinks = true }
+        claims += methods.sorted { $0.key < $1.key }.map {
+            .init(workload: new.resource, template: $0.key, method: $0.value)
+        }
+    }
+
+    /// Nil if the existing claims can stay as they are.
+    private mutating func method(
+        from old: PersistentVolumeClaim, to new: PersistentVolumeClaim, for existing: [PersistentVolumeClaim],
+        _ pool: VolumePool
+    ) -> RolloutPlan.ClaimChange.Method? {
+        let changesClass =
+            old.storageClass != new.storageClass
+            && existing.contains { pool.className(of: $0) != pool.className(of: new) }
+        let changesKind =
+            Set(old.accessModes) != Set(new.accessModes) || old.volumeMode != new.volumeMode
+            || old.selector != new.selector
+        if changesClass || changesKind || new.requestBytes < old.requestBytes { return .replace }
+        let small = existing.filter { pool.capacity(of: $0) < new.requestBytes }
+        guard new.requestBytes > old.requestBytes, !small.isEmpty else { return nil }
+        obstacle = obstacle ?? small.compactMap(pool.missingClass).first
+        return small.allSatisfy(pool.canExpand) ? .expand(bytes: new.requestBytes) : .replace
+    }
+}
+
+/// The storage classes of the input, and the volumes that today's pods leave free.
+private struct VolumePool {
+    private let bound: ClusterObjects
+    private var free: ClusterObjects
+    private let classes: [ListedObject]
+
+    init(_ model: SystemModel, _ deployment: KubernetesDeployment, offered: ClusterObjects, listed: [ListedObject]) {
+        let workers = deployment.placement ?? Situations(model).likeliest.workers
+        bound = deployment.placementStudy.settled(workers.map { $0.map(Placement.node) ?? .notCreated })
+        let taken = Set(bound.persistentVolumeClaims.compactMap(\.volumeName))
+        free = offered
+        free.persistentVolumes.removeAll { taken.contains($0.name) }
+        classes = listed.filter { $0.key.kind == "StorageClass" }
+    }
+
+    func existing(_ claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
+        bound.persistentVolumeClaims.first { $0.name == claim.name && $0.namespace == claim.namespace } ?? claim
+    }
+
+    func capacity(of claim: PersistentVolumeClaim) -> Int {
+        bound.persistentVolumes.first { $0.name == claim.volumeName }?.capacityBytes ?? claim.requestBytes
+    }
+
+    func className(of claim: PersistentVolumeClaim) -> String {
+        claim.storageClass ?? bound.persistentVolumes.first { $0.name == claim.volumeName }?.storageClass
+            ?? VolumeBinder.storageClass(of: claim, in: free)?.name ?? ""
+    }
+
+    private func listedClass(of claim: PersistentVolumeClaim) -> YAMLNode? {
+        classes.last { $0.key.name == className(of: claim) }?.node
+    }
+
+    func canExpand(_ claim: PersistentVolumeClaim) -> Bool {
+        guard let storage = listedClass(of: claim) else { return false }
+        return storage["allowVolumeExpansion"]?.text == "true"
+            && storage["provisioner"]?.text != "kubernetes.io/no-provisioner"
+    }
+
+    /// A clause if the claim's class is only assumed to exist.
+    func missingClass(of claim: PersistentVolumeClaim) -> String? {
+        guard listedClass(of: claim) == nil, VolumeBinder.storageClass(of: claim, in: free) != nil,
+            claim.storageClass != nil || VolumeBinder.storageClass(of: claim, in: bound) != nil
+        else { return nil }
+        let name = claim.storageClass.map { "StorageClass \(PrintableText.line(of: $0))" } ?? "the default StorageClass"
+        return "the input lacks \(name); create it if necessary, and add the output of kubectl get "
+            + "storageclass,pv -o yaml to the dump"
+    }
+
+    /// Takes a volume for each claim. Returns a clause if there are too few.
+    mutating func reserve(_ claims: [PersistentVolumeClaim]) -> String? {
+        guard let first = claims.first else { return nil }
+        if let missing = missingClass(of: first) { return missing }
+        if listedClass(of: first) != nil, VolumeBinder.storageClass(of: first, in: free)?.provisions == true {
+            return nil
+        }
+        var missing: Int = 0
+        for claim in claims {
+            let volume = VolumeBinder.candidates(for: claim, in: free).first
+            if volume == nil { missing += 1 }
+            free.persistentVolumes.removeAll { $0.name == volume?.name }
+        }
+        guard missing > 0 else { return nil }
+        let name = PrintableText.line(
+            of: first.storageClass ?? listedClass(of: first)?["metadata"]?["name"]?.text ?? "")
+        let traits =
+            [
+                name.isEmpty ? "no storage class" : "storage class \(name)",
+                "at least \((first.requestBytes + 0xFFFFF) >> 20)Mi",
+            ] + first.accessModes.map(\.rawValue)
+        return
+            "\(missing) of the \(claims.count) new claims would find no volume; "
+            + "create that many empty PersistentVolumes "
+            + "(\(traits.joined(separator: ", "))), or use a StorageClass that provisions them"
+    }
+}

@@ -1,0 +1,103 @@
+import DiscreteEvent
+import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import PodAnalysis
+import RedisText
+import SavedText
+import Settings
+import SystemModel
+
+extension AccountedPods {
+    /// - Parameter setsInRollout: the indices of the sets that still have pods of an older revision.
+    func draft(setsInRollout: Set<Int>) -> ModelDraft {
+        let model: SystemModel = model()
+        var all: Notes = manifests.remarks
+        if directory.environment == nil {
+            all.assume(
+                "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints a starter file")
+        }
+        all += notes
+        var structure: ServerFactsReader.Structure = structure
+        structure.setsInRollout = setsInRollout
+        return ModelDraft(
+            model: model, directory: directory, structure: structure, conf: conf,
+            confOfServer: { server in pods[deployment.roster.seats[server].set].conf }, notes: all)
+    }
+
+    private func model() -> SystemModel {
+        let stated: EnvironmentFile = cluster.serverSets.input.file
+        let shape: ClusterShape = cluster.shape
+        let observed: InitialClusterState? = cluster.listed?.initialState(cluster.roster, shape)
+        var model = SystemModel(
+            name: name, engine: file.engine, conf: conf.conf, shape: shape, deployment: .kubernetes(deployment),
+            environment: completedEnvironment(),
+            initialState: stated.initialState(shape, nodes: deployment.objects.nodes.map(\.name), observed: observed),
+            defect: defect)
+        model.evidence.roles = cluster.roles
+        model.evidence.hasStaleAddresses = hasStaleAddresses
+        model.evidence.placement = stated.placement.isEmpty ? .manifest : .file
+        if deployment.placement == nil { model.evidence.placement = .unknown }
+        model.evidence.workers = manifests.objects.nodes.isEmpty ? .unknown : .manifest
+        model.servers = servers
+        // Even if it matches no pod, CLUSTER NODES shows that the cluster exists.
+        if let epoch = directory.listing?.initialState.currentEpoch, model.initialState.currentEpoch == nil,
+            !stated.isResized
+        {
+            model.initialState.currentEpoch = max(epoch, model.initialState.currentEpoch(shape))
+        }
+        return model
+    }
+
+    /// A cluster is named after its workloads, so that the name is the same wherever its files are saved. `diff` pairs
+    /// clusters by it. If there are too many workloads to list, the name in environment.yaml is better.
+    private var name: String {
+        let isPicked = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
+        if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name {
+            return name
+        }
+        let (names, namespace) = (deployment.roster.sets.map(\.name), deployment.roster.namespace)
+        let workloads =
+            names.count <= 3 || isPicked ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
+        return namespace == "default" ? workloads : "\(namespace)/\(workloads)"
+    }
+
+    /// The environment with defaults filled in from the release, the workers and the deployment.
+    private func completedEnvironment() -> Environment {
+        var environment: Environment = file.environment
+        if environment.operations.failback == nil { environment.operations.failback = failbackJob }
+        if environment.kubernetes.nodeMonitorGrace == nil, let release {
+            environment.kubernetes.nodeMonitorGrace = .constant(Double(release.nodeMonitorGraceSeconds) * 1e9)
+            environment.recordDefault(
+                "kubernetesTimings.nodeMonitorGrace", "\(release.nodeMonitorGraceSeconds)s",
+                "the default of \(release)")
+        }
+        if !deployment.rhythm.removesAtStatusSync { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
+        resolveStartTimes(&environment)
+        environment.setDNSCache(from: manifests.objects.configMaps)
+        // The first worker that reports a kernel version decides for all.
+        if let kernel = manifests.objects.nodes.lazy.compactMap(\.kernelVersion).first {
+            environment.setLinearSynTimeouts(of: kernel)
+        }
+        // Pods communicate over virtual networks with frames of at most 1500 bytes.
+        environment.setDelayedAcknowledgements(byDefault: false)
+        return environment
+    }
+
+    /// Fills in omitted start and stop times from the container runtime's defaults, or from the pods' own timestamps.
+    private func resolveStartTimes(_ environment: inout Environment) {
+        let asksRegistry = deployment.containers.contains { ImagePull(of: $0) == .always }
+        // One worker's runtime decides for all.
+        let workers = manifests.objects.nodes.filter { !$0.isControlPlane } + manifests.objects.nodes
+        let name = workers.lazy.compactMap(\.runtimeVersion).first { ContainerRuntime($0) != nil }
+        let rules = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)
+        let runtime = name.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? rules)
+        let defaults = StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
+        defaults.fillIn(&environment, insteadOf: SettingsReader.builtIn)
+        ObservedPodTimings(manifests, deployment.roster, deployment.containers)
+            .fillIn(&environment, asksRegistry: asksRegistry) {
+                $0 == SettingsReader.builtIn || $0 == defaults.source
+            }
+    }
+}

@@ -1,0 +1,157 @@
+import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import PodAnalysis
+import RedisCluster
+import RedisText
+import SavedText
+import Settings
+import SystemModel
+
+/// The finished deployment, with everything that reaches the servers: logins, operators, policies and jobs.
+struct AccountedPods: ClusterStage {
+    let cluster: ShapedCluster
+    let defect: Defect?
+    let servers: ServerRecords
+    let structure: ServerFactsReader.Structure
+    private(set) var deployment: KubernetesDeployment
+    /// The failback job of the manifests, if there is one that works.
+    private(set) var failbackJob: FailbackJob?
+    private(set) var notes: Notes
+
+    init(_ placed: PlacedPods) {
+        cluster = placed.cluster
+        defect = placed.defect
+        servers = placed.servers
+        structure = placed.structure
+        deployment = placed.deployment
+        notes = placed.notes
+        describe()
+        deployment.hasRejoinHook = placed.pods.allSatisfy { $0.hasRejoinHook(&notes) }
+        readOperator()
+        deployment.clientEndpoint = clientEndpoint
+        account()
+        notes.findings += deployment.sharedAddresses
+        notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
+        let rollouts = DeploymentRollouts(deployment, manifests, &notes)
+        notes.findings = notes.findings.naming(cluster.roster.sets)
+        deployment.changeRoster(rollouts.apply(to:))
+        UpdateGate.resolve(&deployment, placed.release, &notes)
+    }
+
+    /// Adds the settings that follow from the release and the containers.
+    private mutating func describe() {
+        deployment.release = release
+        // Without a release the current rules apply, unless the model names 1.17.
+        if let release { deployment.rhythm = KubeletTiming(of: release) }
+        deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
+        deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
+        let access = pods.map { (pods: $0, access: LoginReader($0)) }
+        let strictest = access.first { $0.access.login != ServerLogin() } ?? access[0]
+        deployment.login = strictest.access.login
+        deployment.login.client = ClientSpecReader(strictest.pods, strictest.access).spec
+    }
+
+    private mutating func readOperator() {
+        let reader = OperatorReader(deployment, manifests, file.engine)
+        (deployment.resource, deployment.clusterOperator) = (reader.resource, reader.clusterOperator)
+        if deployment.login.user == "_operator", reader.resource?.release.has(.roleCommand) == false {
+            deployment.login.unavailableCommands["role"] = "the operator's user may not run ROLE before version 0.4"
+        }
+        deployment.isFlushedAfterFullRestart = reader.flushesServers
+        notes += reader.notes
+    }
+
+    private var clientEndpoint: ClientEndpoint {
+        let endpoints = zip(pods, deployment.announced).map {
+            AnnouncedAddressReader.clientEndpoint($0, announcing: $1)
+        }
+        if endpoints.contains(.hostname) { return .hostname }
+        // The operators' images correct the address, and a new nodes.conf has no old one.
+        let keepsAddress = deployment.resource == nil && deployment.files.allSatisfy { $0.identity >= .worker }
+        return keepsAddress && endpoints.allSatisfy { $0 == .savedAddress } ? .savedAddress : .currentAddress
+    }
+
+    /// Accounts for everything that reaches the servers, apart from probes and the preStop hook.
+    private mutating func account() {
+        let isReplicated: Bool = cluster.shape.isReplicated
+        for (set, address) in zip(pods, deployment.announced) {
+            notes += set.linkNotes(among: pods, announcing: address, isReplicated: isReplicated)
+            notes += PodAccount(set).notes
+        }
+        let objects = ListedObject.all(in: directory.manifests.flatMap { $0.elements ?? [$0] })
+        let policies = NetworkPolicies(objects, deployment)
+        notes += SelectingObjects(objects, deployment).notes
+        doubtUnrenderedReleases(among: objects)
+        doubtSpotUpgrades()
+        for change in directory.unwrittenChanges {
+            notes.doubt(
+                "patch", "the patch is incomplete: \(change.text ?? "a change") must be set by hand",
+                of: pods[0].set.reference, at: change.location)
+        }
+        let jobs = HookJobReader(objects, deployment)
+        deployment.hookJobs = jobs.pods
+        notes += jobs.notes
+        deployment.login.client.isOnOpenShift = objects.contains(where: \.isFromOpenShift)
+        for set in pods { notes += ServerStartup(set, isOnOpenShift: deployment.login.client.isOnOpenShift).notes }
+        notes += policies.notes(pods[0].access, isReplicated: isReplicated)
+        let creators = CreationJobs(pods: pods[0], deployment: deployment, policies: policies, objects: objects)
+        notes += creators.notes(for: cluster.creation?.scripts ?? [])
+        if let policy = policies.blockingDNS {
+            deployment.login.unavailableCommands["getent"] = "\(policy.key.reference) keeps the servers from DNS"
+        }
+        let port = deployment.login.tlsPort ?? conf.conf.port
+        let blocked = policies.obstacles(toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
+        deployment.login.client.needsIngressRule = blocked.contains(.ingress)
+        deployment.login.client.needsEgressRule = blocked.contains(.egress)
+        // The server of a pod that is down looks lost too, but returns with its pod.
+        let lostNodes = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
+        let absentPods = Set(servers.down.map(deployment.roster.name) + directory.outcomes.flatMap(\.repairedServers))
+            .count
+        let failback = FailbackJobReader(
+            directory.manifests, deployment, port: port, policies: policies,
+            listsLostNodes: lostNodes > absentPods)
+        notes += failback.notes
+        failbackJob = failback.job
+    }
+
+    private mutating func doubtSpotUpgrades() {
+        guard file.environment.operations.upgradeStrategy == nil,
+            let worker = deployment.eligibleWorkers.first(where: { $0.isSpot && $0.service == .aks })
+        else { return }
+        notes.doubt(
+            "upgrade/spot", "AKS upgrades a spot pool without a drain, and does not document how its pods end",
+            of: "node/\(worker.name)",
+            at: manifests.source("Node", "default", worker.name)?.node.location ?? file.location,
+            affecting: .upgrades)
+    }
+
+    /// Beside a dump, a HelmRelease or an Application from Git describes a change that only `--chart` can show.
+    private mutating func doubtUnrenderedReleases(among objects: [ListedObject]) {
+        guard !directory.hasRenderedChart,
+            let running = objects.first(where: {
+                $0.isLive && $0.key.isWorkload && $0.key.name == deployment.roster.sets[0].name
+            })
+        else { return }
+        for object in objects where !object.isLive {
+            guard let release = GitOpsRelease(object.node), running.node["metadata"]?.mentions(release.name) == true
+            else { continue }
+            notes.doubt(
+                object.key.reference, "the values of \(release.kind) \(object.key.name) are read only with --chart",
+                of: object.key.reference, at: object.node.location)
+        }
+    }
+}
+
+extension ListedObject {
+    /// OpenShift marks its Nodes, Namespaces and Pods, and has API groups of its own.
+    fileprivate var isFromOpenShift: Bool {
+        let keys = ["labels", "annotations"].flatMap { node["metadata"]?[$0]?.entries ?? [] }.map(\.key)
+        let marks = [
+            "node.openshift.io/", "machineconfiguration.openshift.io/", "openshift.io/scc", "openshift.io/sa.",
+        ]
+        return node["apiVersion"]?.text?.contains(".openshift.io/") == true
+            || keys.contains { marks.contains(where: $0.hasPrefix) }
+    }
+}

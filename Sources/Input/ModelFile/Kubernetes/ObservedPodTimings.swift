@@ -1,0 +1,125 @@
+import DiscreteEvent
+import Foundation
+import Kubernetes
+import Manifests
+import SavedText
+import SystemModel
+
+/// Start and restart times measured from the timestamps of the listed pods.
+///
+/// The API has whole seconds. A duration d appears rounded down or up, with mean d, so a few pods together are more
+/// precise than one.
+struct ObservedPodTimings {
+    /// The times from a pod's binding to its server's first start, in seconds.
+    private(set) var starts: [Int] = []
+    /// The times from a container's exit to the start of the next one, in seconds, for restarts without a back-off.
+    private(set) var restarts: [Int] = []
+
+    /// With fewer samples the defaults are more reliable.
+    private static let enough = 5
+    /// The coefficient of variation of start times, used if the pods' own times hardly differ.
+    private static let defaultVariation = 0.4
+
+    init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
+        var first: [String: (at: Int, took: Int)] = [:]
+        var others: [Int] = []
+        for number in roster.seats.indices {
+            let source = manifests.source("Pod", roster.namespace, roster.name(of: number))
+            let container = containers[roster.seats[number].set].name
+            guard let status = source?.node["status"], let node = source?.node["spec"]?["nodeName"]?.text,
+                let own = status["containerStatuses"]?.elements?.first(where: { $0["name"]?.text == container })
+            else { continue }
+            let restartCount = own["restartCount"]?.text.flatMap { Int($0) } ?? 0
+            let running = Self.time(own["state"]?["running"]?["startedAt"])
+            let last = own["lastState"]?["terminated"]
+            if restartCount == 1, let running, let ended = Self.time(last?["finishedAt"]), running >= ended {
+                restarts.append(running - ended)
+            }
+            let firstOfTwo = restartCount == 1 ? Self.time(last?["startedAt"]) : nil
+            let started = restartCount == 0 ? running : firstOfTwo
+            guard let started, let bound = Self.bound(status), started >= bound else { continue }
+            let start = (at: started, took: started - bound)
+            guard let known = first[node] else {
+                first[node] = start
+                continue
+            }
+            others.append(start.at < known.at ? known.took : start.took)
+            if start.at < known.at { first[node] = start }
+        }
+        // The first pod on a worker may have waited for its image.
+        let slowest = others.max() ?? 0
+        starts = others + first.values.map(\.took).filter { $0 <= slowest + 1 }.sorted()
+    }
+
+    private static func bound(_ status: YAMLNode) -> Int? {
+        let condition = status["conditions"]?.elements?.first {
+            $0["type"]?.text == "PodScheduled" && $0["status"]?.text == "True"
+        }
+        return time(condition?["lastTransitionTime"])
+    }
+
+    /// Parses a time such as `2026-12-22T19:35:01Z` as seconds since 1970.
+    private static func time(_ node: YAMLNode?) -> Int? {
+        guard let text = node?.text, text.count == 20, text.hasSuffix("Z"),
+            let day = CivilDate(String(text.prefix(10)))
+        else { return nil }
+        let parts = text.dropFirst(11).dropLast().split(separator: ":").compactMap { Int($0) }
+        guard parts.count == 3 else { return nil }
+        return day.days * 86_400 + parts[0] * 3600 + parts[1] * 60 + parts[2]
+    }
+
+    /// - Parameter open: whether a source marks a duration as not measured.
+    func fillIn(_ environment: inout Environment, asksRegistry: Bool, insteadOf open: (String) -> Bool) {
+        func source(_ path: String) -> String? {
+            environment.provenance.first { $0.path == path && open($0.source) }?.source
+        }
+        let start = "kubernetesTimings.podStart"
+        if starts.count >= Self.enough, let guess = source(start) {
+            environment.fillIn(
+                start, \.kubernetes.podStart, Self.distribution(of: starts),
+                "measured: \(starts.count) starts of the listed pods", insteadOf: guess)
+            fillRetryDefault(&environment, insteadOf: open)
+        }
+        let again = "kubernetesTimings.containerRestart"
+        let check = "kubernetesTimings.registryCheck"
+        guard restarts.count >= Self.enough, let guess = source(again) else { return }
+        let phrase = "measured: \(restarts.count) restarts of the listed pods' containers"
+        environment.fillIn(
+            again, \.kubernetes.containerRestart, Self.distribution(of: restarts), phrase, insteadOf: guess)
+        guard asksRegistry, let guess = source(check) else { return }
+        environment.fillIn(
+            check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: guess)
+    }
+
+    /// The measured starts already include any retries.
+    private func fillRetryDefault(_ environment: inout Environment, insteadOf open: (String) -> Bool) {
+        let path = "kubernetesTimings.startRetryProbability"
+        guard let guess = environment.provenance.first(where: { $0.path == path && open($0.source) }) else { return }
+        environment.kubernetes.startRetryProbability = 0
+        environment.recordDefault(path, "0.0", "included in podStart", insteadOf: guess.source)
+    }
+
+    /// Fits a distribution to the mean if the times hardly differ, else uses the individual times.
+    static func distribution(of seconds: [Int]) -> Distribution {
+        let sorted = seconds.sorted().map(Double.init)
+        let count = Double(sorted.count)
+        let mean = max(sorted.reduce(0, +) / count, 1 / (count + 1))
+        guard let first = sorted.first, let last = sorted.last, last - first > 3 else {
+            let variance = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / count
+            // Rounding to whole seconds alone can add a variance of 0.25.
+            let spread = max(max(0, variance - 0.25).squareRoot() / mean, defaultVariation)
+            let sigma = log(1 + spread * spread).squareRoot()
+            let median = mean * exp(-sigma * sigma / 2)
+            return .lognormal(p50: rounded(median), p99: rounded(median * exp(2.3263 * sigma)))
+        }
+        let levels =
+            sorted.count > 20 ? [0, 0.1, 0.25, 0.5, 0.75, 0.9, 1] : sorted.indices.map { Double($0) / (count - 1) }
+        return .quantiles(
+            levels.map { level in
+                (p: level, value: max(sorted[Int((level * (count - 1)).rounded())], 0.2) * 1e9)
+            })
+    }
+
+    /// Converts seconds to ns, rounded to 0.01 s.
+    private static func rounded(_ seconds: Double) -> Double { max((seconds * 100).rounded(), 1) * 1e7 }
+}

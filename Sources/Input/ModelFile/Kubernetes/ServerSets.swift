@@ -1,0 +1,119 @@
+import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import PodAnalysis
+import RedisText
+import SavedText
+import Settings
+
+/// The StatefulSets that run the servers, with their engine and their configuration.
+struct ServerSets {
+    let input: ReaderInput
+    let manifests: ManifestSet
+    let sets: [StatefulSet]
+    /// If the environment names no engine, this has the image's.
+    private(set) var file: EnvironmentFile
+    /// One for each of `sets`.
+    private(set) var pods: [PodConfigurationReader] = []
+    private(set) var notes: Notes
+    /// The index of a StatefulSet whose pods are masters.
+    private let leading: Int
+
+    private var log: DiagnosticLog { input.log }
+
+    /// Nil, with errors logged, if the manifests have no such StatefulSets.
+    init?(_ decoded: DecodedManifests) {
+        guard decoded.input.log.errors.isEmpty else { return nil }
+        input = decoded.input
+        manifests = decoded.manifests
+        file = input.file
+        notes = decoded.notes
+        let choice = RedisSetFinder(manifests: manifests, directory: input.directory, log: input.log)
+        sets = choice.statefulSets(named: file.statefulSets)
+        leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
+        guard !sets.isEmpty, let containers = containers(of: sets),
+            ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: .start(of: input.directory.manifestRoot), log)
+        else { return nil }
+        remarkOnChoice(of: sets, choice)
+        resolveEngine(containers[leading], of: sets[leading])
+        let count: Int = sets.reduce(0) { $0 + $1.replicas }
+        pods = zip(sets, containers).map { PodConfigurationReader(choice, $0, $1, file.engine, ofAll: count) }
+        for index in pods.indices { pods[index].read(input.overrides) }
+        var leadingNotes: Notes = pods[leading].notes
+        leadingNotes.findings = pods.flatMap(\.notes.findings)
+        notes += leadingNotes
+        notes += ExternalControllers(choice: choice, sets: sets).notes
+    }
+
+    /// The common configuration is that of the masters.
+    var conf: RedisConfReader { pods[leading].conf }
+
+    /// It is incomplete if the StatefulSets differ.
+    var writtenConfiguration: WrittenConfiguration? {
+        var common: WrittenConfiguration? = pods[leading].writtenConfiguration
+        if pods.contains(where: { $0.writtenConfiguration?.startup != common?.startup }) { common?.isComplete = false }
+        return common
+    }
+
+    func location(of set: StatefulSet) -> InputLocation {
+        manifests.source("StatefulSet", set.namespace, set.name)?.node.location ?? file.location
+    }
+
+    /// Errors for a `--set` size that differs from the manifests, which no environment.yaml of that size would fit.
+    func sizeConflicts(of roster: PodRoster) -> [Diagnostic] {
+        roster.sets.compactMap { set in
+            let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
+            guard let written, written.replicas != set.replicas else { return nil }
+            return Diagnostic(
+                at: location(of: set), "a starter file for \(set.replicas) pods of \([set].displayName)",
+                "it has \(written.replicas) replicas, and the two would contradict each other",
+                instead: "write replicas: \(set.replicas) here first, or leave the size out of --set")
+        }
+    }
+
+    /// The containers that run Redis; nil, with an error logged, if a StatefulSet has none.
+    private func containers(of sets: [StatefulSet]) -> [Container]? {
+        let containers = sets.map(RedisSetFinder.container)
+        for (set, container) in zip(sets, containers) where container == nil {
+            log.error(
+                at: location(of: set), "\([set].displayName) has no container", "nothing runs in its pods",
+                instead: "write its template's containers")
+        }
+        return containers.contains(nil) ? nil : containers.compactMap(\.self)
+    }
+
+    private mutating func remarkOnChoice(of sets: [StatefulSet], _ choice: RedisSetFinder) {
+        guard file.statefulSets.isEmpty else { return warnOfPartialCluster(sets, choice) }
+        if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, choice) }
+    }
+
+    private mutating func assumeChoice(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
+        guard sets.count > 1 else {
+            notes.assume(
+                sets.reference,
+                "assumed to run Redis; to choose another, add --set environment.redis.statefulSet=NAME")
+            return
+        }
+        notes.assume(
+            sets.reference,
+            "they run one cluster: \(choice.family(of: sets[0])?.tie ?? ""); redis: {statefulSet: NAME}, or a list, in "
+                + "environment.yaml selects different ones"
+        )
+    }
+
+    /// Warns if only part of a cluster is selected: masters would lack replicas, or replicas would count as masters.
+    private mutating func warnOfPartialCluster(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
+        guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
+        let names = family.sets.map(\.name).joined(separator: ", ")
+        notes.warn(
+            at: file.statefulSets[0].location, "only some of the \(family.sets.displayName)",
+            "they look like one cluster: \(family.tie)",
+            instead: "write statefulSet: [\(names)], or leave it out")
+    }
+
+    private mutating func resolveEngine(_ container: Container, of set: StatefulSet) {
+        guard !file.engineIsGiven || EngineChoice.isChanging(container, of: set, in: manifests) else { return }
+        file.engine = EngineChoice(of: container, in: manifests, otherwise: file.engine, log, &notes).engine
+    }
+}

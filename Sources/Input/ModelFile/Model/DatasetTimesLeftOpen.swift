@@ -1,0 +1,123 @@
+import DiscreteEvent
+import InputFields
+import Settings
+package import SystemModel
+
+/// How long the dataset keeps a server busy at startup or during a full resync.
+extension LoadedModel {
+    /// The source given for times derived from the workload, whose numbers are rarely measured.
+    static let workloadDatasetSource = "guess (the dataset of demand.yaml)"
+    static let copyTimeSource = "guess (at least as long as process.loading)"
+
+    /// The times that environment.yaml omits.
+    private var omittedSettings: [Workload.Setting] {
+        Workload.Setting.allCases.filter { source(of: $0) == SettingsReader.noDataset }
+    }
+
+    private func source(of setting: Workload.Setting) -> String? {
+        model.environment.provenance.first { $0.path == setting.rawValue }?.source
+    }
+
+    /// Nil if the user describes the dataset only by its loading time.
+    package var workload: Workload? {
+        var derived = Set(omittedSettings)
+        guard demand != nil || derived.contains(.loading) else { return nil }
+        var demand = demand ?? Demand()
+        let masters = Double(model.shape.masters)
+        func setWrites(perMaster load: Double, from source: String) {
+            demand.writes.value = load * masters
+            demand.provenance.removeAll { $0.path == "writes" }
+            demand.provenance.append(
+                .init(path: "writes", value: QuantityUnit.plain.text(load * masters), source: source))
+        }
+        switch originOfWrites(in: demand) {
+        case .workload: derived.insert(.load)
+        case .environment: setWrites(perMaster: model.environment.load, from: source(of: .load) ?? "default")
+        case .assumption:
+            derived.insert(.load)
+            setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
+        }
+        return Workload(
+            demand: demand, directives: acceptedSizingDirectives, volumeBytes: dataVolumeBytes,
+            isSizeKnown: demand.source(of: "keys") != nil, derived: derived)
+    }
+
+    private enum OriginOfWrites { case workload, environment, assumption }
+
+    /// `demand.writes` and `environment.load` state the same rate. `--set` wins, and otherwise the higher one. If
+    /// neither is known, a cluster with keys is assumed to take some writes.
+    private func originOfWrites(in demand: Demand) -> OriginOfWrites {
+        let (load, loadSource) = (model.environment.load, source(of: .load) ?? Environment.Provenance.defaultSource)
+        if loadSource == "--set" { return .environment }
+        if let source = demand.source(of: "writes") {
+            return source == "--set" || demand.writes.value > load * Double(model.shape.masters)
+                ? .workload : .environment
+        }
+        let isKnown = loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
+        return isKnown || demand.keys.value == 0 || load >= SystemModel.defaultLoad ? .environment : .assumption
+    }
+
+    /// Takes a model whose settings have been derived from the workload, and records their source.
+    package func withDerivedSettings(_ derived: SystemModel) -> LoadedModel {
+        var loaded = replacingModel(by: derived)
+        let environment = derived.environment
+        for setting in Workload.Setting.allCases where derived.workload?.derived.contains(setting) == true {
+            guard setting == .load || derived.workload?.isSizeKnown == true else { continue }
+            let value =
+                switch setting {
+                case .loading: environment.process.loading.description
+                case .fullCopy: environment.process.fullCopy.description
+                case .emptying: environment.process.emptying.description
+                case .load: QuantityUnit.plain.text(environment.load)
+                }
+            loaded.record(setting, value, from: Self.workloadDatasetSource)
+        }
+        loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
+        return loaded
+    }
+
+    /// The model with the default writes if it has none, unless `--set` says so.
+    package var withWrites: LoadedModel {
+        guard model.environment.load == 0, source(of: .load) != "--set" else { return self }
+        var loaded = self
+        loaded.model.environment.load = SystemModel.defaultLoad
+        loaded.record(.load, QuantityUnit.plain.text(SystemModel.defaultLoad), from: "guess: this event needs writes")
+        return loaded
+    }
+
+    private mutating func record(_ setting: Workload.Setting, _ value: String, from origin: String) {
+        model.environment.recordDefault(setting.rawValue, value, origin, insteadOf: source(of: setting) ?? "")
+    }
+
+    /// Without a workload the dataset is assumed to be empty, and this is reported. If the loading time is given, full
+    /// resyncs take as long.
+    var withoutDemand: LoadedModel {
+        let open = omittedSettings
+        guard !open.isEmpty else { return self }
+        guard open.contains(.loading) else {
+            return open.contains(.fullCopy) ? withResyncTimes : self
+        }
+        var loaded = self
+        loaded.assumed.insert(
+            ModelStatement(
+                "dataset",
+                "it is assumed to be empty, so a server is back as soon as it starts; set its size in demand.yaml, or "
+                    + "its loading time with environment.process.loading"
+            ),
+            // Insert after the reader's other assumptions and before the plain defaults.
+            at: max(0, assumed.count - ModelInterpretation.defaults(of: model).count))
+        return loaded
+    }
+
+    /// A replica loads its copy as fast as a starting server loads its data; the transfer time is unknown.
+    private var withResyncTimes: LoadedModel {
+        var loaded = self
+        let loading = model.environment.process.loading
+        loaded.model.environment.process.fullCopy = loading
+        loaded.model.environment.recordDefault(
+            "process.fullCopy", loading.description, LoadedModel.copyTimeSource,
+            insteadOf: SettingsReader.noDataset)
+        loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
+        return loaded
+    }
+}

@@ -1,0 +1,194 @@
+import ContainerScripts
+import Kubernetes
+import PodAnalysis
+import RedisText
+import Settings
+import SystemModel
+
+/// The masters, and the master of each replica, after the commands that create a cluster.
+struct CreatedCluster {
+    /// Pods that no command names.
+    let unmatched: [PodRoster.Seat]
+    /// All pods were identified by name.
+    private(set) var isByName = false
+    /// A single command created the whole cluster.
+    private(set) var isSingleCommand = true
+
+    /// The pods in order, masters first.
+    let order: [PodRoster.Seat]
+    let shape: ClusterShape
+
+    /// Nil if the commands are about other servers.
+    init?(_ creation: ClusterCreation, _ names: PodNames) {
+        var members = Members()
+        // If several clusters are created, use the one that names the pods.
+        let creations = creation.steps.compactMap { step -> (seats: [PodRoster.Seat], areNamed: Bool, replicas: Int)? in
+            guard case .create(let hosts, let replicas) = step else { return nil }
+            return names.seats(of: hosts).map { ($0.seats, $0.areNamed, replicas) }
+        }
+        if let first = creations.first(where: \.areNamed) ?? creations.first {
+            isByName = first.areNamed
+            let shape = ClusterShape(servers: first.seats.count, replicas: first.replicas)
+            for (index, seat) in first.seats.enumerated() { members.add(seat, following: shape.master(of: index)) }
+        } else if !creation.steps.contains(where: \.isCreation) {
+            guard let existing = Members(before: creation, names) else { return nil }
+            members = existing
+        }
+        for step in creation.steps {
+            switch step {
+            case .create: continue
+            case .add(let server, let existing, let isReplica, let id):
+                let isUnknown = !ShellText.isKnown(server) || IPAddress.isNumeric(server)
+                let unnamed = isUnknown ? names.seats.first { members[$0] == nil } : nil
+                guard let seat = names.seats(in: server).first ?? unnamed, members[seat] == nil else { continue }
+                isSingleCommand = false
+                let namedMaster = id.flatMap(names.seat(ofID:)).flatMap { members[$0] }
+                let asked = names.seats(in: existing).first.flatMap { members[$0] }
+                members.add(seat, following: isReplica ? namedMaster ?? members.leastFollowed(from: asked) : nil)
+            case .replicate(let server, let id):
+                if members.isEmpty { for seat in names.seats { members.add(seat, following: nil) } }
+                guard let replica = names.seats(in: server).first.flatMap({ members[$0] }),
+                    let master = names.seat(ofID: id).flatMap({ members[$0] })
+                else { continue }
+                isSingleCommand = false
+                members.attach(replica, to: master)
+            }
+        }
+        guard !members.isEmpty else { return nil }
+        unmatched = names.seats.filter { members[$0] == nil }
+        for seat in unmatched { members.add(seat, following: members.leastFollowed(from: nil)) }
+        (order, shape) = members.result
+    }
+}
+
+/// The servers of a cluster that is being created.
+private struct Members {
+    private var seats: [PodRoster.Seat] = []
+    /// The master of each server, by index; nil for a master.
+    private var masters: [Int?] = []
+    private var followers: [Int] = []
+    private var indices: [Int: Int] = [:]
+
+    var isEmpty: Bool { seats.isEmpty }
+
+    private static func key(_ seat: PodRoster.Seat) -> Int { seat.set << 32 | seat.ordinal }
+
+    /// The index of a pod's server; nil if it is not in the cluster.
+    subscript(seat: PodRoster.Seat) -> Int? { indices[Self.key(seat)] }
+
+    /// - Parameter master: a server that has already joined or is about to join.
+    mutating func add(_ seat: PodRoster.Seat, following master: Int?) {
+        indices[Self.key(seat)] = seats.count
+        seats.append(seat)
+        masters.append(nil)
+        followers.append(0)
+        if let master { attach(seats.count - 1, to: master) }
+    }
+
+    /// A replica can't have replicas, and a master with replicas can't become one.
+    mutating func attach(_ replica: Int, to master: Int) {
+        guard replica != master, masters[master] == nil, followers[replica] == 0 else { return }
+        if let before = masters[replica] { followers[before] -= 1 }
+        masters[replica] = master
+        followers[master] += 1
+    }
+
+    /// The first master with the fewest replicas, starting with the server that was queried
+    /// (clusterManagerNodeWithLeastReplicas). The other servers come in the random order of CLUSTER NODES.
+    func leastFollowed(from asked: Int?) -> Int? {
+        let others = masters.indices.filter { masters[$0] == nil }
+        let first = asked.flatMap { masters[$0] == nil ? [$0] : nil } ?? []
+        return (first + others).min { followers[$0] < followers[$1] }
+    }
+
+    var result: (order: [PodRoster.Seat], shape: ClusterShape) {
+        let leading = masters.indices.filter { masters[$0] == nil }
+        let following = masters.indices.filter { masters[$0] != nil }
+        let numbers = Dictionary(uniqueKeysWithValues: leading.enumerated().map { ($0.element, $0.offset) })
+        let shape = ClusterShape(masters: leading.count, replicasPerMaster: 0).with(
+            masterOfEach: following.map { numbers[masters[$0] ?? 0] ?? 0 })
+        return ((leading + following).map { seats[$0] }, shape)
+    }
+}
+
+extension Members {
+    /// The existing cluster, if the commands only add servers, as a scale-up Job does. It consists of all pods that
+    /// they don't add. Nil if its number of masters is unknown.
+    init?(before creation: ClusterCreation, _ names: PodNames) {
+        self.init()
+        let additions = creation.steps.compactMap { step -> (new: PodRoster.Seat?, old: PodRoster.Seat?)? in
+            guard case .add(let server, let existing, _, _) = step else { return nil }
+            return (names.seats(in: server).first, names.seats(in: existing).first)
+        }
+        guard !additions.isEmpty else { return }
+        let added = additions.compactMap(\.new)
+        let old = names.seats.filter { !added.contains($0) }
+        guard old.count >= 3 else {
+            for seat in old where additions.contains(where: { $0.old == seat }) { add(seat, following: nil) }
+            return
+        }
+        guard let stated = creation.statedReplicas else { return nil }
+        // The Job may add replicas, so there may have been fewer. If it names no pods, they have all been added.
+        let shardSize = (1...(stated + 1)).last { (size: Int) in old.count.isMultiple(of: size) && old.count >= 3 * size
+        }
+        let shape = ClusterShape(servers: old.count, replicas: (shardSize ?? 1) - 1)
+        for (index, seat) in old.enumerated() { add(seat, following: shape.master(of: index)) }
+    }
+}
+
+/// The names and addresses by which commands refer to the pods of a cluster.
+struct PodNames {
+    /// All pods, grouped by StatefulSet.
+    let seats: [PodRoster.Seat]
+    private var byName: [String: PodRoster.Seat] = [:]
+
+    init(_ sets: [StatefulSet], pods: [Pod]) {
+        seats = sets.indices.flatMap { set in
+            (0..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
+        }
+        for seat in seats {
+            let set = sets[seat.set]
+            // A single-pod StatefulSet often has a Service with the same name.
+            if set.replicas == 1 { byName[set.name] = seat }
+            byName[set.podName(ordinal: seat.ordinal)] = seat
+        }
+        for pod in pods where pod.namespace == sets[0].namespace {
+            if let address = pod.podIP, let seat = byName[pod.name] { byName[address] = seat }
+        }
+    }
+
+    /// The pods that a text names, each once.
+    func seats(in text: String) -> [PodRoster.Seat] {
+        let text = ShellText.plain(text)
+        var found: [PodRoster.Seat] = []
+        // `cache-0.cache:6379`, and `10.0.0.7:6379`
+        let words =
+            text.split { !($0.isLetter || $0.isNumber || $0 == "-") }
+            + text.split { !($0.isNumber || $0 == ".") }
+        for word in words {
+            if let seat = byName[String(word)], !found.contains(seat) { found.append(seat) }
+        }
+        return found
+    }
+
+    /// The pod whose id a command looks up: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
+    func seat(ofID text: String) -> PodRoster.Seat? {
+        let found = seats(in: text)
+        return text.contains("myid") || text.contains("myself") || text.contains("MYID") ? found.first : found.last
+    }
+
+    /// The pods that `create` is given; all of them in order if the hosts are known only at run time. Nil for other
+    /// servers.
+    func seats(of hosts: [String]) -> (seats: [PodRoster.Seat], areNamed: Bool)? {
+        var found: [PodRoster.Seat] = []
+        for seat in hosts.flatMap(seats(in:)) where !found.contains(seat) { found.append(seat) }
+        if found.count >= min(hosts.count, 3), !found.isEmpty { return (found, true) }
+        let areAddresses = hosts.allSatisfy { !ShellText.isKnown($0) || IPAddress.isNumeric($0) }
+        // `$POD_0:6379 $POD_1:6379 $POD_2:6379` counts as three servers.
+        let count = areAddresses && hosts.count > 2 ? min(hosts.count, seats.count) : seats.count
+        guard areAddresses || hosts.count == seats.count || !hosts.contains(where: { $0.contains("-") }) else {
+            return nil
+        }
+        return (Array(seats.prefix(count)), false)
+    }
+}

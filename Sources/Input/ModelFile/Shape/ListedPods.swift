@@ -1,0 +1,166 @@
+import Kubernetes
+import PodAnalysis
+import RedisCluster
+import RedisText
+import SystemModel
+
+/// CLUSTER NODES matched with the pods: which member runs in which pod, and what the others are.
+struct ListedPods {
+    let listing: ClusterListing
+    /// By member: the words that identify its pod.
+    private(set) var names: [String]
+    /// Members that run in none of the pods.
+    private(set) var unmatched: [Int]
+    private let pods: PodNames
+    private let podsWithoutMember: Int
+
+    /// The words that identify the pods of nodes that the listing leaves out.
+    private let leftOut: [String]
+    /// Some members were given a pod arbitrarily.
+    private(set) var isArbitrary = false
+
+    /// - Parameters:
+    ///   - addresses: the addresses of each pod, by name.
+    ///   - reports: a report that names both a pod and a node ID matches the two, regardless of addresses.
+    init(
+        _ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod], addresses: [String: [String]],
+        reports: [ServerReport]
+    ) {
+        let pods = PodNames(sets, pods: objects)
+        let own = addresses.filter { !pods.seats(in: $0.key).isEmpty }
+        // Pods on the host's network share an address.
+        let holders = Dictionary(own.flatMap { pod, ips in ips.map { ($0, Set([pod])) } }) { $0.union($1) }
+        func identity(_ node: ClusterView.Node) -> String {
+            if let pod = reports.first(where: { $0.id == node.id })?.pod { return pod }
+            // A server's own line may have an old address, so its host name alone decides.
+            if node.flags.has(.myself), let host = node.address.hostname, !pods.seats(in: host).isEmpty { return host }
+            let written = ClusterListing.identity(of: node)
+            guard pods.seats(in: node.address.hostname ?? "").isEmpty,
+                let found = holders[IPAddress.canonical(node.address.ip)], found.count == 1
+            else { return written }
+            return found.first ?? written
+        }
+        var names = listing.members.map(identity)
+        leftOut = listing.leftOut.map(identity)
+        var unmatched = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
+        let known = (names + leftOut).flatMap(pods.seats(in:))
+        var others = pods.seats.filter { !known.contains($0) }
+        // The server that printed the listing keeps its old address after a restart. It was running, so its pod has
+        // an address, unlike the pods that are pending or that a change adds.
+        let running = others.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
+        if running.count == 1, let observer = unmatched.first(where: { listing.members[$0].flags.has(.myself) }) {
+            names[observer] = sets[running[0].set].podName(ordinal: running[0].ordinal)
+            unmatched.removeAll { $0 == observer }
+            others.removeAll { $0 == running[0] }
+        }
+        podsWithoutMember = others.count
+        // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
+        // pod may have come back with a new identity.
+        if unmatched.count == 1, others.count == 1, !listing.silentMasters.contains(unmatched[0]) {
+            names[unmatched[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
+            unmatched = []
+        }
+        (self.listing, self.pods, self.names, self.unmatched) = (listing, pods, names, unmatched)
+    }
+
+    /// Gives each member without a pod of its own one of the remaining pods. Nil unless there are as many pods as
+    /// members.
+    func completedArbitrarily(_ sets: [StatefulSet]) -> ListedPods? {
+        guard names.count == pods.seats.count else { return nil }
+        var free = pods.seats
+        var seats: [PodRoster.Seat?] = []
+        for name in names {
+            let index = pods.seats(in: name).first.flatMap { free.firstIndex(of: $0) }
+            seats.append(index.map { free.remove(at: $0) })
+        }
+        var completed = self
+        completed.names = seats.map { known in
+            let seat = known ?? free.removeFirst()
+            return sets[seat.set].podName(ordinal: seat.ordinal)
+        }
+        (completed.unmatched, completed.isArbitrary) = ([], true)
+        return completed
+    }
+
+    /// A master with slots that certainly runs in none of the pods. A result would omit its slots.
+    var ownerWithoutPod: Int? {
+        guard unmatched.count < names.count else { return nil }
+        return unmatched.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
+    }
+
+    /// Whether the listed roles can be used. A single replica outside the pods is ignored.
+    var fits: Bool {
+        let seats = names.compactMap { pods.seats(in: $0).first }
+        let areDistinct = Set(seats.map { [$0.set, $0.ordinal] }).count == seats.count
+        return areDistinct && unmatched.count < 2 && !unmatched.contains(where: ownsSlots)
+    }
+
+    /// The commands that would have created this cluster, without its empty masters.
+    var creation: ClusterCreation {
+        let shape = listing.shape
+        let masters = (0..<shape.masters).filter { !isEmptyMaster($0) }.map { names[$0] }
+        let replicas = names.indices.dropFirst(shape.masters).map { index in
+            let master = names[shape.master(of: index) ?? 0]
+            return ClusterCreation.Step.add(server: names[index], existing: master, isReplica: true, master: master)
+        }
+        return ClusterCreation(
+            observed: [.create(hosts: masters, replicas: 0)] + replicas, location: listing.location,
+            source: "CLUSTER NODES")
+    }
+
+    /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.
+    func initialState(_ roster: PodRoster, _ shape: ClusterShape) -> InitialClusterState? {
+        let members = members(of: roster)
+        let masters = (0..<listing.shape.masters).filter { !isEmptyMaster($0) }
+        guard members.prefix(shape.masters).elementsEqual(masters, by: { $0 == $1 }) else { return nil }
+        var initialState = listing.initialState
+        initialState.slots = initialState.slots.map { slots in masters.map { slots[$0] } }
+        initialState.configEpochs = initialState.configEpochs.map { epochs in masters.map { epochs[$0] } }
+        initialState.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
+        initialState.endpoints = initialState.endpoints.map { known in
+            members.map { $0.map { known[$0] } ?? .init(ip: "", port: 0) }
+        }
+        return initialState
+    }
+
+    /// Adds the listing's information about each pod to its record.
+    func describe(_ roster: PodRoster, in servers: inout ServerRecords) {
+        let leftOut = leftOut.flatMap(pods.seats(in:))
+        for (pod, member) in members(of: roster).enumerated() {
+            guard let member else {
+                let replicaProblem: ReplicaProblem = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                servers[pod].report(.cannotTakeOver(replicaProblem), from: .server)
+                continue
+            }
+            if isEmptyMaster(member) { servers[pod].report(.cannotTakeOver(.emptyMaster), from: .server) }
+            listing.describe(member, in: &servers[pod])
+        }
+    }
+
+    /// The line of each pod that is listed.
+    func lines(of roster: PodRoster) -> [Int: ClusterView.Node] {
+        let listed = members(of: roster).enumerated().compactMap { pod, member in
+            member.map { (pod, listing.members[$0]) }
+        }
+        return Dictionary(uniqueKeysWithValues: listed)
+    }
+
+    /// The index of each pod's member.
+    private func members(of roster: PodRoster) -> [Int?] {
+        var members = [Int?](repeating: nil, count: roster.count)
+        for member in names.indices.reversed() {
+            guard let seat = pods.seats(in: names[member]).first else { continue }
+            members[roster.number(set: seat.set, ordinal: seat.ordinal)] = member
+        }
+        return members
+    }
+
+    private func ownsSlots(_ member: Int) -> Bool {
+        member < listing.shape.masters && !listing.members[member].slots.isEmpty
+    }
+
+    /// Whether the member joined with CLUSTER MEET but was never assigned a master.
+    private func isEmptyMaster(_ member: Int) -> Bool {
+        member < listing.shape.masters && !ownsSlots(member) && !listing.shape.hasReplicas(member)
+    }
+}

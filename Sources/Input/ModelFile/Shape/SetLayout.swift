@@ -1,0 +1,182 @@
+import Kubernetes
+import PodAnalysis
+import Settings
+import SystemModel
+
+/// Maps the nodes of a cluster to the pods of its StatefulSets, masters first as far as the manifests identify them.
+struct SetLayout {
+    enum Basis: Equatable {
+        /// Labels or names give the role of every pod.
+        case roles(String)
+        /// Each StatefulSet is a shard, and its first pod is the master.
+        case shards
+        /// Nothing distinguishes the pods.
+        case none
+    }
+
+    let basis: Basis
+    let order: [PodRoster.Seat]
+    /// 0 if unknown.
+    let masters: Int
+    /// The master of each other pod, by number.
+    let pairing: [Int]
+    /// An operator's labels on the pods give their current roles.
+    private(set) var hasCurrentRoles = false
+    /// StatefulSets, labels or names show which pods form a shard.
+    private(set) var knowsShards = false
+
+    /// - Parameters:
+    ///   - pods: Pod objects, which may have more labels than their template.
+    ///   - stated: the number of masters that the user specified.
+    init(_ sets: [StatefulSet], pods: [Pod], stated: Int?) {
+        let seats = sets.indices.flatMap { set in
+            (0..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
+        }
+        let objects = Self.objects(of: seats, sets, pods)
+        // OT-Container-Kit's operator makes every leader a master, even if there are no followers.
+        let areLeaders = sets.filter { $0.replicas > 0 }.allSatisfy { set in
+            set.template.labels["redis_setup_type"] == "cluster" && set.template.labels["role"] == "leader"
+        }
+        let isAlone = sets.count == 1 && !areLeaders
+        let roleHint = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: isAlone) }
+        let hasRoleHints =
+            !roleHint.contains { $0 == nil } && roleHint.contains { $0?.role == .master }
+            && (areLeaders || roleHint.contains { $0?.role == .replica })
+        let labels = zip(seats, objects).map { seat, pod in
+            sets[seat.set].template.labels.merging(pod?.labels ?? [:])
+        }
+        let hasCurrentRoles =
+            hasRoleHints && seats.indices.allSatisfy { Self.currentRole(of: objects[$0], sets[seats[$0].set]) != nil }
+        if let numbers = ShardNumbers(sets, seats, labels), numbers.shards == stated ?? numbers.shards {
+            self.init(seats, numbers, roleHint)
+            knowsShards = true
+        } else if hasRoleHints, sets.count == 1, let layout = SetLayout(created: seats, roleHint) {
+            self = layout
+        } else {
+            self.init(seats, sets, roleHint, hasRoleHints: hasRoleHints, stated: stated)
+            knowsShards = basis == .shards
+        }
+        self.hasCurrentRoles = hasCurrentRoles
+    }
+
+    /// Uses the roles alone, or else treats the StatefulSets as shards.
+    private init(
+        _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ roleHint: [SetRole.RoleHint?], hasRoleHints: Bool,
+        stated: Int?
+    ) {
+        // An election needs at least three shards. A single-pod StatefulSet is a server, unless its name says shard.
+        let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.hasShardName)
+        let isZoned = !sets.allSatisfy(\.hasShardName) && StatefulSet.areZonal(sets)
+        let isSharded = sets.count >= 3 && areShards && !isZoned && sets.count == stated ?? sets.count
+        guard hasRoleHints || isSharded else {
+            // With one StatefulSet per zone, masters are assumed to be spread over all zones.
+            let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
+            (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
+            return
+        }
+        basis = hasRoleHints ? .roles(Self.phrase(roleHint.compactMap(\.self))) : .shards
+        func isMaster(_ index: Int) -> Bool {
+            hasRoleHints ? roleHint[index]?.role == .master : seats[index].ordinal == 0
+        }
+        let ranked = seats.indices.sorted {
+            (seats[$0].ordinal, seats[$0].set) < (seats[$1].ordinal, seats[$1].set)
+        }
+        let first = ranked.filter(isMaster).map { seats[$0] }
+        let others = ranked.filter { !isMaster($0) }.map { seats[$0] }
+        let hasOneEach = sets.indices.allSatisfy { set in first.count { $0.set == set } == 1 }
+        order = first + others
+        masters = first.count
+        pairing = others.enumerated().map { index, seat in
+            hasOneEach ? first.firstIndex { $0.set == seat.set } ?? 0 : index % first.count
+        }
+    }
+
+    /// The shape with this layout's pairing, if the number of masters matches.
+    func paired(_ shape: ClusterShape) -> ClusterShape {
+        masters == shape.masters ? shape.with(masterOfEach: pairing) : shape
+    }
+
+    /// Uses numbered shards. The master of each is the server that is marked as such, or else its first server.
+    private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ roleHint: [SetRole.RoleHint?]) {
+        let ranked = seats.indices.sorted {
+            (numbers.positions[$0].node, numbers.positions[$0].shard, $0)
+                < (numbers.positions[$1].node, numbers.positions[$1].shard, $1)
+        }
+        let leading = (0..<numbers.shards).compactMap { shard in
+            let own = ranked.filter { numbers.positions[$0].shard == shard }
+            let called = own.filter { roleHint[$0]?.role == .master }
+            return called.count == 1 ? called[0] : own.first
+        }
+        let others = ranked.filter { !leading.contains($0) }
+        let currentRole = leading.lazy.compactMap { roleHint[$0]?.by }.first
+        basis = .roles([numbers.phrase, currentRole].compactMap(\.self).joined(separator: " and "))
+        order = (leading + others).map { seats[$0] }
+        masters = leading.count
+        pairing = others.map { numbers.positions[$0].shard }
+    }
+
+    /// For a single StatefulSet whose current roles are known. Shards are assumed to be as redis-cli created them,
+    /// possibly with another master by now. Nil if the roles don't fit that.
+    private init?(created seats: [PodRoster.Seat], _ roleHint: [SetRole.RoleHint?]) {
+        let count = roleHint.count { $0?.role == .master }
+        guard seats.count % count == 0 else { return nil }
+        let shape = ClusterShape(masters: count, replicasPerMaster: seats.count / count - 1).asCreatedByRedisCLI
+        let shards = seats.indices.map { shape.master(of: $0) ?? $0 }
+        let leading = (0..<count).compactMap { shard in
+            seats.indices.first { shards[$0] == shard && roleHint[$0]?.role == .master }
+        }
+        guard leading.count == count else { return nil }
+        let others = seats.indices.filter { !leading.contains($0) }
+        basis = .roles(Self.phrase(roleHint.compactMap(\.self)))
+        order = (leading + others).map { seats[$0] }
+        masters = count
+        pairing = others.map { shards[$0] }
+    }
+
+    /// The Pod object of each seat, if there is one.
+    private static func objects(of seats: [PodRoster.Seat], _ sets: [StatefulSet], _ pods: [Pod]) -> [Pod?] {
+        guard !pods.isEmpty else { return seats.map { _ in nil } }
+        let byName = Dictionary(pods.map { ("\($0.namespace)/\($0.name)", $0) }) { first, _ in first }
+        return seats.map { byName["\(sets[$0.set].namespace)/\(sets[$0.set].podName(ordinal: $0.ordinal))"] }
+    }
+
+    /// An operator's labels on a live pod give its current role; the template gives its initial role.
+    private static func role(of pod: Pod?, _ set: StatefulSet, isAlone: Bool) -> SetRole.RoleHint? {
+        currentRole(of: pod, set) ?? (isAlone ? nil : SetRole.roleHint(by: set))
+    }
+
+    private static func currentRole(of pod: Pod?, _ set: StatefulSet) -> SetRole.RoleHint? {
+        let own = pod?.labels.entries.filter { set.template.labels[$0.key] != $0.value } ?? []
+        return SetRole.roleHint(by: Labels(own.map { (key: $0.key, value: $0.value) }))
+    }
+
+    /// The evidence for the master role and for the replica role.
+    private static func phrase(_ roleHint: [SetRole.RoleHint]) -> String {
+        [SetRole.master, .replica].compactMap { role in roleHint.first { $0.role == role }?.by }.joined(
+            separator: " and ")
+    }
+
+    /// The StatefulSets scaled to the shape's pod count; nil if it is unknown which of them grows.
+    static func scaled(_ sets: [StatefulSet], to shape: ClusterShape) -> [StatefulSet]? {
+        var scaled = sets
+        if sets.count == 1 {
+            scaled[0].replicas = shape.nodes
+            return scaled
+        }
+        let roles = sets.map { SetRole.roleHint(by: $0)?.role }
+        let (leading, following) = (roles.count { $0 == .master }, roles.count { $0 == .replica })
+        if leading > 0, following > 0, leading + following == sets.count, shape.masters % leading == 0,
+            (shape.nodes - shape.masters) % following == 0
+        {
+            for index in scaled.indices {
+                scaled[index].replicas =
+                    roles[index] == .master ? shape.masters / leading : (shape.nodes - shape.masters) / following
+            }
+            return scaled
+        }
+        if sets.count == shape.nodes, sets.allSatisfy({ $0.replicas == 1 }) { return sets }
+        guard shape.masters == sets.count else { return nil }
+        for index in scaled.indices { scaled[index].replicas = 1 + shape.replicasPerMaster }
+        return scaled
+    }
+}

@@ -1,0 +1,321 @@
+import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import PodAnalysis
+import RedisText
+import SavedText
+import Settings
+import SystemModel
+
+/// Reads the cluster's size, masters and replication from, in order of priority: environment.yaml, the StatefulSets,
+/// the commands in the manifests, and redis-cli's defaults.
+struct ShapeReader {
+    private let file: EnvironmentFile
+    private let directory: ModelDirectory
+    private(set) var creation: ClusterCreation?
+    /// The Pod objects of the manifests.
+    private let pods: [Pod]
+    /// The addresses of each pod, by name.
+    private let addresses: [String: [String]]
+    /// The location of the first StatefulSet.
+    private let location: InputLocation
+    private let log: DiagnosticLog
+    private var notes = Notes()
+    /// The source of the roles.
+    private(set) var roles = RoleKnowledge(.assumed)
+    /// CLUSTER NODES, if it lists these pods.
+    private(set) var listed: ListedPods?
+    /// The servers look for each other at addresses that their pods no longer have.
+    private(set) var staleAddresses: StaleAddresses?
+    var hasStaleAddresses: Bool { staleAddresses != nil }
+
+    init(
+        _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]],
+        location: InputLocation,
+        log: DiagnosticLog
+    ) {
+        self.addresses = addresses
+        self.file = file
+        self.directory = directory
+        creation = ClusterCreation.find(in: directory.manifests)
+        self.pods = pods
+        self.location = location
+        self.log = log
+    }
+
+    /// `--set cluster.…` scales the StatefulSets and leaves other values unchanged. The files must agree with the
+    /// StatefulSets; returns nil, with an error logged, if they don't.
+    mutating func read(_ sets: [StatefulSet], _ notes: inout Notes) -> (roster: PodRoster, shape: ClusterShape)? {
+        defer { notes += self.notes }
+        observe(sets)
+        let count = sets.reduce(0) { $0 + $1.replicas }
+        guard count > 0 || file.masters != nil else {
+            log.error(at: location, "\(displayName(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
+            return nil
+        }
+        var layout = SetLayout(sets, pods: pods, stated: written("masters"))
+        let created = created(sets, layout)
+        roles = file.isResized ? resizedRoles(count) : roles(layout, created)
+        let before = writtenShape(count, layout, created)
+        let plain = ClusterShape(
+            masters: file.masters?.value ?? before.masters,
+            replicasPerMaster: file.replicasPerMaster?.value ?? before.replicasPerMaster)
+        if let created, (plain.masters, plain.replicasPerMaster) == (before.masters, before.replicasPerMaster) {
+            return take(created, sets, count)
+        }
+        if file.masters == nil || file.replicasPerMaster == nil {
+            assumeShape(layout.paired(whole(before, layout)), count, layout, sets)
+        }
+        let given = [file.masters, file.replicasPerMaster].compactMap { $0?.location }.first ?? location
+        guard ModelLimits.admit(plain, at: given, log) else { return nil }
+        var sets = sets
+        if file.isResized {
+            guard let scaled = SetLayout.scaled(sets, to: plain) else {
+                log.error(
+                    at: given, "\(plain.displayName) in \(sets.count) StatefulSets",
+                    "it is unclear which of them to scale",
+                    instead: "change them in kubernetes/")
+                return nil
+            }
+            sets = scaled
+            layout = SetLayout(sets, pods: [], stated: plain.masters)
+        }
+        let shape = layout.paired(whole(plain, layout))
+        guard (file.replicasPerMaster == nil ? shape : plain).nodes == layout.order.count else {
+            log.error(
+                at: given, plain.displayName, "that is \(plain.nodes) pods, and \(displayName(sets)) \(count)",
+                instead: "write numbers that fit: masters × (1 + replicasPerMaster) = replicas")
+            return nil
+        }
+        let roster = PodRoster(sets, order: layout.order)
+        return paired(shape, layout, roster).map { (roster, $0) }
+    }
+
+    private func roles(_ layout: SetLayout, _ created: CreatedCluster?) -> RoleKnowledge {
+        if directory.listing != nil {
+            // The listing fits neither the pods nor environment.yaml, or the two name different pairs.
+            guard let listed, let created else { return RoleKnowledge(.assumed) }
+            let isContradicted = file.follows.map { $0.masters != created.shape.pairing } ?? false
+            return listed.isArbitrary || isContradicted
+                ? RoleKnowledge(.assumed, knowsReplicas: true) : listed.listing.roles
+        }
+        if file.follows != nil || file.created != nil { return RoleKnowledge(.stated) }
+        if layout.hasCurrentRoles { return RoleKnowledge(.observed) }
+        let isCounted = layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
+        return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
+    }
+
+    /// A different size describes a new cluster. Numbers that fit the existing pods only give the number of masters.
+    private func resizedRoles(_ count: Int) -> RoleKnowledge {
+        let replicas = file.replicasPerMaster?.value ?? impliedReplicas(count)
+        let fitsPods = file.masters.map { $0.value * (1 + replicas) == count } ?? (replicas == impliedReplicas(count))
+        return fitsPods && directory.listing == nil
+            ? RoleKnowledge(.assumed, knowsReplicas: true) : RoleKnowledge(.stated)
+    }
+
+    /// CLUSTER NODES overrides commands and labels, if it lists these pods or as many servers.
+    private mutating func observe(_ sets: [StatefulSet]) {
+        guard let listing = directory.listing else { return }
+        func match(_ listing: ClusterListing) -> ListedPods {
+            ListedPods(listing, sets, pods: pods, addresses: addresses, reports: directory.reports)
+        }
+        let matched = match(listing)
+        staleAddresses = StaleAddresses(listing, sets, addresses: addresses)
+        if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
+            return take(matched)
+        }
+        let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
+        if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
+            return log.error(
+                at: listing.location, "\(listing.displayName(owner)) owns slots, and no pod has its address",
+                "results for these pods would leave out its slots",
+                instead: listing.silentMasters.contains(owner)
+                    ? "it has failed, so these slots are down now: give them a master, then save the dump and CLUSTER "
+                        + "NODES again"
+                    : "dump the pods of all servers, or pass only CLUSTER NODES")
+        }
+        if let arbitrary { take(arbitrary) }
+        guard !hasStaleAddresses else { return }
+        let count = matched.names.count - matched.unmatched.count
+        notes.warn(
+            at: listing.location, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
+            arbitrary == nil
+                ? "it also has a different number of servers, so the roles and the number of replicas are unknown"
+                : "its masters, replicas and flags are used, but servers can't be matched to pods",
+            instead: "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
+    }
+
+    private mutating func take(_ matched: ListedPods) {
+        (creation, listed) = (matched.creation, matched)
+        notes += matched.listing.notes
+    }
+
+    /// "StatefulSet redis has", "StatefulSets a, b have".
+    private func displayName(_ sets: [StatefulSet]) -> String {
+        "\(sets.displayName) \(sets.count == 1 ? "has" : "have")"
+    }
+
+    /// A number from environment.yaml's cluster section, before `--set` is applied. It may not have been validated.
+    private func written(_ key: String) -> Int? {
+        let number = directory.environment?["spec"]?["cluster"]?[key]?.text.flatMap { Int($0) }
+        return number.flatMap { (0...1000).contains($0) ? $0 : nil }
+    }
+
+    /// The cluster that the manifests' commands create. Role labels and names are newer, and environment.yaml overrides
+    /// both; nil if they disagree with the commands.
+    private func created(_ sets: [StatefulSet], _ layout: SetLayout) -> CreatedCluster? {
+        guard let creation, let created = CreatedCluster(creation, PodNames(sets, pods: pods)) else { return nil }
+        switch layout.basis {
+        case _ where creation.isObserved: break
+        case .roles:
+            // The command's pairing is used if its masters are the pods that are labelled as masters.
+            let masters = created.order.prefix(created.shape.masters)
+            let called = layout.order.prefix(layout.masters)
+            guard masters.count == called.count, created.isByName, created.isSingleCommand,
+                called.allSatisfy(masters.contains)
+            else { return nil }
+        case .shards where !created.isByName: return nil
+        case .shards, .none: break
+        }
+        let (masters, replicas) = (written("masters"), written("replicasPerMaster"))
+        let agrees =
+            masters ?? created.shape.masters == created.shape.masters
+            && replicas ?? created.shape.replicasPerMaster == created.shape.replicasPerMaster
+        return agrees ? created : nil
+    }
+
+    /// The shape according to the files alone: only the counts, without the pairing.
+    private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
+        if let created { return created.shape }
+        let fromLayout = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
+        let left = written("masters").map { $0 > 0 ? max(0, count / $0 - 1) : 0 }
+        let perMaster = written("replicasPerMaster") ?? fromLayout ?? left ?? impliedReplicas(count)
+        let masters = layout.masters > 0 ? layout.masters : max(1, count / (1 + max(0, perMaster)))
+        return ClusterShape(masters: written("masters") ?? masters, replicasPerMaster: perMaster)
+    }
+
+    /// The shape with all pods. If the number of replicas is not given, every pod that is not a master is one.
+    private func whole(_ shape: ClusterShape, _ layout: SetLayout) -> ClusterShape {
+        let others = layout.order.count - shape.nodes
+        guard layout.basis == .none, file.replicasPerMaster == nil, others > 0 else { return shape }
+        return ClusterShape(masters: shape.masters, servers: layout.order.count)
+    }
+
+    /// One replica per master, or two if only that divides evenly; leftover pods become replicas too. Zero if there
+    /// would be fewer than three masters, which redis-cli refuses.
+    private func impliedReplicas(_ count: Int) -> Int {
+        if count % 3 == 0, count % 2 == 1, count >= 9 { return 2 }
+        return count % 2 == 0 || count > 6 ? 1 : 0
+    }
+
+    private mutating func assume(_ text: String, at location: InputLocation? = nil) {
+        notes.assume("cluster", text, at: location)
+    }
+
+    private mutating func assumeShape(
+        _ shape: ClusterShape, _ count: Int, _ layout: SetLayout, _ sets: [StatefulSet]
+    ) {
+        let said = "\(count) pods are \(shape.displayName)"
+        switch layout.basis {
+        case .roles(let phrase): return assume("\(said), judging by \(phrase)")
+        case .shards:
+            assume("\(said): each of the \(sets.count) StatefulSets is a shard, and its first pod is the master")
+            if sets.allSatisfy({ $0.name.contains("shard") }) { return }
+        case .none:
+            assume(said)
+            // The smallest cluster that has replicas, and the only one of its size that has one for each master.
+            if count == 6, shape.masters == 3, creation == nil { return }
+        }
+        notes.warn(
+            at: location, "\(count) pods are assumed to be \(shape.displayName)",
+            "the files don't specify this",
+            instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
+                + "under spec in environment.yaml, with the real numbers")
+    }
+
+    // MARK: Pairing
+
+    private mutating func take(
+        _ created: CreatedCluster, _ sets: [StatefulSet], _ count: Int
+    ) -> (roster: PodRoster, shape: ClusterShape)? {
+        guard let creation, ModelLimits.admit(created.shape, at: creation.location, log) else { return nil }
+        let roster = PodRoster(sets, order: created.order)
+        let isStated = file.masters != nil && file.replicasPerMaster != nil
+        if !isStated {
+            let unused = creation.isUnused ? ", which nothing in the manifests runs" : ""
+            assume(
+                "\(count) pods are \(created.shape.displayName), according to \(creation.source)\(unused)",
+                at: creation.location)
+        }
+        if sets.count == 1, zip(created.order, created.order.dropFirst()).contains(where: { $0.ordinal > $1.ordinal }) {
+            let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
+            assume("pods by number: \(names.joined(separator: ", "))")
+        }
+        warn(of: created, creation, roster)
+        if file.follows != nil {
+            let stated = file.paired(created.shape, log)
+            if let stated, listed != nil, stated.pairing != created.shape.pairing {
+                notes.warn(
+                    at: creation.location,
+                    "CLUSTER NODES pairs replicas and masters differently from cluster.follows in environment.yaml",
+                    "the simulation uses the pairs in environment.yaml, and treats the roles as unknown",
+                    instead: "delete cluster.follows")
+            }
+            return stated.map { (roster, $0) }
+        }
+        reportPairs(
+            created.shape, roster,
+            created.isSingleCommand ? "as redis-cli --cluster create does" : "according to \(creation.source)")
+        return (roster, created.shape)
+    }
+
+    /// Warns about what the commands leave unspecified or probably get wrong.
+    private mutating func warn(of created: CreatedCluster, _ creation: ClusterCreation, _ roster: PodRoster) {
+        let unmatched = created.unmatched.compactMap { seat in
+            roster.seats.firstIndex(of: seat).map(roster.name(of:))
+        }
+        if !unmatched.isEmpty, listed == nil {
+            notes.warn(
+                at: creation.location, "nothing adds \(unmatched.joined(separator: ", ")) to the cluster",
+                "they are assumed to be replicas of the masters with the fewest replicas",
+                instead:
+                    "write masters and follows under spec.cluster in environment.yaml to match CLUSTER NODES")
+        }
+        let shape = created.shape
+        if shape.masters < 3, created.isSingleCommand {
+            notes.warn(
+                at: creation.location, "a cluster of \(shape.displayName)",
+                "redis-cli needs at least 3 masters to create a cluster",
+                instead: "use fewer replicas per master, or add pods")
+        }
+        let alone = (0..<shape.masters).filter { !shape.hasReplicas($0) }
+        if !alone.isEmpty, alone.count < shape.masters {
+            notes.warn(
+                at: creation.location, "\(alone.map(roster.name).joined(separator: ", ")) without a replica",
+                "if such a master fails, its slots are down until it returns",
+                instead: "give each master a replica with --cluster-master-id")
+        }
+    }
+
+    private mutating func reportPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {
+        guard shape.nodes > shape.masters else { return }
+        let pairs = (shape.masters..<shape.nodes).prefix(6).map { replica in
+            "\(roster.name(of: replica)) follows \(roster.name(of: shape.master(of: replica) ?? 0))"
+        }
+        assume(
+            "replicas follow masters \(custom): \(pairs.joined(separator: ", "))"
+                + "\(shape.nodes - shape.masters > 6 ? ", ..." : ""); if CLUSTER NODES says otherwise, write "
+                + "follows: \(shape.pairing.prefix(12)) under cluster, with each replica's master")
+    }
+
+    /// Pairs replicas with masters if the manifests don't specify it.
+    private mutating func paired(_ shape: ClusterShape, _ layout: SetLayout, _ roster: PodRoster) -> ClusterShape? {
+        if file.follows != nil { return file.paired(shape, log) }
+        let isStated = layout.basis != .none || file.masters != nil && file.replicasPerMaster != nil
+        let isUneven = shape.nodes != shape.masters * (1 + shape.replicasPerMaster)
+        let paired = isStated || isUneven ? shape : shape.asCreatedByRedisCLI
+        reportPairs(paired, roster, isStated ? "in turn" : "as redis-cli --cluster create does")
+        return paired
+    }
+}

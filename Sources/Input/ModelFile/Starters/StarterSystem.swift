@@ -1,0 +1,108 @@
+import InputFields
+import Kubernetes
+import RedisCluster
+import Settings
+import SystemModel
+
+/// The part of a starter file that describes the system: placement and replication.
+extension StarterEnvironment {
+    static func system(of model: SystemModel) -> [String] {
+        switch model.deployment {
+        case .kubernetes(let deployment): pods(of: deployment) + cluster(of: model)
+        case .processes(let deployment):
+            cluster(of: model) + (model.evidence.placement == .unknown ? unknownHosts : hosts(of: deployment)) + [
+                "  storage: \(deployment.storage.rawValue)"
+            ]
+                + directives(of: model)
+        }
+    }
+
+    private static func pods(of deployment: KubernetesDeployment) -> [String] {
+        let (roster, objects) = (deployment.roster, deployment.objects)
+        var lines = ["  kubernetes:", "    version: \(Scalars.quoted(deployment.version.rawValue))"]
+        // A placement that the Pod objects give is not pinned, so that newer listings take effect.
+        let told = roster.names.map { name in
+            objects.pods.first { $0.name == name && $0.namespace == roster.namespace }?.nodeName
+        }
+        if let placement = deployment.placement, placement != told {
+            lines.append("    placement:")
+            lines += zip(roster.names, placement).map { "      \(Scalars.quoted($0)): \(Scalars.quoted($1 ?? ""))" }
+        }
+        let names = roster.sets.map { set in
+            let isAlone = objects.statefulSets.count { $0.name == set.name } < 2
+            return Scalars.quoted(isAlone ? set.name : "\(set.namespace)/\(set.name)")
+        }
+        lines.append("  redis: {statefulSet: \(names.count == 1 ? names[0] : list(names))}")
+        return lines
+    }
+
+    static func cluster(of model: SystemModel) -> [String] {
+        let (shape, initialState) = (model.shape, model.initialState)
+        var lines = ["  cluster:", "    masters: \(shape.masters)"]
+        // If masters have different numbers of replicas, no single number is right.
+        if shape.nodes == shape.masters * (1 + shape.replicasPerMaster) {
+            lines.append("    replicasPerMaster: \(shape.replicasPerMaster)")
+        }
+        lines.append("    # follows: the master of each replica, by number. See CLUSTER NODES.")
+        lines.append("    follows: \(shape.pairing)")
+        var created: [String] = []
+        if let names = initialState.nodeIDs {
+            created.append("nodeIds: \(list(names.map { Scalars.quoted($0.text) }))")
+        }
+        if let addresses = initialState.addresses { created.append("addresses: \(list(addresses))") }
+        if case .processes(let deployment) = model.deployment, !deployment.names.isEmpty {
+            created.append("addresses: \(list(deployment.names.map(Scalars.quoted)))")
+        }
+        if let epochs = initialState.configEpochs { created.append("configEpochs: \(epochs)") }
+        if let slots = initialState.slots {
+            created.append("slots: \(list(slots.map { $0.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none" }))")
+        }
+        if let epoch = initialState.currentEpoch { created.append("currentEpoch: \(epoch)") }
+        if !initialState.lastAddresses.isEmpty {
+            let last = initialState.lastAddresses.map { "\(Scalars.quoted($0.worker)): \($0.address)" }
+            created.append("lastAddresses: {\(last.joined(separator: ", "))}")
+        }
+        return lines + (created.isEmpty ? [] : ["    created:"]) + created.map { "      \($0)" }
+    }
+
+    /// Written instead of a host list if the hosts are unknown.
+    static let unknownHosts = [
+        "  # hosts: unknown. If each address in CLUSTER NODES is a host, and not a pod, write addresses: hosts under",
+        "  # cluster.",
+    ]
+
+    static func hosts(of deployment: ProcessDeployment) -> [String] {
+        let hosts = deployment.hosts.enumerated().map { index, name in
+            let processes = deployment.placement.indices.filter { deployment.placement[$0] == index }
+            let resources = deployment.resources[name] ?? HostResources()
+            let stated = [
+                ("memory", resources.memoryBytes), ("cores", resources.cores), ("disk", resources.diskBytes),
+            ].compactMap { key, value in value.map { ", \(key): \($0)" } }
+            let domains = deployment.domains.filter { $0.workers.contains(name) }.map {
+                ", \($0.kind): \(Scalars.quoted($0.name))"
+            }
+            return "    - {name: \(Scalars.quoted(name))\(domains.joined()), processes: \(processes)\(stated.joined())}"
+        }
+        return ["  hosts:"] + hosts
+    }
+
+    private static func directives(of model: SystemModel) -> [String] {
+        var defaults = model.engine.defaults
+        defaults.clusterEnabled = model.conf.clusterEnabled
+        let others = zip(model.conf.texts, defaults.texts).filter { $0.value != $1.value }.map(\.0)
+        if others.isEmpty { return [] }
+        return [
+            "  # redisConf: overrides a redis.conf in this directory, but not one given on the command line.",
+            "  redisConf:",
+        ]
+            + others.map { "    \($0.name): \(directive($0.value))" }
+    }
+
+    /// Most values are one word, or `""`. Other values have redis.conf quoting inside YAML quoting.
+    private static func directive(_ value: String) -> String {
+        let isWord = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_./".contains($0)) }
+        return isWord || value == "\"\"" ? value : Scalars.quoted(Scalars.quoted(value))
+    }
+
+    private static func list(_ elements: [String]) -> String { "[\(elements.joined(separator: ", "))]" }
+}

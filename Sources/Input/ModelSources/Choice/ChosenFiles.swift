@@ -1,0 +1,160 @@
+import ContainerScripts
+import Foundation
+import InputFields
+import RedisText
+import SavedText
+
+/// The second stage of reading files: the one environment, workload, redis.conf and CLUSTER NODES that the model uses.
+struct ChosenFiles {
+    private(set) var texts: FileTexts
+    /// The objects, in the namespaces that their kustomizations give them.
+    private(set) var manifests: [YAMLNode] = []
+    private(set) var reports: [ServerReport]
+    private(set) var compose: ComposeCluster?
+    private(set) var redisConf: NamedConfiguration?
+    private(set) var listing: ClusterListing?
+    /// The choices made between several files of one kind.
+    private(set) var notes = Notes()
+    private var candidates: FoundFiles.Candidates
+    private let hasManifests: Bool
+
+    var environment: YAMLNode? { candidates.environments.winner?.value }
+    var demand: SourceFile? { candidates.demands.winner?.value }
+    var listingFile: SourceFile? { candidates.listings.winner?.value }
+    private var root: ModelRoot { texts.root }
+
+    init(_ found: FoundFiles, _ log: DiagnosticLog) {
+        texts = found.texts
+        reports = found.reports
+        candidates = found.candidates
+        hasManifests = found.manifests.exist
+        if !hasManifests, environment == nil, listingFile == nil { resolveCompose(log) }
+        reports += found.reportDocuments.compactMap { ServerReport($0, log) }
+        choose("environment", candidates.environments, log)
+        choose("demand", candidates.demands, log)
+        chooseConfiguration(log)
+        resolveListing(log)
+        manifests = found.manifests.inKustomizedNamespaces(log)
+    }
+
+    /// Uses the services of a compose file if nothing else describes the servers.
+    private mutating func resolveCompose(_ log: DiagnosticLog) {
+        guard let composed = candidates.composed.first, case .file(let path, _, _) = composed.environment.location
+        else { return }
+        if let difference = composed.difference { log.add(difference) }
+        candidates.environments.add(composed.environment, path, .found)
+        notes.assume("hosts", "the services of \(path) all run on one host")
+        if composed.hasMixedRestartPolicies {
+            notes.warn(
+                at: composed.environment.location, "the servers have different restart policies",
+                "the weakest policy is simulated for all of them",
+                instead: "use the same restart: value for all services")
+        }
+        if let conf = composed.configurationPath, SourceFile.exists(conf), let file = texts.source(at: conf, log) {
+            candidates.configurations.add(file, conf, .usual)
+        }
+        compose = composed
+    }
+
+    private mutating func choose<Value>(_ what: String, _ files: FileCandidates<Value>, _ log: DiagnosticLog) {
+        guard let winner = files.winner else { return }
+        if let other = files.runnerUp { rejectDuplicate(what, other.path, winner.path, log) }
+        for other in files.losers {
+            texts.recordSkipped(other.path)
+            guard winner.claim != .named else {
+                notes.assume(
+                    what,
+                    "\(root.relative(winner.path)) is used instead of \(root.relative(other.path)), "
+                        + "because it is on the command line"
+                )
+                continue
+            }
+            notes.warn(
+                at: .start(of: other.path), "a second \(what), which is ignored",
+                "\(root.relative(winner.path)) is used, because it has the standard file name",
+                instead: "to use it, pass it after the directory: rehearse run \(ShellArgument.quoted(root.path)) "
+                    + ShellArgument.quoted(other.path))
+        }
+    }
+
+    /// - Parameter isNeeded: false if neither file would have been read.
+    private func rejectDuplicate(
+        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at location: InputLocation? = nil,
+        isNeeded: Bool = true
+    ) {
+        guard isNeeded else { return }
+        log.error(
+            at: location ?? .start(of: second), "a second \(what)",
+            "a model can have only one, and it already has \(root.relative(first))",
+            instead: root.isFolder
+                ? "pass the one to use after the directory, or move the other away" : "pass only one of the two files")
+    }
+
+    private mutating func resolveListing(_ log: DiagnosticLog) {
+        guard let winner = candidates.listings.winner else { return }
+        if let other = candidates.listings.runnerUp, Set(other.value.lines) != Set(winner.value.lines) {
+            rejectDuplicate("CLUSTER NODES", other.path, winner.path, log)
+        }
+        texts.files[winner.path] = texts.files[winner.path] ?? winner.value
+        listing = ClusterListing(PastedListing(winner.value), isInventory: !hasManifests, log)
+    }
+
+    /// Chooses the configuration with the highest priority. A file that another includes is part of that file.
+    private mutating func chooseConfiguration(_ log: DiagnosticLog) {
+        // A server's reply overrides any file, but serves as the configuration file only if there is no other.
+        let isConfigGet = candidates.configurations.all.isEmpty
+        if isConfigGet { candidates.configurations = candidates.answers }
+        let all = candidates.configurations.all
+        candidates.configurations.keep { one in
+            !all.contains { $0.path != one.path && $0.claim >= one.claim && $0.value.includes(one.path) }
+        }
+        guard let winner = candidates.configurations.winner ?? all.first else { return }
+        let others = candidates.configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
+        for other in others where winner.claim != .usual {
+            guard let line = winner.value.difference(other.value) else { continue }
+            rejectDuplicate(
+                "redis.conf", other.path, winner.path, log, at: .file(other.path, line: line, column: 1),
+                isNeeded: winner.claim == .named || !hasManifests)
+        }
+        let folder = winner.path.lastIndex(of: "/").map { String(winner.path[..<$0]) } ?? "."
+        texts.files[winner.path] = texts.files[winner.path] ?? winner.value
+        let text = RedisConfText(file: winner.value, origin: root.relative(winner.path))
+            .withIncludes(at: winner.path, log) { pattern in included(pattern, beside: folder, log) }
+        redisConf = NamedConfiguration(
+            path: winner.path, text: text, isNamed: winner.claim == .named, isConfigGet: isConfigGet)
+    }
+
+    /// The files that an include refers to. An absolute path is matched by its end, since a copy of /etc/redis/conf.d
+    /// may be next to redis.conf as conf.d. Nil if there is none.
+    private mutating func included(
+        _ pattern: String, beside directory: String, _ log: DiagnosticLog
+    ) -> [IncludedFile]? {
+        let parts = pattern.split(separator: "/").map(String.init)
+        guard !parts.isEmpty, !parts.contains("..") else { return nil }
+        for dropped in 0..<(pattern.hasPrefix("/") ? parts.count : 1) {
+            // A wildcard alone would match every file in the directory.
+            if dropped > 0, dropped == parts.count - 1, ShellPattern.isOne(parts[dropped]) { break }
+            let found = Self.files(matching: parts[dropped...], in: directory)
+            guard !found.isEmpty else { continue }
+            return found.compactMap { file in
+                (texts.files[file] ?? texts.source(at: file, log)).map {
+                    IncludedFile(path: file, text: RedisConfText(file: $0, origin: root.relative(file)))
+                }
+            }
+        }
+        return nil
+    }
+
+    /// Matches files one path component at a time, like glob(3).
+    private static func files(matching parts: ArraySlice<String>, in directory: String) -> [String] {
+        guard let part = parts.first else { return [directory] }
+        var names = [part]
+        if ShellPattern.isOne(part) {
+            let present = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+            names = present.filter { RedisConfText.matches($0, part) }.sorted()
+        }
+        return names.map { directory == "." ? $0 : "\(directory)/\($0)" }.filter(SourceFile.exists).flatMap {
+            files(matching: parts.dropFirst(), in: $0)
+        }
+    }
+}

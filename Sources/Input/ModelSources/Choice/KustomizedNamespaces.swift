@@ -1,0 +1,79 @@
+import Foundation
+import InputFields
+import Manifests
+import SavedText
+
+extension FoundFiles.ManifestFiles {
+    /// The documents, with each object in the namespace that its kustomization gives it.
+    func inKustomizedNamespaces(_ log: DiagnosticLog) -> [YAMLNode] {
+        let all = (plainKustomizations + kustomizations).map { NamespaceLayer($0.node, at: $0.path) }
+        guard all.contains(where: { $0.namespace != nil }) else { return documents }
+        var known: [String: [YAMLNode]] = [:]
+        /// An outer kustomization overrides those that it includes.
+        func namespaces(of file: String) -> [YAMLNode] {
+            if let found = known[file] { return found }
+            known[file] = []
+            let found = all.filter { $0.lists(file) }.flatMap { layer in
+                let outer = namespaces(of: layer.path)
+                return outer.isEmpty ? [layer.namespace].compactMap(\.self) : outer
+            }
+            var seen = Set<String?>()
+            let distinct = found.filter { seen.insert($0.text).inserted }
+            known[file] = distinct
+            return distinct
+        }
+        var edits: [ListedObject.Position: YAMLNode?] = [:]
+        for object in ListedObject.all(in: documents) where object.key.isNamespaced {
+            let found = object.node.location.file.map(namespaces) ?? []
+            guard found.count < 2 else {
+                log.error(
+                    at: found[1].location, "a second namespace for \(object.key.reference)",
+                    "\(found[0].location) puts it into another one",
+                    instead: "run kubectl kustomize FOLDER | rehearse -, with the folder that is deployed")
+                return documents
+            }
+            guard let namespace = found.first else { continue }
+            edits[object.position] = object.node.setting(["metadata", "namespace"], to: namespace)
+        }
+        return ListedObject.editing(documents, edits)
+    }
+
+    /// Rejects kustomizations that are named or piped in, like those in a directory.
+    func refuseKustomizations(beside texts: FileTexts, _ log: DiagnosticLog) {
+        for (node, path) in kustomizations {
+            guard Kustomization.needsRendering(node, at: path, beside: texts.files.keys.sorted(), exist) else {
+                continue
+            }
+            let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
+            let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
+            log.error(
+                at: node.location, "a kustomization that is not rendered", "it modifies the manifests that it lists",
+                instead: "run kubectl kustomize \(target) | rehearse run -")
+        }
+    }
+}
+
+/// A kustomization's namespace, and the files and folders that it applies to.
+private struct NamespaceLayer {
+    let path: String
+    let namespace: YAMLNode?
+    private let parts: [String]
+
+    init(_ node: YAMLNode, at path: String) {
+        self.path = path
+        namespace = node["namespace"].flatMap { $0.text?.isEmpty == false ? $0 : nil }
+        let names = Kustomization.objects.flatMap { node[$0]?.elements ?? [] }.compactMap(\.text)
+        parts = names.map { Self.absolute("\(path)/../\($0)") }
+    }
+
+    func lists(_ file: String) -> Bool {
+        // Piped manifests have lost their names.
+        if path == SourceFile.standardInput { return file == path }
+        let isKustomization = Kustomization.names.contains(PathText.name(of: file).lowercased())
+        return parts.contains(Self.absolute(isKustomization ? file + "/.." : file))
+    }
+
+    private static func absolute(_ path: String) -> String {
+        PathText.joined(FileManager.default.currentDirectoryPath, path)
+    }
+}

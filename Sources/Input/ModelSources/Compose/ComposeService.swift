@@ -1,0 +1,135 @@
+import ContainerScripts
+import InputFields
+import Manifests
+import SavedText
+import SystemModel
+
+/// One service of a compose file.
+struct ComposeService {
+    let name: String
+    let node: YAMLNode
+    /// The entry point, followed by the command.
+    let words: [String]
+    let image: String
+    let count: Int
+    let settings: [String: String]
+    /// The files and folders of the host that it mounts.
+    private let mounts: [(source: String, target: String)]
+
+    /// - Parameter path: the path of the compose file, whose document is `root`.
+    init(_ entry: YAMLNode.Entry, in root: YAMLNode, at path: String) {
+        func words(_ node: YAMLNode?) -> [String] {
+            node?.elements?.compactMap(\.text) ?? ShellText.split(node?.text ?? "")
+        }
+        let node = entry.value
+        let replicas = node["deploy"]?["replicas"] ?? node["scale"]
+        var settings: [String: String] = [:]
+        for variable in node["environment"]?.entries ?? [] { settings[variable.key] = variable.value.text ?? "" }
+        for text in node["environment"]?.elements?.compactMap(\.text) ?? [] {
+            let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+            if parts.count == 2 { settings[parts[0]] = parts[1] }
+        }
+        (name, self.node, self.settings, image) = (entry.key, node, settings, node["image"]?.text ?? "")
+        self.words = words(node["entrypoint"]) + words(node["command"])
+        count = min(max(1, replicas?.text.flatMap { Int($0) } ?? 1), ModelLimits.processes)
+        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+        mounts = Self.mounts(of: node, in: root).map { source, target in
+            let prefix = ["./", "$PWD/", "${PWD}/"].first(where: source.hasPrefix) ?? ""
+            return (source.hasPrefix("/") ? source : folder + source.dropFirst(prefix.count), target)
+        }
+    }
+
+    private static func mounts(of node: YAMLNode, in root: YAMLNode) -> [(String, String)] {
+        let volumes = (node["volumes"]?.elements ?? []).compactMap { volume -> (String, String)? in
+            let parts = volume.text?.split(separator: ":").map(String.init) ?? []
+            guard let source = parts.first ?? volume["source"]?.text,
+                let target = parts.dropFirst().first ?? volume["target"]?.text
+            else { return nil }
+            return (source, target)
+        }
+        return volumes
+            + (node["configs"]?.elements ?? []).compactMap { config in
+                guard let name = config.text ?? config["source"]?.text, let file = root["configs"]?[name]?["file"]?.text
+                else { return nil }
+                return (file, config["target"]?.text ?? "/\(name)")
+            }
+    }
+
+    var isServer: Bool {
+        let text = words.joined(separator: " ")
+        if text.contains("--sentinel") { return false }
+        if text.contains("redis-server") || text.contains("valkey-server") { return true }
+        return ImageVersion(of: image).product != nil && !text.contains("-cli") && !text.contains("sentinel")
+            && !["sentinel", "exporter", "insight", "commander"].contains(where: image.contains)
+    }
+
+    /// Nil if the image or a script starts the server.
+    var commandLine: ServerCommandLine? {
+        let parts: [String] = self.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
+        // `sh -c "redis-server ..."` leaves quotes on the first and the last word.
+        let words = parts.map { word -> String in word.count > 2 ? word.filter { !"\"'".contains($0) } : word }
+        // The entrypoint of the official images puts redis-server before options and files.
+        let isImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
+        guard let start = words.firstIndex(where: { $0.hasSuffix("-server") }).map({ $0 + 1 }) ?? (isImplied ? 0 : nil)
+        else { return nil }
+        return ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
+    }
+
+    /// The host's copy of the file that its command names, or else any mounted `.conf` file.
+    var configurationPath: String? {
+        guard let line = commandLine else {
+            return mounts.map(\.source).first { $0.hasSuffix(".conf") && SourceFile.exists($0) }
+        }
+        guard var file = line.file else { return nil }
+        if !file.hasPrefix("/") {
+            // The working directory of the official images is /data.
+            file = "\(node["working_dir"]?.text ?? "/data")/\(file.hasPrefix("./") ? String(file.dropFirst(2)) : file)"
+        }
+        let innermostFirst = mounts.sorted { $0.target.count > $1.target.count }
+        let path = innermostFirst.lazy.compactMap { source, target -> String? in
+            let directory = target.hasSuffix("/") ? target : target + "/"
+            if file == target { return source }
+            guard file.hasPrefix(directory) else { return nil }
+            return (source.isEmpty || source.hasSuffix("/") ? source : source + "/") + file.dropFirst(directory.count)
+        }.first
+        return path.flatMap { SourceFile.exists($0) ? $0 : nil }
+    }
+
+    var configuration: SourceFile? { configurationPath.flatMap { try? SourceFile.read($0) } }
+
+    /// Its command, image, variables and configuration file.
+    var texts: [String] {
+        [words.joined(separator: " "), image, configuration?.text ?? ""] + settings.map { "\($0.key) \($0.value)" }
+    }
+
+    /// Nil if the compose file and the mounted file don't show it.
+    var isInClusterMode: Bool? {
+        let texts = texts
+        if OtherTopology.enableCluster(texts) || image.contains("cluster") { return true }
+        if OtherTopology(suggestedBy: texts) != .standalone { return false }
+        guard let line = commandLine else {
+            return words.isEmpty && node["build"] == nil && hasPlainImage ? false : nil
+        }
+        guard line.options.allSatisfy(ShellText.isKnown) else { return nil }
+        guard line.file != nil else { return false }
+        return configuration?.lines.contains { $0.hasPrefix("include") } == false ? false : nil
+    }
+
+    private var hasPlainImage: Bool { ["redis", "valkey/valkey"].contains(image.prefix { $0 != ":" }) }
+
+    /// Whether its name, a variable or a cluster bus port suggests cluster mode.
+    var mentionsCluster: Bool {
+        let ports = (node["ports"]?.elements ?? []).compactMap(\.text)
+        return ([name] + words + settings.keys).contains { $0.lowercased().contains("cluster") }
+            || ports.contains { port in Int(port.split(separator: ":").last ?? "").map { $0 / 10_000 == 1 } ?? false }
+    }
+
+    var restartPolicy: RestartPolicy {
+        let swarmPolicy = node["deploy"]?["restart_policy"].map { $0["condition"]?.text ?? "any" }
+        switch (swarmPolicy ?? node["restart"]?.text)?.prefix(while: { $0 != ":" }) {
+        case "always", "unless-stopped", "any": return .always
+        case "on-failure": return .onFailure
+        default: return .never
+        }
+    }
+}

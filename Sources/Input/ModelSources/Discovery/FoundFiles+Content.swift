@@ -1,0 +1,128 @@
+import InputFields
+import RedisCluster
+import RedisText
+import SavedText
+
+/// Files are recognised by their content, whether they are named or found in a model's directory.
+extension FoundFiles {
+    /// Takes CLUSTER NODES or a redis.conf from the directory; false if the text is neither.
+    @discardableResult
+    mutating func takeText(_ file: SourceFile) -> Bool {
+        if PastedListing.isOne(file) {
+            candidates.listings.add(file, file.path, .found)
+            reports += ServerReport.pasted(info: file)
+            return true
+        }
+        return takeConfiguration(file, .found)
+    }
+
+    /// Takes a redis.conf, or the output of CONFIG GET or INFO.
+    mutating func takeConfiguration(_ file: SourceFile, _ claim: Claim) -> Bool {
+        let infos = ServerReport.pasted(info: file)
+        if !infos.isEmpty {
+            reports += infos
+        } else if Self.isRedisConf(file) {
+            candidates.configurations.add(file, file.path, claim)
+        } else if let answer = ConfigGetOutput.configuration(file) {
+            let report = ServerReport(pastedConfig: answer)
+            reports.append(report)
+            if report.hasWholeConfig { candidates.answers.add(answer, file.path, claim) }
+        } else {
+            return false
+        }
+        return true
+    }
+
+    /// Takes the documents that are Rehearse files, and returns the others.
+    mutating func takeOwn(_ documents: [YAMLNode], of file: SourceFile, _ claim: Claim) -> [YAMLNode] {
+        var others: [YAMLNode] = []
+        for (index, document) in documents.enumerated() {
+            if claim == .named, Kustomization.isOne(document, file.path) {
+                manifests.kustomizations.append((document, file.path))
+                continue
+            }
+            if let composed = ComposeCluster(document, at: file.path) {
+                candidates.composed.append(composed)
+                if claim == .named { continue }
+            }
+            if document["kind"]?.text == "Template", document["objects"] != nil {
+                manifests.unrendered.append(.openShift(document, at: file.path))
+                manifests.exist = true
+                continue
+            }
+            // Each document of a text counts as a separate file.
+            func part() -> SourceFile {
+                guard documents.count > 1, case .file(_, let first, _) = document.location else { return file }
+                guard index + 1 < documents.count, case .file(_, let next, _) = documents[index + 1].location else {
+                    return file.part(from: first, to: nil)
+                }
+                return file.part(from: first, to: next)
+            }
+            switch Self.ownKind(of: document) {
+            case "environment": candidates.environments.add(document, file.path, claim)
+            case "demand": candidates.demands.add(part(), file.path, claim)
+            case "clusternodes":
+                // The server's reply that `kubectl rehearse` appends to the objects.
+                let text = document["text"]?.text ?? ""
+                candidates.listings.add(SourceFile(path: file.path, text: text), file.path, claim)
+            case "serverreport": reportDocuments.append(document)
+            case "scenario":
+                // A piped scenario has no file name, so its metadata names it.
+                let isNameless = documents.count > 1 || !PathText.isYAML(file.path)
+                addScenario(part(), called: isNameless ? document["metadata"]?["name"]?.text : nil, claim)
+                // Like a scenario in a directory, it counts as input only when it is run.
+                if documents.count == 1 { texts.files[file.path] = nil }
+            default: others.append(document)
+            }
+        }
+        return others
+    }
+
+    /// The kind of a Rehearse file; nil for other files.
+    private static func ownKind(of document: YAMLNode) -> String? {
+        let kind = document["kind"]?.text.map(Spelling.plain)
+        if let version = document["apiVersion"]?.text {
+            return version.lowercased().hasPrefix("rehearse/") ? kind : nil
+        }
+        // Kubernetes has no such kinds. The missing apiVersion is reported when the file is read.
+        return document["spec"] != nil && ["environment", "demand", "scenario"].contains(kind) ? kind : nil
+    }
+
+    private mutating func addScenario(_ file: SourceFile, called name: String?, _ claim: Claim) {
+        var scenario = ScenarioFile(
+            name: name ?? PathText.stem(of: file.path), path: file.path, source: .success(file))
+        scenario.isGiven = claim == .named
+        scenarios.append(scenario)
+        scenarios.sort { $0.name < $1.name }
+    }
+
+    /// Whether most of a text's lines are directives.
+    static func isRedisConf(_ file: SourceFile) -> Bool {
+        var (known, others) = (0, 0)
+        // In a YAML file a colon is normal syntax, not a mistyped directive.
+        let joints = PathText.isYAML(file.path) ? "=" : ":="
+        for line in file.lines {
+            guard let first = line.first(where: { !$0.isWhitespace }), first != "#" else { continue }
+            let words = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+            // Misspelt directives are reported when they are read.
+            let name = plain(words[0].lowercased().prefix { !joints.contains($0) })
+            if name == "sentinel" { return false }
+            let isKnown = RedisDirective.named(name) != nil || words.count > 1 && name.hasPrefix("rename-command")
+            if isKnown { known += 1 } else { others += 1 }
+            // Stop early, because manifests can have a million lines.
+            if others > 100, known < others { return false }
+        }
+        // The file name helps to recognise a short file with a typo.
+        let isNamedSo =
+            PathText.name(of: file.path).lowercased().contains(".conf")
+            || PathText.name(of: file.path).hasSuffix("conf")
+        return known > 0 && known >= others * 3 || isNamedSo && known + others > 0 && known * 2 >= others
+    }
+
+    /// A directive's name without lookalike characters and leading dashes. Those mistakes are reported later.
+    private static func plain(_ word: some StringProtocol) -> String {
+        let hyphens = "\u{2010}\u{2011}\u{2012}\u{2013}\u{2014}\u{2212}_"
+        let shown = word.filter { !"\u{AD}\u{200B}\u{2060}".contains($0) }
+        return String(shown.map { hyphens.contains($0) ? "-" : $0 }.drop { $0 == "-" })
+    }
+}

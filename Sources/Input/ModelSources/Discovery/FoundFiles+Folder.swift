@@ -1,0 +1,173 @@
+import Foundation
+import InputFields
+import Manifests
+import RedisText
+import SavedText
+
+/// The files in a model's directory: manifests, and other files that are recognised by their content.
+extension FoundFiles {
+    /// Reads the manifests in kubernetes/, or else those in the model's directory itself.
+    mutating func readManifests(_ log: DiagnosticLog) {
+        let tree = FileTree(
+            manifests.exist ? manifests.root : path, limit: Self.fileLimit,
+            except: manifests.exist ? [] : Self.ownNames(in: path))
+        if let problem = tree.problem { return log.add(problem) }
+        let changed = readKustomizations(tree, log)
+        for folder in tree.charts {
+            let chart = texts.documents(at: tree.path(folder) + "/Chart.yaml", log).first
+            skipUnrendered(.chart(in: folder, chart, tree))
+        }
+        for file in tree.files where !changed.contains(file) { readManifest(file, tree, log) }
+        for folder in tree.skipped { texts.recordSkipped(tree.path(folder), "folder") }
+        guard !manifests.exist else { return }
+        manifests.exist = !manifests.documents.isEmpty || !manifests.unrendered.isEmpty
+        if manifests.exist { manifests.root = path } else { texts.unread = [] }
+    }
+
+    /// The file and folder names that belong to the model itself and are not manifests.
+    private static func ownNames(in directory: String) -> [String] {
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        return names.filter { name in
+            ["scenarios", "recordings", "redis.conf"].contains(name)
+                || name == PatchIndex.patchesName && PatchIndex.isPatch(directory)
+                || environmentNames.contains(name.lowercased()) || "\(directory)/\(name)" == demandPath(in: directory)
+        }
+    }
+
+    /// If the manifests have their own folder, or the environment lists the hosts, the other files may still be an
+    /// environment, a workload, a scenario, a configuration or CLUSTER NODES.
+    mutating func readBesideManifests(_ log: DiagnosticLog) {
+        let own = Self.ownNames(in: path)
+        let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        let names = entries.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
+        for name in names.prefix(Self.fileLimit) where Self.mayHoldText(name) {
+            let path = "\(self.path)/\(name)"
+            guard let file = try? texts.inputFiles.read(path) else { continue }
+            texts.files[path] = file
+            guard PathText.isYAML(name) else {
+                if !takeText(file) { texts.files[path] = nil }
+                continue
+            }
+            var documents: [YAMLNode] = []
+            if file.text.contains("rehearse/") || file.text.contains("Rehearse/") {
+                do { documents = try texts.parse(file) } catch {
+                    // Without their reports, servers would count as healthy.
+                    if file.text.contains(ServerReport.kind) { log.add(error) }
+                }
+            }
+            if takeOwn(documents, of: file, .found).count == documents.count { texts.files[path] = nil }
+        }
+    }
+
+    /// Returns the files that can't be read as they are, because a kustomization changes them.
+    private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
+        var all: [Kustomization] = []
+        for file in tree.files where Kustomization.names.contains(PathText.name(of: file).lowercased()) {
+            let path = tree.path(file)
+            let (node, source) = (texts.documents(at: path, log).first, texts.files[path])
+            let kustomization = Kustomization(node, at: file, tree)
+            all.append(kustomization)
+            texts.recordSkipped(path)
+            guard let node, !kustomization.needsRendering else { continue }
+            manifests.plainKustomizations.append((node, path))
+            texts.files[path] = source
+        }
+        let toRender = all.filter(\.needsRendering)
+        // A kustomization that is included by one that needs rendering can't be read as it is either.
+        var changing = toRender
+        var others = all.filter { !$0.needsRendering }
+        while let index = others.firstIndex(where: { other in changing.contains { $0.includes(other.file) } }) {
+            changing.append(others.remove(at: index))
+        }
+        let outermost = toRender.filter { one in
+            !toRender.contains { $0.file != one.file && $0.includes(one.file) }
+        }
+        if let first = outermost.first ?? toRender.first {
+            let folders = outermost.isEmpty ? [first.folder] : outermost.map(\.folder)
+            skipUnrendered(.kustomization(first.file, in: folders, tree))
+        }
+        var excluded = Set(all.map(\.file))
+        excluded.formUnion(tree.files.filter { file in changing.contains { $0.includes(file) } })
+        return excluded
+    }
+
+    private mutating func readManifest(_ file: String, _ tree: FileTree, _ log: DiagnosticLog) {
+        let path = tree.path(file)
+        if manifests.exist, PathText.name(of: file) == "redis.conf" { return addConfiguration(at: path, log) }
+        guard PathText.isYAML(file) || Self.isClearly(manifest: path) else {
+            guard Self.mayHoldText(file), let text = try? texts.inputFiles.read(path), takeText(text) else {
+                if manifests.exist { texts.recordSkipped(path) }
+                return
+            }
+            return
+        }
+        guard let read = texts.source(at: path, log), !texts.exceedsNodeLimit else { return }
+        do {
+            let documents = try texts.parse(read)
+            if documents.contains(where: Self.isTemplate), skipTemplate(file, read, tree) { return }
+            // Other YAML may be next to manifests: chart values, pipelines, dashboards.
+            let others = takeOwn(documents, of: read, .found)
+            if documents.isEmpty || others.contains(where: Self.isObject) {
+                manifests.documents += ListedObject.apart(others)
+            } else if others.count == documents.count {
+                texts.recordSkipped(path)
+            }
+        } catch {
+            if skipTemplate(file, read, tree) { return }
+            if read.text.contains("kind") || texts.exceedsNodeLimit {
+                log.add(error)
+            } else {
+                texts.recordSkipped(path)
+            }
+        }
+    }
+
+    /// False if the file is not a Helm template.
+    private mutating func skipTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
+        guard let location = UnrenderedManifests.templateAction(in: read) else { return false }
+        texts.files[read.path] = nil
+        skipUnrendered(.template(at: location, file, tree))
+        return true
+    }
+
+    /// Whether the document has {{ }} in place of names or numbers.
+    private static func isTemplate(_ document: YAMLNode) -> Bool {
+        func hasAction(_ node: YAMLNode) -> Bool {
+            if let text = node.text { return text.contains("{{") }
+            return (node.entries?.map(\.value) ?? node.elements ?? []).contains(where: hasAction)
+        }
+        return [document["metadata"], document["spec"]].contains { $0.map(hasAction) ?? false }
+    }
+
+    /// Whether a document is meant for Kubernetes, even if it has a typo.
+    static func isObject(_ document: YAMLNode) -> Bool {
+        if let elements = document.elements { return !elements.isEmpty && elements.allSatisfy(isObject) }
+        let hasObjectKey = document["kind"] != nil || document["apiVersion"] != nil || document["items"] != nil
+        let hasObjectBody = document["metadata"] != nil && document["spec"] != nil
+        return hasObjectKey || hasObjectBody
+    }
+
+    /// Decides by the file name: programs, images and web pages are not opened.
+    private static func mayHoldText(_ file: String) -> Bool {
+        let name = PathText.name(of: file).lowercased()
+        return !name.contains(".") || PathText.isYAML(name)
+            || [".txt", ".conf", ".cnf", ".cfg", ".out", ".log"].contains(where: name.hasSuffix)
+    }
+
+    /// Whether a file is clearly a manifest, although its name does not say so.
+    private static func isClearly(manifest path: String) -> Bool {
+        let name = PathText.name(of: path)
+        guard !name.contains(".") || name.lowercased().hasSuffix(".txt"), let file = try? SourceFile.read(path) else {
+            return false
+        }
+        if file.text.first == "{" { return file.text.contains("\"kind\"") && file.text.contains("\"apiVersion\"") }
+        return ["kind:", "apiVersion:"].allSatisfy { key in file.lines.contains { $0.hasPrefix(key) } }
+    }
+
+    private mutating func skipUnrendered(_ source: UnrenderedManifests) {
+        manifests.unrendered.append(source)
+        if let file = source.refusal.location.file { texts.files[file] = nil }
+        let name = source.name.replacing(path + "/", with: "")
+        texts.unread.append(IgnoredField(path: name, count: 1, first: source.refusal.location))
+    }
+}

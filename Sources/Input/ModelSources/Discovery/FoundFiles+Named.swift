@@ -1,0 +1,215 @@
+import Foundation
+import InputFields
+import Manifests
+import OperatingSystem
+import RedisText
+import SavedText
+
+/// A model from files that the user names one by one or pipes in. Each is recognised by its content.
+extension FoundFiles {
+    /// - Parameter input: at most one directory, and any number of files.
+    init(_ input: ModelInput, besides patches: [String], _ log: DiagnosticLog) throws(ModelError) {
+        let files: InputFiles = input.patchedFiles
+        let cluster = try PatchIndex.cluster(among: input.paths, besides: patches)
+        var paths: [String] = []
+        for path in Self.folder(writtenOutAs: cluster).map({ [$0] }) ?? cluster where !paths.contains(path) {
+            paths.append(path)
+        }
+        let kinds = try paths.map { path throws(ModelError) in files.generated[path] == nil ? try Kind(path) : .file }
+        let directories = zip(paths, kinds).filter { _, kind in kind == .directory }.map { path, _ in path }
+        guard directories.count < 2 else {
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: directories[1]), "a second directory", "\(directories[0]) is already a model",
+                    instead: "pass only one directory, plus any extra files")
+            ])
+        }
+        if let directory = directories.first {
+            self.init(directory, in: files, log: log)
+        } else {
+            self.init(of: paths, in: files)
+        }
+        for (path, kind) in zip(paths, kinds) where kind == .file { add(path, log) }
+        if let path = input.demand { replaceDemand(by: path, log) }
+    }
+
+    /// The directory, if the paths are a shell's expansion of `DIRECTORY/*`. Nil if the user chose only some files, or
+    /// all can be read one by one.
+    private static func folder(writtenOutAs paths: [String]) -> String? {
+        guard paths.count > 1, let slash = paths.first.map({ $0.lastIndex(of: "/") }) else { return nil }
+        let folder = slash.map { String(paths[0][..<$0]) } ?? "."
+        let prefix = slash == nil ? "" : folder + "/"
+        guard paths.allSatisfy({ $0.hasPrefix(prefix) && !$0.dropFirst(prefix.count).contains("/") }),
+            let found = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "/" : folder)
+        else { return nil }
+        let names = paths.map { String($0.dropFirst(prefix.count)) }
+        let isMixed = paths.contains { path in
+            FileKind(at: path) == .folder || hasOtherSuffix(path)
+        }
+        // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
+        guard isMixed, !paths.contains(where: isBackup), Set(names) == Set(found.filter { !$0.hasPrefix(".") })
+        else { return nil }
+        // The same applies to CLUSTER NODES in a file whose name a folder would skip.
+        let hasRoles = paths.contains {
+            hasOtherSuffix($0) && (try? SourceFile.read($0)).map(PastedListing.isOne) == true
+        }
+        return hasRoles ? nil : folder
+    }
+
+    private static func hasOtherSuffix(_ path: String) -> Bool {
+        !PathText.isYAML(path) && PathText.name(of: path).contains(".") && !path.hasSuffix(".txt")
+            && !path.hasSuffix(".conf")
+    }
+
+    private static func isBackup(_ path: String) -> Bool {
+        let name = PathText.name(of: path).lowercased()
+        return name.contains("conf") && ![".conf", ".txt", ".cnf", ".cfg"].contains(where: name.hasSuffix)
+    }
+
+    private enum Kind {
+        case directory, file
+
+        init(_ path: String) throws(ModelError) {
+            if path == "-" {
+                self = .file
+            } else if !path.isEmpty, !path.contains("\0"), FileKind(at: path) != .missing {
+                self = FileKind(at: path) == .folder ? .directory : .file
+            } else {
+                throw ModelError([
+                    Diagnostic(
+                        at: .start(of: path), "no such file or directory",
+                        "a model is a directory, or files with the output of kubectl get or CLUSTER NODES",
+                        instead: "pass one, such as models/two-nodes-six-pods, or - for standard input")
+                ])
+            }
+        }
+    }
+
+    private mutating func add(_ path: String, _ log: DiagnosticLog) {
+        guard let file = texts.source(at: path, isNamed: true, log) else { return }
+        if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
+        let object = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
+        if PastedListing.isOne(file), object == nil || !PastedListing.isWithinText(file) {
+            if let line = object {
+                log.error(
+                    at: .file(file.path, line: line + 1, column: 1), "Kubernetes objects mixed with CLUSTER NODES",
+                    "a file can hold only one of the two",
+                    instead: "save each to a file, and pass both: rehearse run FILE FILE")
+            }
+            candidates.listings.add(file, file.path, .named)
+            // CLUSTER NODES and other input may arrive through one pipe.
+            let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
+            _ = takeConfiguration(rest, .named)
+        } else if object != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
+            candidates.configurations.add(configuration, file.path, .named)
+            addDocuments(of: rest, log)
+        } else if file.text.contains(ServerReport.kind) || !takeConfiguration(file, .named) {
+            addDocuments(of: file, log)
+        }
+    }
+
+    private mutating func replaceDemand(by path: String, _ log: DiagnosticLog) {
+        // A file that also has other documents stays part of the model.
+        for old in candidates.demands.all where texts.files[old.path]?.text == old.value.text {
+            texts.files[old.path] = nil
+        }
+        candidates.demands = FileCandidates()
+        if let file = texts.source(at: path, isNamed: true, log) { candidates.demands.add(file, file.path, .named) }
+    }
+
+    private mutating func addDocuments(of file: SourceFile, _ log: DiagnosticLog) {
+        if let location = UnrenderedManifests.templateAction(in: file) {
+            log.error(
+                at: location, "a template that is not rendered", "only helm fills in {{ }}",
+                instead: "run helm template NAME CHART | rehearse run -")
+            return
+        }
+        var documents: [YAMLNode] = []
+        do {
+            for part in JoinedFiles.parts(file) { documents += try texts.parse(part) }
+        } catch {
+            // A client's error message or a script also fails to parse as YAML.
+            return refuse(file, log) || takeScript(file) ? () : log.add(error)
+        }
+        if let chart = documents.first(where: { Self.isChart($0, path: file.path) }) {
+            return log.add(UnrenderedManifests.chart(named: file.path, at: chart.location))
+        }
+        let others = takeOwn(documents, of: file, .named)
+        if let unknownDocument = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
+            let kind = unknownDocument["kind"] ?? unknownDocument
+            return log.error(
+                at: kind.location, "\(kind.displayName) as kind",
+                "a model has an Environment, a Demand, Scenarios and ServerReports",
+                instead: "write one of these; pass an Experiment to rehearse sweep")
+        }
+        let namespace = texts.inputFiles.generatedText(at: file.path)?.namespace
+        let objects = others.filter(Self.isObject).map { $0.placed(inNamespace: namespace) }
+        if !objects.isEmpty {
+            manifests.documents += ListedObject.apart(objects)
+            manifests.exist = true
+        }
+        guard objects.isEmpty, others.count == documents.count, !refuse(file, log), !takeScript(file) else { return }
+        if let compose = documents.first(where: ComposeCluster.isOne) {
+            return log.add(ComposeCluster.refusal(of: compose, at: file.path))
+        }
+        log.error(
+            at: .start(of: file.path), documents.isEmpty ? "an empty file" : "a file of an unknown kind",
+            "a model consists of Kubernetes objects, CLUSTER NODES output, redis.conf, or Rehearse's own files",
+            instead:
+                "pipe one in: redis-cli cluster nodes | rehearse run -, or "
+                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -o yaml | rehearse run -"
+                + (documents.first?.entries == nil ? "" : "; for Helm values, write --chart PATH -f FILE"))
+    }
+
+    /// Chart.yaml, or the values beside it.
+    private static func isChart(_ document: YAMLNode, path: String) -> Bool {
+        guard document["kind"] == nil else { return false }
+        if document["apiVersion"] != nil { return document["name"]?.text != nil && document["version"] != nil }
+        let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
+        return PathText.name(of: path).hasPrefix("values") && SourceFile.exists(folder + "Chart.yaml")
+    }
+
+    /// Takes a script or README with the command that created the cluster, which gives the roles.
+    private mutating func takeScript(_ file: SourceFile) -> Bool {
+        guard ["--cluster create", "redis-trib.rb create"].contains(where: file.text.contains) else { return false }
+        let location = InputLocation.start(of: file.path)
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
+        func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
+            YAMLNode(
+                content: .mapping(entries.map { .init(key: $0.0, keyLocation: location, value: $0.1) }),
+                location: location)
+        }
+        // Treat it as a ConfigMap script that is run by hand.
+        let name = PathText.name(of: file.path)
+        manifests.documents.append(
+            mapping([
+                ("apiVersion", text("v1")), ("kind", text("ConfigMap")),
+                ("metadata", mapping([("name", text("named-scripts"))])),
+                ("data", mapping([(name, text(Self.commands(in: file)))])),
+            ]))
+        return true
+    }
+
+    /// Extracts the lines of the command from a page of text.
+    private static func commands(in file: SourceFile) -> String {
+        guard !file.text.hasPrefix("#!"), !file.path.hasSuffix(".sh") else { return file.text }
+        var lines: [Substring] = []
+        var isContinued = false
+        for line in file.lines {
+            let begins = line.contains("--cluster create") || line.contains("redis-trib.rb create")
+            guard begins || isContinued else { continue }
+            let start = ["redis-cli", "valkey-cli", "redis-trib.rb"].compactMap { line.firstRange(of: $0)?.lowerBound }
+                .min()
+            lines.append(begins ? start.map { line[$0...] } ?? line : line)
+            isContinued = line.trimmed.hasSuffix("\\")
+        }
+        return lines.joined(separator: "\n")
+    }
+
+    /// Whether the file holds a client's error message, which is then logged.
+    private func refuse(_ file: SourceFile, _ log: DiagnosticLog) -> Bool {
+        guard let refusal = CapturedClientError(file.text) else { return false }
+        log.error(at: .start(of: file.path), refusal.what, refusal.why, instead: refusal.instead)
+        return true
+    }
+}

@@ -1,0 +1,155 @@
+import Foundation
+import InputFields
+import RedisText
+import SavedText
+
+/// The first stage of reading files: all files of the input, sorted by kind. Nothing is chosen or interpreted yet.
+/// Only its initialisers change it, through the extensions in this folder.
+struct FoundFiles {
+    static let fileLimit: Int = 2000
+
+    /// The Kubernetes objects, and the files that generate or change them.
+    struct ManifestFiles {
+        /// Where the manifests are: kubernetes/, or the model's directory itself.
+        var root: String
+        /// The model runs on Kubernetes, even if none of its manifests could be read.
+        var exist: Bool = false
+        var documents: [YAMLNode] = []
+        /// Charts, kustomizations and templates that are not rendered.
+        var unrendered: [UnrenderedManifests] = []
+        /// The kustomizations that are named or piped in.
+        var kustomizations: [(node: YAMLNode, path: String)] = []
+        /// The kustomizations in the directory whose manifests are read without rendering.
+        var plainKustomizations: [(node: YAMLNode, path: String)] = []
+    }
+
+    /// The files of which a model has only one. `ChosenFiles` chooses among them.
+    struct Candidates {
+        var environments = FileCandidates<YAMLNode>()
+        var configurations = FileCandidates<SourceFile>()
+        var demands = FileCandidates<SourceFile>()
+        var listings = FileCandidates<SourceFile>()
+        /// Pasted output of CONFIG GET for all directives, converted to redis.conf.
+        var answers = FileCandidates<SourceFile>()
+        var composed: [ComposeCluster] = []
+    }
+
+    var texts: FileTexts
+    var manifests: ManifestFiles
+    var candidates = Candidates()
+    /// Sorted by name.
+    var scenarios: [ScenarioFile] = []
+    /// Pasted output of INFO and CONFIG GET.
+    var reports: [ServerReport] = []
+    /// ServerReport documents that have yet to be read.
+    var reportDocuments: [YAMLNode] = []
+
+    var path: String { texts.root.path }
+
+    /// Starts without a directory. The files have yet to be added.
+    init(of files: [String], in inputFiles: InputFiles) {
+        texts = FileTexts(of: ModelRoot(files: files, in: inputFiles), in: inputFiles)
+        manifests = ManifestFiles(root: ModelInput(files, files: inputFiles).location)
+    }
+
+    init(_ directory: String, in inputFiles: InputFiles, log: DiagnosticLog) {
+        texts = FileTexts(of: ModelRoot(directory: directory), in: inputFiles)
+        manifests = ManifestFiles(root: texts.root.path + "/kubernetes")
+        let emptyEnvironment: String? = readEnvironment(log)
+        let hasManifestFolder: Bool = SourceFile.exists(manifests.root)
+        let spec: YAMLNode? = candidates.environments.winner?.value["spec"]
+        let describesHosts: Bool = ["hosts", "storage", "redisConf"].contains { spec?[$0] != nil }
+        manifests.exist = hasManifestFolder
+        if hasManifestFolder || !describesHosts { readManifests(log) }
+        // An empty file counts as absent if there are manifests: the shell may have just created it for our output.
+        if let emptyEnvironment, !manifests.exist {
+            let document = YAMLNode(content: .mapping([]), location: .start(of: emptyEnvironment))
+            candidates.environments.add(document, emptyEnvironment, .usual)
+        }
+        if hasManifestFolder || describesHosts { readBesideManifests(log) }
+        addConfiguration(at: path + "/redis.conf", log)
+        if let file = Self.demandPath(in: path).flatMap({ texts.source(at: $0, log) }) {
+            candidates.demands.add(file, file.path, .usual)
+        }
+        let used: Set<String> = Set(texts.files.keys).union(PatchIndex.ownFiles.map { "\(path)/\($0)" })
+        texts.unread.removeAll { used.contains($0.first.file ?? "") }
+        listScenarios(log)
+    }
+
+    /// The workload file of a model's directory; nil if it has none.
+    static func demandPath(in directory: String) -> String? {
+        ["demand.yaml", "demand.yml", "demand.json"].map { "\(directory)/\($0)" }.first { SourceFile.exists($0) }
+    }
+
+    static let environmentNames = ["environment.yaml", "environment.yml", "environment.json"]
+
+    /// Returns the path of the environment file if it is empty; otherwise nil.
+    private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
+        let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        let present = Self.environmentNames.flatMap { name in there.filter { $0.lowercased() == name }.sorted() }.map {
+            "\(path)/\($0)"
+        }
+        guard let first = present.first else { return nil }
+        if present.count > 1 {
+            log.error(
+                at: .start(of: present[1]), "a second environment", "\(first) already exists",
+                instead: "keep one of them")
+        }
+        let documents = texts.documents(at: first, log)
+        if documents.count > 1 {
+            log.error(
+                at: documents[1].location, "a second document", "an environment is one document",
+                instead: "merge it into the first")
+        }
+        if let document = documents.first { candidates.environments.add(document, first, .usual) }
+        return documents.isEmpty && log.errors.isEmpty ? first : nil
+    }
+
+    private mutating func listScenarios(_ log: DiagnosticLog) {
+        let directory = path + "/scenarios"
+        for name in names(in: directory, log) ?? [] {
+            guard PathText.isYAML(name), let dot = name.lastIndex(of: ".") else {
+                texts.unread.append(
+                    IgnoredField(path: "file scenarios/\(name)", count: 1, first: .start(of: "\(directory)/\(name)")))
+                continue
+            }
+            guard texts.fitsLimits(for: SourceFile.size(of: "\(directory)/\(name)"), at: "\(directory)/\(name)", log)
+            else {
+                return
+            }
+            let scenario = String(name[..<dot])
+            if let twin = scenarios.first(where: { $0.name == scenario }) {
+                log.error(
+                    at: .start(of: "\(directory)/\(name)"), "a second scenario \(YAMLNode.shortened(scenario))",
+                    "\(twin.path) already has that name", instead: "rename one of the two files")
+            }
+            scenarios.append(ScenarioFile(name: scenario, path: "\(directory)/\(name)"))
+        }
+        scenarios.sort { $0.name < $1.name }
+    }
+
+    /// The visible names in a directory, sorted; nil if there is none.
+    private func names(in directory: String, _ log: DiagnosticLog) -> [String]? {
+        guard SourceFile.exists(directory) else { return nil }
+        guard let found = try? FileManager.default.contentsOfDirectory(atPath: directory) else {
+            log.error(
+                at: .start(of: directory), "can't be listed", "it is not a directory, or not readable",
+                instead: "make it a readable directory")
+            return nil
+        }
+        let visible = found.filter { !$0.hasPrefix(".") }.sorted()
+        guard visible.count <= Self.fileLimit else {
+            log.error(
+                at: .start(of: directory), "\(visible.count) files", "at most \(Self.fileLimit) are read",
+                instead: "put the objects into fewer files")
+            return nil
+        }
+        return visible
+    }
+
+    /// Adds the file with the conventional name, if it exists.
+    mutating func addConfiguration(at file: String, _ log: DiagnosticLog) {
+        guard SourceFile.exists(file), let source = texts.source(at: file, log) else { return }
+        candidates.configurations.add(source, file, .usual)
+    }
+}

@@ -1,0 +1,106 @@
+import Foundation
+package import SavedText
+import YAML
+
+/// A source of manifests that must be rendered first: a Helm chart, a kustomization, a template.
+package struct UnrenderedManifests {
+    /// Its display name: `Helm chart kubernetes/redis`.
+    package var name: String
+    /// A diagnostic that names the command to render it. It is an error if no other file has the servers.
+    package var refusal: Diagnostic
+
+    /// - Parameters:
+    ///   - folder: the chart's folder.
+    ///   - chart: the contents of Chart.yaml.
+    ///   - tree: the manifests' file tree.
+    static func chart(in folder: String, _ chart: YAMLNode?, _ tree: FileTree) -> UnrenderedManifests {
+        let directory = tree.path(folder)
+        let path = ShellArgument.quoted(directory)
+        let lacksDependencies =
+            chart?["dependencies"]?.elements?.isEmpty == false && !SourceFile.exists(directory + "/charts")
+        let buildCommand = lacksDependencies ? "helm dependency build \(path) && " : ""
+        return UnrenderedManifests(
+            name: "Helm chart \(directory)",
+            refusal: Diagnostic(
+                at: .start(of: directory + "/Chart.yaml"), "a Helm chart that is not rendered",
+                "its templates need its values to become manifests",
+                instead: "run \(buildCommand)rehearse --chart \(path) -f VALUES.yaml; for an installed release, "
+                    + "helm get manifest RELEASE prints the manifests"))
+    }
+
+    /// - Parameter folders: the folders whose kustomizations no other one includes. The first is rendered.
+    static func kustomization(_ file: String, in folders: [String], _ tree: FileTree) -> UnrenderedManifests {
+        let name = folders[0].split(separator: "/").last.map(String.init) ?? "kustomized"
+        let target = ShellArgument.quoted(unusedFileName(releaseName(name), tree))
+        let others = folders.dropFirst().map { ShellArgument.quoted(tree.path($0)) }
+        return UnrenderedManifests(
+            name: "kustomization \(tree.path(folders[0]))",
+            refusal: Diagnostic(
+                at: .start(of: tree.path(file)), "a kustomization that is not rendered",
+                "it modifies the manifests that it lists",
+                instead: "run kubectl kustomize \(ShellArgument.quoted(tree.path(folders[0]))) > \(target)"
+                    + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever is deployed)")))
+    }
+
+    static func template(at location: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
+        UnrenderedManifests(
+            name: "template \(tree.path(file))",
+            refusal: Diagnostic(
+                at: location, "a template that is not rendered", "only helm fills in {{ }}",
+                instead:
+                    "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), "
+                    + "with the "
+                    + "directory of its chart as CHART"
+            ))
+    }
+
+    /// A chart whose file is named on the command line or piped in.
+    static func chart(named path: String, at location: InputLocation) -> Diagnostic {
+        let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
+        let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
+        return Diagnostic(
+            at: location, "a Helm chart that is not rendered",
+            "its templates need its values to become manifests",
+            instead: "run rehearse --chart \(target) -f VALUES.yaml")
+    }
+
+    /// An OpenShift template, whose parameters are not filled in yet.
+    static func openShift(_ template: YAMLNode, at path: String) -> UnrenderedManifests {
+        let file = path == SourceFile.standardInput ? "FILE" : ShellArgument.quoted(path)
+        return UnrenderedManifests(
+            name: "OpenShift template \(path)",
+            refusal: Diagnostic(
+                at: template.location, "an OpenShift Template that is not processed",
+                "its objects are created when its parameters are filled in",
+                instead: "run oc process --local -f \(file) -o yaml | rehearse run -, with -p NAME=VALUE for parameters"
+            ))
+    }
+
+    /// The first action of a Helm template in a text; nil if there is none.
+    static func templateAction(in file: SourceFile) -> InputLocation? {
+        let markers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
+        guard TextBytes.has("{{", in: file.text), markers.contains(where: file.text.contains) else { return nil }
+        for (index, line) in file.lines.enumerated() {
+            guard let start = line.firstRange(of: "{{"), markers.contains(where: line[start.upperBound...].contains)
+            else {
+                continue
+            }
+            let column = line[..<start.lowerBound].unicodeScalars.count + 1
+            return .file(file.path, line: index + 1, column: column)
+        }
+        return nil
+    }
+
+    /// Converts a text to a valid Helm release name: lowercase letters, digits and hyphens.
+    private static func releaseName(_ text: String) -> String {
+        let name = text.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
+        let trimmed = String(name).split(separator: "-").joined(separator: "-").prefix(50)
+        return trimmed.isEmpty ? "redis" : String(trimmed)
+    }
+
+    /// A manifest file name that is not in use yet.
+    private static func unusedFileName(_ name: String, _ tree: FileTree) -> String {
+        let candidates = [name, "\(name)-rendered"] + (2...9).map { "\(name)-rendered-\($0)" }
+        return tree.path((candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) } ?? name) + ".yaml")
+    }
+}

@@ -1,0 +1,270 @@
+import InputFields
+import Kubernetes
+import Manifests
+import Runbook
+package import SavedText
+package import SystemModel
+
+/// The effects of a patch's commands that no manifest shows: workers, placement, roles and running settings.
+package struct PatchOutcome: Sendable {
+    /// A new worker, as a copy of an existing one.
+    private struct Worker {
+        var name: String
+        var like: String
+        /// The labels that differ from those of the existing worker.
+        var labels: [Fragment.Entry]
+    }
+
+    private struct Server {
+        var name: String
+        var worker: String?
+        /// Nil for a master.
+        var master: String?
+        /// The server is new, or the commands make it healthy.
+        var isRepaired: Bool
+    }
+
+    /// The cluster that the patch was made for. The namespace is nil if the input did not state it.
+    private var original: (servers: [String], namespace: String?) = ([], nil)
+    private var workers: [Worker] = []
+    private var uncordoned: [String] = []
+    private var restarted: [String] = []
+    private var growth = ClusterGrowth()
+    /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
+    private var servers: [Server] = []
+    /// In the syntax of `--set`.
+    package private(set) var settings: [String] = []
+    /// The pods that a paused rollout had left get the current template.
+    private var updatedPods: [String] = []
+    /// `apply` chooses the roles, because the input does not show them.
+    private var choosesRoles: Bool = false
+    private var location = InputLocation.option("--patch")
+
+    /// - Parameter after: nil if its placement is only an example.
+    package init(from before: SystemModel, in namespace: String?, to after: SystemModel?, settings: [String]) {
+        let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
+        original = (servers: names, namespace: namespace)
+        self.settings = settings
+        guard let after else { return }
+        growth = ClusterGrowth(from: before, to: after)
+        choosesRoles = after.evidence.hasChosenRoles
+        if after.outdatedPods.isEmpty { updatedPods = before.outdatedPods.keys.sorted() }
+        let old = before.nodes
+        for node in after.nodes {
+            if let known = old.first(where: { $0.name == node.name }) {
+                if known.unschedulable, !node.unschedulable { uncordoned.append(node.name) }
+                if !known.ready, node.ready { restarted.append(node.name) }
+                continue
+            }
+            let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
+                let labels = node.labels.entries.filter { other.labels[$0.key] != $0.value }
+                return Worker(
+                    name: node.name, like: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
+            }
+            workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
+        }
+        guard before.workers != nil, let placement = after.workers else { return }
+        servers = (0..<after.shape.nodes).map { server in
+            let name = after.name(ofProcess: server)
+            let isRepaired =
+                names.firstIndex(of: name).map { before.needsRepair($0) && !after.needsRepair(server) } ?? true
+            return Server(
+                name: name, worker: placement[server],
+                master: after.shape.master(of: server).map(after.name(ofProcess:)),
+                isRepaired: isRepaired)
+        }
+        let isSame = servers.map(\.name) == names && placement == before.workers && after.shape == before.shape
+        if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
+    }
+
+    /// Only the workers and the settings.
+    var withoutServers: PatchOutcome {
+        var outcome = self
+        outcome.original.servers = []
+        outcome.servers = []
+        outcome.growth = ClusterGrowth()
+        return outcome
+    }
+
+    package var finishesRollout: Bool { !updatedPods.isEmpty }
+
+    package var repairedServers: [String] { servers.filter(\.isRepaired).map(\.name) }
+
+    // MARK: As YAML
+
+    var madeFor: Fragment {
+        var cluster: Fragment = ["servers": .list(original.servers.map(Fragment.string))]
+        cluster[at: ["namespace"]] = original.namespace.map(Fragment.string)
+        return cluster
+    }
+
+    var lists: [(String, [Fragment])] {
+        let newWorkers = workers.map { worker -> Fragment in
+            ["name": .string(worker.name), "like": .string(worker.like), "labels": .map(worker.labels)]
+        }
+        let lines = servers.map { server -> Fragment in
+            var line: Fragment = ["name": .string(server.name)]
+            line[at: ["worker"]] = server.worker.map(Fragment.string)
+            line[at: ["replicaOf"]] = server.master.map(Fragment.string)
+            line[at: ["repaired"]] = server.isRepaired ? .plain("true") : nil
+            return line
+        }
+        return [
+            ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
+            ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
+            ("restartedWorkers", restarted.map(Fragment.string)),
+            ("updatedPods", updatedPods.map(Fragment.string)), ("chosenByApply", choosesRoles ? ["roles"] : []),
+        ] + growth.lists
+    }
+
+    init(_ fields: Fields, _ log: DiagnosticLog) {
+        func list(_ key: String) -> [YAMLNode] { PatchIndex.list(key, in: fields, log) }
+        let cluster = fields.take("madeFor")
+        original = ((cluster?["servers"]?.elements ?? []).compactMap(\.text), cluster?["namespace"]?.text)
+        location = cluster?.location ?? fields.node.location
+        settings = list("settings").compactMap(\.text)
+        growth = ClusterGrowth(list: list)
+        choosesRoles = list("chosenByApply").contains { $0.text == "roles" }
+        updatedPods = list("updatedPods").compactMap(\.text)
+        uncordoned = list("uncordoned").compactMap(\.text)
+        restarted = list("restartedWorkers").compactMap(\.text)
+        workers = list("newWorkers").map { node in
+            let labels = node["labels"].map(Fragment.init)?.entries ?? []
+            return Worker(name: node["name"]?.text ?? "", like: node["like"]?.text ?? "", labels: labels)
+        }
+        servers = list("servers").map { node in
+            Server(
+                name: node["name"]?.text ?? "", worker: node["worker"]?.text, master: node["replicaOf"]?.text,
+                isRepaired: node["repaired"]?.text == "true")
+        }
+    }
+
+    // MARK: In a model
+
+    package func apply(toEnvironment environment: inout YAMLNode) {
+        // New workers are only added to the finished model, which then also gets the final placement.
+        let placement = servers.compactMap { server in
+            server.worker.map { name in
+                Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.like ?? name))
+            }
+        }
+        growth.apply(to: &environment, placement: placement, at: location)
+    }
+
+    /// - Parameter namespace: the servers' namespace, if the input states it.
+    func apply(to model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {
+        if let difference = difference(from: model, in: namespace) {
+            return log.error(at: location, "a patch for another cluster", difference, instead: Self.remedy)
+        }
+        if case .kubernetes(var deployment) = model.deployment {
+            addWorkers(to: &deployment)
+            // The plan asks for a volume for each new pod.
+            let newPods = original.servers.isEmpty ? 0 : model.shape.nodes - original.servers.count
+            if newPods > 0 { deployment.addVolumes(newPods) }
+            model.deployment = .kubernetes(deployment)
+        }
+        if finishesRollout { model.finishRollout() }
+        defer { if choosesRoles { model = model.withSafeRoles } }
+        guard !servers.isEmpty else { return }
+        let known = model.shape.nodes
+        var names = (0..<known).map(model.name(ofProcess:))
+        if case .processes = model.deployment { names += repairedServers.filter { !names.contains($0) } }
+        let masters = servers.filter { $0.master == nil }.map(\.name)
+        let attachments = servers.compactMap { $0.master.flatMap(masters.firstIndex) }
+        let hosts = model.hostNames
+        guard Set(names) == Set(servers.map(\.name)), masters.count == model.shape.masters,
+            masters.count + attachments.count == names.count,
+            servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
+        else {
+            return log.error(
+                at: location, "a patch for other servers or workers", "the input lacks some that the patch lists",
+                instead: Self.remedy)
+        }
+        let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
+        let placement = names.map { byName[$0]?.worker }
+        for (number, name) in names.enumerated() where byName[name]?.isRepaired == true { model.repair(number) }
+        model.setPlacement(names: names, on: placement)
+        model.shape = ClusterShape(masters: masters.count, attachments: attachments)
+        let shards = masters.map { master in
+            ([master] + servers.filter { $0.master == master }.map(\.name)).compactMap(names.firstIndex)
+        }
+        model = model.placed(Situation(workers: placement, shards: shards))
+        if model.evidence.roles.source != .assumed { model.evidence.roles = RoleKnowledge(.stated) }
+        if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
+    }
+
+    private static let remedy = "pass the files that the patch was made for, or make a new patch"
+
+    /// Nil if the model is the cluster that the patch was made for.
+    private func difference(from model: SystemModel, in namespace: String?) -> String? {
+        if let namespace, let own = original.namespace, own != namespace {
+            return PrintableText.line(of: "it was made for namespace \(own), and the servers are in \(namespace)")
+        }
+        let names = Set((0..<model.shape.nodes).map(model.name(ofProcess:)))
+        return original.servers.first { !names.contains($0) }.map {
+            "the input has no server \(PrintableText.line(of: $0))"
+        }
+    }
+
+    private func addWorkers(to deployment: inout KubernetesDeployment) {
+        for worker in workers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
+            guard var node = deployment.objects.nodes.first(where: { $0.name == worker.like }) else { continue }
+            (node.name, node.podCIDR, node.address) = (worker.name, nil, nil)
+            for label in worker.labels { node.labels[label.key] = label.value.text }
+            deployment.objects.nodes.append(node)
+        }
+        for worker in uncordoned { deployment.uncordon(worker) }
+        for worker in restarted { deployment.restart(worker: worker) }
+    }
+}
+
+extension SystemModel {
+    fileprivate var nodes: [KubernetesNode] {
+        if case .kubernetes(let deployment) = deployment { deployment.objects.nodes } else { [] }
+    }
+
+    fileprivate var hostNames: [String] {
+        if case .processes(let processes) = deployment { processes.hosts } else { nodes.map(\.name) }
+    }
+
+    /// The worker or host of each server; nil if the scheduler places the pods.
+    fileprivate var workers: [String?]? {
+        switch deployment {
+        case .processes(let processes): processes.placement.map { processes.hosts[$0] }
+        case .kubernetes(let deployment): deployment.placement
+        }
+    }
+
+    fileprivate func needsRepair(_ server: Int) -> Bool {
+        let record = servers[server]
+        return record.health.value != .ready || record.writeRefusal.value != nil || !record.importsFrom.value.isEmpty
+            || impairedReplicas[server] != nil
+    }
+
+    fileprivate mutating func repair(_ server: Int) {
+        var record = ServerRecord()
+        record.health = Fact(.ready, .option)
+        record.configuration = servers[min(server, shape.masters - 1)].configuration
+        record.directives = servers[server].directives.filter { $0.key != "cluster-replica-no-failover" }
+        servers[server] = record
+    }
+
+    /// Makes room for servers that the input does not have.
+    fileprivate mutating func setPlacement(names: [String], on placement: [String?]) {
+        if initialState.nodeIDs?.count != names.count { initialState.nodeIDs = nil }
+        if initialState.addresses?.count != names.count { initialState.addresses = nil }
+        if initialState.endpoints?.count != names.count { initialState.endpoints = nil }
+        switch deployment {
+        case .processes(var processes):
+            processes.names = names
+            processes.placement = placement.map { $0.flatMap(processes.hosts.firstIndex) ?? 0 }
+            deployment = .processes(processes)
+        case .kubernetes(var kubernetes):
+            let existing = Set(kubernetes.objects.pods.map(\.name))
+            let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
+            for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: placement) }
+            kubernetes.placement = placement
+            deployment = .kubernetes(kubernetes)
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package import InputFields
+package import Kubernetes
+package import Manifests
+import SavedText
+package import SystemModel
+
+/// The NetworkPolicies of the servers' namespace. A pod that some policy selects for a direction has only the traffic
+/// that one of these policies allows.
+package struct NetworkPolicies {
+    package enum Direction: String, CaseIterable {
+        case ingress, egress
+
+        /// The key of a rule's peers.
+        var peers: String { self == .ingress ? "from" : "to" }
+    }
+
+    /// The worst first.
+    enum Answer: Comparable { case closed, unknown, open }
+
+    private let policies: [ListedObject]
+    private let deployment: KubernetesDeployment
+    private let namespace: String
+
+    /// - Parameter other: the namespace of a client, in place of the servers'.
+    package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, in other: String? = nil) {
+        let own = deployment.roster.namespace
+        policies = objects.filter { Self.isOne($0) && $0.key.namespace ?? own == other ?? own }
+        (self.deployment, namespace) = (deployment, other ?? own)
+    }
+
+    /// Calico and Antrea have other objects of the same kind.
+    static func isOne(_ object: ListedObject) -> Bool {
+        let group = object.node["apiVersion"]?.text?.prefix { $0 != "/" } ?? "networking.k8s.io"
+        return object.key.kind == "NetworkPolicy" && ["networking.k8s.io", "extensions"].contains(group)
+    }
+
+    // MARK: Questions
+
+    /// Findings about the ports between the servers, and about DNS if they need it.
+    package func notes(_ access: ServerAccess, isReplicated: Bool) -> Notes {
+        var notes = Notes()
+        guard !policies.isEmpty else { return notes }
+        let servers = distinctServers
+        var links: [(port: Int?, name: String, defect: Defect)] = [(access.busPort, "the cluster bus", .closedPort)]
+        if isReplicated { links.append((access.replicationPort, "replication", .refusedReplicas)) }
+        for (port, name, defect) in links {
+            for direction in Direction.allCases {
+                let answers = servers.flatMap { pod in
+                    servers.map {
+                        (pod: pod, answer: answer(direction, of: pod, peer: $0, port: access.knowsPorts ? port : nil))
+                    }
+                }
+                guard let worst = answers.min(by: { $0.answer < $1.answer }), worst.answer != .open,
+                    let policy = isolating(worst.pod, direction).first
+                else { continue }
+                let traffic = "\(direction.rawValue) between the servers\(port.map { " on port \($0)" } ?? "")"
+                guard answers.allSatisfy({ $0.answer == .closed }) else {
+                    notes.doubt(
+                        policy.key.reference, "NetworkPolicy \(policy.key.name) may not allow \(traffic)",
+                        of: policy.key.reference, at: policy.node.location,
+                        settledBy: policy.isLive ? .replicasInSync : nil)
+                    continue
+                }
+                notes.findings.append(
+                    Finding(
+                        .closedPort, .problem, policy.key.reference,
+                        "it blocks \(name): no NetworkPolicy allows \(traffic)",
+                        advice: "allow \(traffic) in a NetworkPolicy", causing: defect))
+            }
+        }
+        if deployment.clusterOperator != nil, let port = access.clusterClientPort,
+            let pod = servers.first(where: { !crossesNamespace(.ingress, $0, port: port, over: "TCP") }),
+            let policy = isolating(pod, .ingress).first
+        {
+            notes.doubt(
+                policy.key.reference, "NetworkPolicy \(policy.key.name) may keep the operator from the servers",
+                of: policy.key.reference, at: policy.node.location)
+        }
+        let announcesNames = deployment.announced.contains { if case .podName = $0 { true } else { false } }
+        if announcesNames || deployment.hasRejoinHook || deployment.peerLookup != nil, let policy = blockingDNS {
+            notes.doubt(
+                policy.key.reference, "the servers need DNS, and NetworkPolicy \(policy.key.name) does not allow it",
+                of: policy.key.reference, at: policy.node.location, affecting: announcesNames ? .everything : .restarts)
+        }
+        return notes
+    }
+
+    /// A policy that keeps the servers from DNS.
+    package var blockingDNS: ListedObject? {
+        guard !policies.isEmpty else { return nil }
+        return distinctServers.first { !crossesNamespace(.egress, $0, port: 53, over: "UDP") }.flatMap {
+            isolating($0, .egress).first
+        }
+    }
+
+    /// The directions in which the failback job's pod may be blocked. It also needs the API server.
+    package func obstacles(toJob job: Labels, port: Int) -> [Direction] {
+        guard !policies.isEmpty else { return [] }
+        let servers = distinctServers
+        let enters = servers.allSatisfy { answer(.ingress, of: $0, peer: job, port: port) == .open }
+        let leaves =
+            servers.allSatisfy { answer(.egress, of: job, peer: $0, port: port) == .open }
+            && [443, 6443].allSatisfy { crossesNamespace(.egress, job, port: $0, over: "TCP") }
+        return (enters ? [] : [.ingress]) + (leaves ? [] : [.egress])
+    }
+
+    /// Whether a client's pod reaches every server.
+    ///
+    /// - Parameter home: the policies of the client's namespace.
+    func route(from client: Labels, under home: NetworkPolicies, port: Int?, needsDNS: Bool) -> AccessResult {
+        let servers = deployment.serverLabels
+        let resolves = !needsDNS || home.crossesNamespace(.egress, client, port: 53, over: "UDP")
+        let answers: [(traffic: String, answers: [Answer])] = [
+            (
+                "ingress from its pod to the servers",
+                servers.map { answer(.ingress, of: $0, peer: client, in: home.namespace, port: port) }
+            ),
+            (
+                "egress from its pod to the servers",
+                servers.map { home.answer(.egress, of: client, peer: $0, in: namespace, port: port) }
+            ),
+            ("its pod to use DNS", [resolves ? .open : .unknown]),
+        ]
+        return .all(
+            answers.map { traffic, answers in
+                switch answers.min() ?? .open {
+                case .open: .works
+                case .unknown: .unknown("the NetworkPolicies may not allow \(traffic)")
+                case .closed:
+                    .fails("no NetworkPolicy allows \(traffic)", advice: "allow \(traffic) in a NetworkPolicy")
+                }
+            })
+    }
+
+    /// The servers' labels, without those that no policy mentions and without repetitions.
+    private var distinctServers: [Labels] {
+        func words(_ node: YAMLNode) -> [String] {
+            node.text.map { [$0] } ?? node.elements?.flatMap(words)
+                ?? (node.entries ?? []).flatMap { [$0.key] + words($0.value) }
+        }
+        let mentioned = Set(policies.compactMap { $0.node["spec"] }.flatMap(words))
+        return deployment.serverLabels.reduce(into: []) { distinct, all in
+            let labels = Labels(all.entries.filter { mentioned.contains($0.key) }.map { ($0.key, $0.value) })
+            if !distinct.contains(labels) { distinct.append(labels) }
+        }
+    }
+
+    // MARK: Rules
+
+    private func isolating(_ pod: Labels, _ direction: Direction) -> [ListedObject] {
+        policies.filter { policy in
+            let spec = policy.node["spec"]
+            var types = spec?["policyTypes"]?.elements?.compactMap { $0.text?.lowercased() } ?? []
+            if types.isEmpty { types = ["ingress"] + (spec?["egress"]?.elements?.isEmpty == false ? ["egress"] : []) }
+            return types.contains(direction.rawValue)
+                && spec?["podSelector"].map { LabelSelector($0).matches(pod) } ?? true
+        }
+    }
+
+    /// Nil if no policy isolates the pod.
+    private func rules(_ direction: Direction, of pod: Labels) -> [YAMLNode]? {
+        let own = isolating(pod, direction)
+        return own.isEmpty ? nil : own.flatMap { $0.node["spec"]?[direction.rawValue]?.elements ?? [] }
+    }
+
+    private func answer(_ direction: Direction, of pod: Labels, peer: Labels, in other: String? = nil, port: Int?)
+        -> Answer
+    {
+        guard let rules = rules(direction, of: pod) else { return .open }
+        return rules.map { rule in
+            let peers = rule[direction.peers]?.elements ?? []
+            return min(
+                admits(port, over: "TCP", rule), peers.map { admits(peer, in: other ?? namespace, $0) }.max() ?? .open)
+        }.max() ?? .closed
+    }
+
+    private func crossesNamespace(_ direction: Direction, _ pod: Labels, port: Int, over transport: String) -> Bool {
+        rules(direction, of: pod)?.contains { rule in
+            let peers = rule[direction.peers]?.elements ?? []
+            return admits(port, over: transport, rule) == .open
+                && (peers.isEmpty || peers.contains { $0["namespaceSelector"] != nil || $0["ipBlock"] != nil })
+        } ?? true
+    }
+
+    private func admits(_ port: Int?, over transport: String, _ rule: YAMLNode) -> Answer {
+        (rule["ports"]?.elements ?? []).map { entry -> Answer in
+            guard entry["protocol"]?.text ?? "TCP" == transport else { return .closed }
+            guard let text = entry["port"]?.text else { return .open }
+            guard let port else { return .unknown }
+            let named = text == "dns" ? 53 : deployment.containers[0].ports.first { $0.name == text }?.containerPort
+            guard let first = Int(text) ?? named else { return .closed }
+            return first <= port && port <= entry["endPort"]?.text.flatMap { Int($0) } ?? first ? .open : .closed
+        }.max() ?? .open
+    }
+
+    private func admits(_ pod: Labels, in name: String, _ peer: YAMLNode) -> Answer {
+        // Network plugins differ in whether an ipBlock matches pods.
+        if peer["ipBlock"] != nil { return .unknown }
+        guard peer["podSelector"].map({ LabelSelector($0).matches(pod) }) ?? true else { return .closed }
+        guard let selector = peer["namespaceSelector"].map({ LabelSelector($0) }) else {
+            return name == self.namespace ? .open : .closed
+        }
+        let nameKey = "kubernetes.io/metadata.name"
+        let namespace = deployment.objects.namespaces.first { $0.name == name }
+        let keys = selector.matchLabels.entries.map(\.key) + selector.matchExpressions.map(\.key)
+        guard namespace != nil || keys.allSatisfy({ $0 == nameKey }) else { return .unknown }
+        return selector.matches((namespace?.labels ?? [:]).merging([nameKey: name])) ? .open : .closed
+    }
+}

@@ -1,0 +1,103 @@
+import ContainerScripts
+package import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import RedisText
+import SavedText
+package import SystemModel
+
+extension PodConfigurationReader {
+    package var access: ServerAccess { ServerAccess(conf, aclFile: aclLines, credential: credential) }
+
+    /// The lines of the ACL file, in the representation of `ShellText`; nil if the input does not show all of them.
+    var aclLines: [String]? { conf.settings["aclfile"].flatMap { lines(ofFile: $0.value) } }
+
+    /// A mounted file, or one that the scripts write.
+    func lines(ofFile path: String) -> [String]? {
+        func mounted(_ path: String, _ container: Container) -> [String]? {
+            choice.configuration(at: path, in: container, of: set)?.node?.text.map {
+                SourceFile.lines(of: $0).map(String.init)
+            }
+        }
+        guard let file = start.writtenFile(path) else { return mounted(path, container)?.map(ShellText.literal) }
+        guard file.unsupportedEdits.isEmpty, !file.isConditional else { return nil }
+        var lines = file.lines
+        if let original = file.original {
+            guard let first = mounted(original.path, original.container) else { return nil }
+            lines = original.edits.applied(to: first).compactMap(\.self) + lines
+        }
+        return lines.map { $0.isKnown ? ShellText.literal($0.text) : $0.text }
+    }
+
+    /// valkey-operator writes the ACL file, with users for replicas and for its own probes.
+    var hasManagedUsers: Bool {
+        variables["VALKEY_USER"] == "_operator" && conf.settings["primaryuser"]?.value == "_replication"
+            || operatorKind == .valkeyCluster
+    }
+
+    var operatorKind: OperatorResource.Kind? {
+        let owners = choice.manifests.source("StatefulSet", set.namespace, set.name)?.node["metadata"]?[
+            "ownerReferences"]
+        return owners?.elements?.lazy.compactMap(OperatorResource.Kind.init(groupOf:)).first
+    }
+
+    var hasOfficialImage: Bool { container.hasOfficialImage }
+
+    /// The source of a password that no visible configuration uses, and that the entrypoint of an unofficial image may.
+    var entrypointPassword: String? {
+        let runsEntrypoint = container.command.isEmpty || container.words.contains { $0.contains("entrypoint") }
+        guard runsEntrypoint, start.unseen == nil, !hasOfficialImage, access.isOpen == true else { return nil }
+        return LoginReader.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
+            ?? (probeLogins.isEmpty ? nil : "the password of the probes")
+    }
+
+    /// Whether these servers start, and can reach and replicate those of all sets.
+    package func linkNotes(
+        among all: [PodConfigurationReader], announcing address: AnnouncedAddress, isReplicated: Bool
+    )
+        -> Notes
+    {
+        guard set.replicas > 0 else { return Notes() }
+        let isComplete = all.allSatisfy(\.showsAllSettings)
+        var links = ServerLinks(access: access, object: set.reference, location: location, isComplete: isComplete)
+        links.hasManagedLogin = hasManagedUsers
+        switch address {
+        case .podAddress, .podName: links.isDirect = true
+        case .workerAddress, .fixed: break
+        }
+        // Each pair of StatefulSets is checked, so the cost grows with the square of their number.
+        let maxSets = 32
+        let masters = isReplicated ? [self] + (all.count > 1 ? all.prefix(maxSets) : []) : []
+        var notes = links.notes(replicating: masters.map(\.access))
+        if all.count > maxSets, isReplicated, !hasManagedUsers, access.isOpen != true {
+            notes.doubt(
+                "replication", "logins are only checked against the first \(maxSets) StatefulSets", of: set.reference,
+                at: location, settledBy: .replicasInSync)
+        }
+        if let name = entrypointPassword, isReplicated {
+            notes.doubt(
+                "replication", "the image's entrypoint may set requirepass from \(name), and may not set masterauth",
+                of: set.reference, at: commandLocation, settledBy: .replicasInSync)
+        }
+        return notes
+    }
+
+    /// Traces a probe's or a hook's command in the server's container.
+    func trace(_ command: [String], in other: Container? = nil) -> CommandTrace {
+        let (container, own) = (other ?? container, other.map { choice.variables(of: $0, set.namespace) } ?? variables)
+        return choice.directory.traces.trace(command, image: container.image, variables: own) {
+            choice.script(at: $0, in: container, of: set)
+        }
+    }
+
+    /// Whether the server answers a call of a probe or a hook.
+    func answer(to call: ClientCall, password: String?) -> (connection: AccessResult, reply: AccessResult) {
+        let access = access
+        if hasManagedUsers { return (.works, .all(call.commandNames.map(access.availability))) }
+        let (connection, reply) = (access.connection(of: call), access.reply(to: call, password: password))
+        guard showsAllSettings else { return (connection.doubted, reply.doubted) }
+        // A Secret in envFrom may set REDISCLI_AUTH.
+        return (connection, password == nil && !variables.isComplete ? reply.doubted : reply)
+    }
+}

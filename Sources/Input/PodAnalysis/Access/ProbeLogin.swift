@@ -1,0 +1,71 @@
+import ContainerScripts
+import ModelSources
+import SavedText
+
+/// A login by a probe of the server's container. It shows that the servers have a password, even if no file does.
+struct ProbeLogin {
+    /// Nil for the default user.
+    let user: String?
+    /// In the representation of `ShellText`; nil if the command does not show it.
+    let password: String?
+
+    /// Nil if the command does not log in.
+    init?(_ command: ShellRun.Command, _ variables: ContainerVariables) {
+        let call = command.clientCall
+        guard call != nil || !command.isIgnorable else { return nil }
+        let input = ShellText.split(command.input ?? "", at: "\r\n").map { ShellText.split($0) }
+        let auth = (call?.orders ?? input).lazy.compactMap(Self.credentials).first
+        let name = call?.user ?? auth?.dropLast().first
+        user = name == "default" ? nil : name
+        password = command.password ?? auth?.last ?? Self.option(in: command.words, isClient: call != nil)
+        if let password {
+            guard Self.mayBeSet(password, variables) else { return nil }
+        } else {
+            let hidesLogin = command.words.contains { word in
+                word.hasPrefix("$") && ["auth", "pass"].contains(where: word.lowercased().contains)
+                    && Self.mayBeSet(word, variables)
+            }
+            guard call?.asksForPassword == true || call?.hasUnknownURI == true || call != nil && hidesLogin else {
+                return nil
+            }
+        }
+    }
+
+    /// The arguments of `AUTH`, which may also be an option of `HELLO`.
+    private static func credentials(in order: [String]) -> [String]? {
+        order.firstIndex { $0.lowercased() == "auth" }.map { Array(order[($0 + 1)...].prefix(2)) }
+    }
+
+    /// Spellings that only other clients and wrappers of redis-cli accept.
+    private static func option(in words: [String], isClient: Bool) -> String? {
+        for (index, word) in words.enumerated() {
+            if isClient, word.hasPrefix("-a"), word.count > 2 { return String(word.dropFirst(2).trimmingPrefix("=")) }
+            let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
+            let isShort = word == "-a" && words[0].contains("cli") && !isClient
+            guard isShort || ["--pass", "--password", "--auth"].contains(parts.first) else { continue }
+            return parts.dropFirst().first ?? words.dropFirst(index + 1).first
+        }
+        return nil
+    }
+
+    /// Charts pass a variable whether or not a password is set.
+    private static func mayBeSet(_ text: String, _ variables: ContainerVariables) -> Bool {
+        guard let dollar = text.lastIndex(of: "$") else { return !text.isEmpty }
+        let name = ShellText.name(in: ShellText.plain(String(text[dollar...])))
+        let isCommand = text[dollar...].hasPrefix("$(") && !text[dollar...].hasPrefix("$(\(name))")
+        return isCommand || !variables.isComplete || variables.isSet(name) || variables.isSet("\(name)_FILE")
+    }
+}
+
+extension PodConfigurationReader {
+    /// The logins of the probes, except those as ACL users that the configuration defines.
+    var probeLogins: [ProbeLogin] {
+        let node = choice.node(of: container, in: self.set)
+        let commands = ["livenessProbe", "readinessProbe", "startupProbe"].flatMap { name in
+            node?[name]?["exec"]?["command"]?.elements.map { trace($0.compactMap(\.text)).commands } ?? []
+        }
+        return commands.compactMap { ProbeLogin($0, variables) }.filter { login in
+            login.user.map { access.users?[$0] == nil } ?? true
+        }
+    }
+}

@@ -1,0 +1,58 @@
+import ContainerScripts
+package import InputFields
+import RedisCluster
+package import RedisText
+import SavedText
+
+/// Finds the directives that are neither modelled nor known to be harmless.
+package struct DirectiveAccount {
+    package let conf: RedisConfReader
+    package let object: String
+
+    package init(conf: RedisConfReader, object: String) {
+        self.conf = conf
+        self.object = object
+    }
+
+    /// Commands that servers send to each other or write into the AOF, and that clients need to find a master.
+    /// `ServerLinks` judges those of the replication handshake.
+    private static let neededCommands: Set<String> = [
+        "cluster", "select", "multi", "exec", "del", "unlink", "set", "pexpireat", "asking",
+    ]
+
+    package var notes: Notes {
+        var notes = Notes()
+        let lines = conf.settings.lines
+        let last = Dictionary(lines.enumerated().map { ($1.name, $0) }) { $1 }
+        for (index, line) in lines.enumerated() {
+            // A server checks every line as it starts, and then uses the last value of most directives.
+            let applies = last[line.name] == index || ["loadmodule", "rename-command"].contains(line.name)
+            if let reason = refusal(of: line) {
+                notes.doubt("directive/\(line.name)", reason, of: object, at: line.location)
+            } else if applies, let risk = risk(of: line) {
+                notes.doubt("directive/\(line.name)", risk, of: object, at: line.location)
+            }
+        }
+        return notes
+    }
+
+    private func refusal(of line: ServerSettings.Line) -> String? {
+        conf.refusedValues.contains { $0 == (line.name, line.location) }
+            ? "the servers may refuse this value of \(line.name)" : nil
+    }
+
+    private func risk(of line: ServerSettings.Line) -> String? {
+        switch DirectiveClass(line.name) {
+        case nil: return "the directive \(YAMLNode.shortened(line.name)) is not known"
+        case .harmlessIf(let values, let risk)?:
+            let value = RedisDirective.named(line.name)?.accepted(line.value, by: conf.engine) ?? line.value
+            return values.include(value) ? nil : "this value of \(line.name) is not modelled (\(risk))"
+        case .modelled? where line.name == "rename-command":
+            let name = line.arguments.first?.lowercased() ?? ""
+            let isNeeded = Self.neededCommands.contains(name) || !ShellText.isKnown(name)
+            return isNeeded
+                ? "servers or clients may need the renamed command \(YAMLNode.shortened(name.uppercased()))" : nil
+        case .modelled?, .harmless?: return nil
+        }
+    }
+}

@@ -1,0 +1,174 @@
+import ContainerScripts
+package import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import RedisText
+import Runbook
+import SavedText
+import SystemModel
+
+/// Finds the parts of the servers' pods that are not understood: sidecars, the postStart hook, and commands that the
+/// start script sends.
+package struct PodAccount {
+    package private(set) var notes = Notes()
+    private let pods: PodConfigurationReader
+
+    /// Parts of the names of images that can't affect the servers, with the reason.
+    static let harmlessImages: [(names: [String], reason: String)] = [
+        (["exporter", "telegraf", "metricbeat", "opentelemetry-collector"], "it only reads statistics"),
+        (["fluent-bit", "fluentd", "filebeat", "promtail", "vector", "logrotate"], "it only handles logs"),
+        (["kube-rbac-proxy"], "it only serves metrics"), (["pause"], "it does nothing"),
+    ]
+
+    /// The labels and annotations with which a webhook adds a proxy to each pod.
+    private static let injections = [
+        "sidecar.istio.io/inject", "istio-injection", "istio.io/rev", "istio.io/dataplane-mode", "linkerd.io/inject",
+        "consul.hashicorp.com/connect-inject", "kuma.io/sidecar-injection",
+    ]
+
+    /// Commands that form a cluster, and do nothing to one that exists.
+    private static let formingCommands: Set<String> = [
+        "cluster|meet", "cluster|addslots", "cluster|addslotsrange", "cluster|set-config-epoch", "cluster|replicate",
+    ]
+
+    package init(_ pods: PodConfigurationReader) {
+        self.pods = pods
+        guard pods.set.replicas > 0 else { return }
+        notes = DirectiveAccount(conf: pods.conf, object: object).notes
+        notes.findings += [pods.unexpandedPassword].compactMap(\.self)
+        readBind()
+        readInitContainers()
+        readSidecars()
+        readInjection()
+        readPostStart()
+        if let call = pods.start.clientCalls.first(where: { !Self.isHarmless($0) }) {
+            notes.doubt(
+                "script/start", "the start script sends \(Self.name(of: call)), which is not modelled", of: object,
+                at: pods.commandLocation, affecting: Self.scope(of: call))
+        }
+    }
+
+    private var object: String { pods.set.reference }
+    private var template: YAMLNode? {
+        pods.choice.manifests.source("StatefulSet", pods.set.namespace, pods.set.name)?.node["spec"]?["template"]
+    }
+
+    /// A pod's address changes, so no fixed one can be right.
+    private mutating func readBind() {
+        guard let line = pods.conf.settings["bind"], line.isKnown, !pods.set.template.spec.hostNetwork,
+            pods.bitnami == nil
+        else { return }
+        let usual = ["*", "0.0.0.0", "::", "::*", "127.0.0.1", "::1", "localhost"]
+        guard ShellText.split(line.value).contains(where: { !usual.contains($0) && !$0.hasPrefix("-") }) else { return }
+        notes.doubt(
+            "directive/bind", "bind names an address that the pods may not have", of: object, at: line.location,
+            settledBy: .replicasInSync)
+    }
+
+    /// An image's own command may do anything to the files that it shares with the server.
+    private mutating func readInitContainers() {
+        let shared = Set(pods.container.mounts.map(\.volume))
+        let nodes = template?["spec"]?["initContainers"]?.elements ?? []
+        for (container, node) in zip(pods.set.template.spec.initContainers, nodes)
+        where container.words.isEmpty && node["restartPolicy"] == nil
+            && container.mounts.contains(where: { shared.contains($0.volume) })
+        {
+            notes.doubt(
+                "init/\(container.name)", "the init container \(container.name) may change the server's files",
+                of: object,
+                at: node.location, affecting: .restarts)
+        }
+    }
+
+    // MARK: Commands
+
+    private static func isHarmless(_ call: ClientCall) -> Bool {
+        if call.isQuestion || call.commandNames == ["bgsave"] { return true }
+        guard let action = call.manager.first else { return call.commandNames.allSatisfy(formingCommands.contains) }
+        return ["create", "add-node"].contains(action)
+    }
+
+    private static func name(of call: ClientCall) -> String {
+        let name = call.commandNames.last?.replacing("|", with: " ").uppercased()
+        return YAMLNode.shortened(call.manager.first.map { "--cluster \($0)" } ?? name ?? "a command")
+    }
+
+    /// Only a change of the cluster's members is over once the server has started.
+    private static func scope(of call: ClientCall) -> UnreadItem.Scope {
+        call.commandNames.allSatisfy { $0.hasPrefix("cluster|") } ? .restarts : .everything
+    }
+
+    /// The first thing that a script does besides asking, waiting and forming the cluster.
+    private static func action(of run: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
+        if let denial = run.denial { return ("can't run \(denial.program)", .everything) }
+        let actions = run.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
+            if let call = command.clientCall {
+                return isHarmless(call) ? nil : ("sends \(name(of: call))", scope(of: call))
+            }
+            let isIdle = command.isIgnorable || ["sleep", "yes"].contains(command.name)
+            return isIdle ? nil : ("runs \(YAMLNode.shortened(ShellText.plain(command.name)))", .everything)
+        }
+        return actions.first { $0.scope == .everything } ?? actions.first
+    }
+
+    private mutating func readPostStart() {
+        guard let hook = pods.choice.node(of: pods.container, in: pods.set)?["lifecycle"]?["postStart"], !hook.isBlank,
+            hook["sleep"] == nil
+        else { return }
+        let words = hook["exec"]?["command"]?.elements?.compactMap(\.text)
+        let action =
+            words.map { Self.action(of: pods.trace(RejoinScript.remainder(of: $0))) } ?? (
+                "makes a request", .everything
+            )
+        guard let action else { return }
+        notes.doubt(
+            "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object,
+            at: hook.location,
+            affecting: action.scope)
+    }
+
+    // MARK: Sidecars
+
+    private mutating func readSidecars() {
+        // A running pod also has the sidecars that webhooks have added.
+        let running = pods.choice.manifests.source("Pod", pods.set.namespace, pods.set.podName(ordinal: 0))?.node
+        let spec = pods.set.template.spec
+        var seen: Set<String> = [pods.container.name]
+        for pod in [template, running] {
+            let native =
+                pod?["spec"]?["initContainers"]?.elements?.filter { $0["restartPolicy"]?.text == "Always" } ?? []
+            let all = (pod?["spec"]?["containers"]?.elements ?? []) + native
+            for node in all where all.count > 1 && seen.insert(node["name"]?.text ?? "").inserted {
+                read(sidecar: node, (spec.containers + spec.initContainers).first { $0.name == node["name"]?.text })
+            }
+        }
+    }
+
+    private mutating func read(sidecar node: YAMLNode, _ container: Container?) {
+        let (name, image) = (node["name"]?.text ?? "", node["image"]?.text ?? "")
+        let run = container.flatMap { $0.command.isEmpty ? nil : pods.trace($0.command + $0.arguments, in: $0) }
+        let repository = image.split(separator: "/").last?.prefix { !":@".contains($0) } ?? ""
+        let isListed = Self.harmlessImages.contains { $0.names.contains(where: repository.contains) }
+        if isListed, run?.commands.compactMap(\.clientCall).allSatisfy(Self.isHarmless) ?? true { return }
+        let unseen = "runs the image \(YAMLNode.shortened(image))"
+        guard let action = run.map({ Self.action(of: $0)?.clause }) ?? unseen else { return }
+        notes.doubt(
+            "sidecar/\(name)", "the sidecar \(name) \(action), which is not modelled", of: object, at: node.location)
+    }
+
+    private mutating func readInjection() {
+        let namespace = pods.choice.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
+        // The pod's own choice overrides that of its namespace.
+        let resource = pods.operatorKind == .redisCluster ? pods.choice.manifests.operatorResources.first?.node : nil
+        let entries = [template, resource, namespace?.node].flatMap { node in
+            ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
+        }
+        guard let entry = entries.first(where: { Self.injections.contains($0.key) }),
+            !["false", "disabled", "none"].contains(entry.value.text)
+        else { return }
+        notes.doubt(
+            "mesh", "\(entry.key) puts a proxy between the servers, which is not modelled", of: object,
+            at: entry.keyLocation)
+    }
+}

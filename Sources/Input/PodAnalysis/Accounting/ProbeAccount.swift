@@ -1,0 +1,112 @@
+import ContainerScripts
+import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import SavedText
+import SystemModel
+
+/// Checks that a probe of the server's container can pass, and that it checks nothing but what is simulated.
+struct ProbeAccount {
+    private(set) var notes = Notes()
+    private let name: String
+    private let node: YAMLNode
+    private let pods: PodConfigurationReader
+
+    /// - Parameter command: nil if the probe's handler is not exec.
+    init(_ name: String, _ node: YAMLNode, _ command: ProbeCommand?, _ pods: PodConfigurationReader) {
+        (self.name, self.node, self.pods) = (name, node, pods)
+        // valkey-operator's own scripts were read from its source.
+        guard pods.set.replicas > 0, !(pods.hasManagedUsers && node.mentions("-check.sh")) else { return }
+        switch command.map(result(of:)) ?? resultOfRequest {
+        case .works: break
+        case .unknown(let reason): doubt("may never pass: \(reason)", affecting: scope, settledBy: .readyPods)
+        case .fails(let reason, let advice):
+            let ofReadiness: Defect? = needsReadinessToForm ? .neverReady : nil
+            let defect: Defect? = isReadiness ? ofReadiness : .failingProbe
+            notes.findings.append(
+                Finding(
+                    .failingProbe, .problem, pods.set.reference, "its \(name) can never pass: \(reason)",
+                    advice: "in the \(name), \(advice)", causing: defect))
+            if defect == nil {
+                doubt("keeps the pods from becoming Ready", affecting: .everything, settledBy: .readyPods)
+            }
+        }
+        // A probe that passes today may still fail while a server loads its data, or while the cluster fails over.
+        if let action = command.map(\.unknownAction) ?? (node["tcpSocket"] == nil ? "asks another program" : nil) {
+            doubt("\(action), which is not modelled", affecting: name == "livenessProbe" ? .everything : .restarts)
+        }
+    }
+
+    private var isReadiness: Bool { name == "readinessProbe" }
+    private var scope: UnreadItem.Scope { isReadiness && exists ? .restarts : .everything }
+
+    /// OrderedReady creates the second pod, and redis-operator the cluster, only after pods are Ready.
+    private var needsReadinessToForm: Bool {
+        pods.operatorKind != nil
+            || pods.set.podManagementPolicy == .orderedReady && pods.set.replicas > 1
+                && pods.set.controller != .deployment
+    }
+
+    private var exists: Bool {
+        pods.choice.directory.listing != nil || pods.choice.manifests.objects.pods.count(where: pods.set.ownsPod) > 1
+    }
+
+    private mutating func doubt(
+        _ clause: String, affecting scope: UnreadItem.Scope, settledBy proof: UnreadInput.Proof? = nil
+    ) {
+        notes.doubt(
+            "probe/\(name.dropLast("Probe".count))", "its \(name) \(clause)", of: pods.set.reference, at: node.location,
+            affecting: scope, settledBy: proof)
+    }
+
+    private var resultOfRequest: AccessResult {
+        let access = pods.access
+        guard let text = (node["tcpSocket"] ?? node["httpGet"] ?? node["grpc"])?["port"]?.text, access.knowsPorts else {
+            return .works
+        }
+        guard let port = Int(text) ?? pods.container.ports.first(where: { $0.name == text })?.containerPort else {
+            return .unknown("the container has no port named \(YAMLNode.shortened(text))")
+        }
+        guard [access.plainPort, access.tlsPort, access.busPort].contains(port) else {
+            let result = AccessResult.fails(
+                "the server does not listen on port \(port)", advice: "use the server's port")
+            let isAlone = pods.set.template.spec.containers.count == 1 && pods.start.pid1Shell == nil
+            return isAlone && pods.showsAllSettings && node["tcpSocket"] != nil ? result : result.doubted
+        }
+        return node["tcpSocket"] != nil
+            ? .works : .fails("the server speaks neither HTTP nor gRPC", advice: "use tcpSocket, or redis-cli ping")
+    }
+
+    private func result(of command: ProbeCommand) -> AccessResult {
+        if let denial = command.denial {
+            return .fails(
+                "\(PrintableText.line(of: denial.program)) can't be run (\(denial.why))", advice: "run it with sh")
+        }
+        if pods.hasOfficialImage, !pods.container.image.contains("valkey"), node.mentions("valkey-cli") {
+            return .unknown("the image has no valkey-cli")
+        }
+        let services = pods.choice.manifests.objects.services.map(\.name)
+        if command.calls.contains(where: { services.contains(String(($0.call.host ?? "").prefix { $0 != "." })) }) {
+            return .unknown("it asks a Service, and not its own server")
+        }
+        let answers = command.calls.map { call, password -> AccessResult in
+            let (connection, reply) = pods.answer(to: call, password: password)
+            return .all([connection, command.rejectsErrors ? reply : .works])
+        }
+        var result = AccessResult.all(answers)
+        if !answers.allSatisfy(\.isFailure) || command.hasFallback { result = result.doubted }
+        // A startup probe keeps the pod from being Ready too.
+        guard name != "livenessProbe", !exists, command.needsFormedCluster else { return result }
+        guard needsReadinessToForm else {
+            let hasNames = pods.publishesUnreadyPods(service: pods.set.serviceName) != false
+            return .all([
+                result, hasNames ? .works : .unknown("it waits for a cluster, and only Ready pods have DNS names"),
+            ])
+        }
+        let deadlock = AccessResult.fails(
+            "it waits for cluster_state:ok, and the cluster is created only after pods are Ready",
+            advice: "require only PONG")
+        return .all([result, command.hasFallback ? deadlock.doubted : deadlock])
+    }
+}

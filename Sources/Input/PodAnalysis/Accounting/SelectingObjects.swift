@@ -1,0 +1,128 @@
+package import InputFields
+package import Kubernetes
+package import Manifests
+package import SavedText
+package import SystemModel
+
+/// Finds the objects that select the servers and are not understood, and the selectors that miss the servers.
+package struct SelectingObjects {
+    package private(set) var notes = Notes()
+    private let deployment: KubernetesDeployment
+    private let labels: [Labels]
+
+    /// Kinds that other readers account for, or whose selector only names their own pods.
+    private static let modelledKinds: Set<String> = [
+        "Pod", "Service", "StatefulSet", "Deployment", "ReplicaSet", "ReplicationController", "DaemonSet", "Job",
+        "PodDisruptionBudget", "PersistentVolumeClaim", "ConfigMap", "Secret", "Node", "PersistentVolume", "CronJob",
+        "RedisCluster", "ValkeyCluster", "ValkeyNode", "HelmRelease", "Application", "CustomResourceDefinition",
+    ]
+    /// These only collect metrics or logs.
+    private static let harmlessKinds: Set<String> = [
+        "PodMonitor", "ServiceMonitor", "VMPodScrape", "VMServiceScrape", "PodMonitoring", "ClusterPodMonitoring",
+        "PodLogs", "Telemetry",
+    ]
+    /// These apply to all pods if they have no selector, or have selectors that are not read.
+    fileprivate static let broadKinds = ["NetworkPolicy", "PeerAuthentication", "AuthorizationPolicy", "Sidecar"]
+    fileprivate static let selectorKeys = ["selector", "podSelector", "endpointSelector", "workloadSelector"]
+
+    package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
+        self.deployment = deployment
+        labels = deployment.serverLabels
+        for object in objects where !Self.modelledKinds.contains(object.key.kind) && !NetworkPolicies.isOne(object) {
+            guard !Self.isHarmless(object), object.selectsServers(of: deployment, labels: labels) else { continue }
+            notes.doubt(
+                object.key.reference,
+                "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
+                of: object.key.reference, at: object.node.location)
+        }
+        warnOfIdleSelectors(objects)
+    }
+
+    fileprivate static func isHarmless(_ object: ListedObject) -> Bool {
+        // In this mode a VerticalPodAutoscaler only makes recommendations.
+        harmlessKinds.contains(object.key.kind) || object.node["spec"]?["updatePolicy"]?["updateMode"]?.text == "Off"
+    }
+
+    // MARK: Selectors that select nothing
+
+    private mutating func warnOfIdleSelectors(_ objects: [ListedObject]) {
+        let templates = objects.compactMap { $0.node["spec"]?["template"]?["metadata"]?["labels"] }.map(
+            Labels.init(node:))
+        let all = labels + deployment.objects.pods.map(\.labels) + templates
+        func check(_ node: YAMLNode?, _ what: String, _ object: ListedObject) {
+            guard let node, !all.contains(where: LabelSelector(node).matches) else { return }
+            let advice = "to select the servers, use \(PrintableText.line(of: deployment.serverSelector.option))"
+            notes.warn(at: node.location, "\(what) selects no pod in the input", "it has no effect", instead: advice)
+            notes.findings.append(
+                Finding(
+                    .idleSelector, .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice
+                ))
+        }
+        for object in objects where object.key.namespace ?? deployment.roster.namespace == deployment.roster.namespace {
+            if object.key.kind == "PodDisruptionBudget" {
+                check(object.node["spec"]?["selector"], "the PodDisruptionBudget", object)
+            }
+            guard object.key.isWorkload, deployment.roster.sets.contains(where: { $0.name == object.key.name }) else {
+                continue
+            }
+            let spec = object.node["spec"]?["template"]?["spec"]
+            for term in (spec?["affinity"]?["podAntiAffinity"]?.entries ?? []).flatMap({ $0.value.elements ?? [] }) {
+                check((term["podAffinityTerm"] ?? term)["labelSelector"], "an anti-affinity term", object)
+            }
+            for constraint in spec?["topologySpreadConstraints"]?.elements ?? [] {
+                check(constraint["labelSelector"], "a topology spread constraint", object)
+            }
+        }
+    }
+}
+
+extension KubernetesDeployment {
+    /// The labels of each server's pod.
+    package var serverLabels: [Labels] { roster.seats.indices.map { roster.pod($0, version: version).labels } }
+}
+
+extension Labels {
+    package init(node: YAMLNode) { self.init((node.entries ?? []).map { ($0.key, $0.value.text ?? "") }) }
+}
+
+extension LabelSelector {
+    /// Reads a selector of an object that has no reader of its own. Invalid requirements are left out.
+    package init(_ node: YAMLNode) {
+        let requirements = (node["matchExpressions"]?.elements ?? []).compactMap { entry in
+            entry["operator"]?.text.flatMap(LabelRequirement.Operator.init).map { relation in
+                LabelRequirement(
+                    key: entry["key"]?.text ?? "", operator: relation,
+                    values: entry["values"]?.elements?.compactMap(\.text) ?? [])
+            }
+        }
+        self.init(matchLabels: node["matchLabels"].map(Labels.init(node:)) ?? [:], matchExpressions: requirements)
+    }
+}
+
+extension ListedObject {
+    /// Whether it applies to the servers, whose pods have these labels.
+    package func selectsServers(of deployment: KubernetesDeployment, labels: [Labels]) -> Bool {
+        let (spec, namespace) = (self.node["spec"], deployment.roster.namespace)
+        let reach =
+            spec?["selector"]?["namespaces"]?.elements?.compactMap(\.text) ?? [self.key.namespace ?? namespace]
+        guard reach.contains(namespace) else { return false }
+        if let target = (spec?["scaleTargetRef"] ?? spec?["targetRef"] ?? spec?["workloadRef"])?["name"]?.text {
+            return deployment.roster.sets.contains { $0.name == target }
+        }
+        guard let node = SelectingObjects.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
+            return SelectingObjects.broadKinds.contains(where: self.key.kind.hasSuffix)
+        }
+        let plain = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
+        // Cilium puts a label's source before its key.
+        let pairs = plain.compactMap { entry in
+            entry.value.text.map { (String(entry.key.split(separator: ":").last ?? ""), $0) }
+        }
+        var selector = LabelSelector(node)
+        selector.matchLabels = Labels(
+            pairs.filter { !$0.0.hasPrefix("io.kubernetes.") && !$0.0.hasPrefix("io.cilium.") })
+        return labels.contains(where: selector.matches)
+    }
+
+    /// It only collects metrics or logs, or makes recommendations.
+    package var onlyObserves: Bool { SelectingObjects.isHarmless(self) }
+}

@@ -1,0 +1,250 @@
+import ContainerScripts
+package import InputFields
+import Kubernetes
+import Manifests
+import ModelSources
+import RedisText
+import SavedText
+package import SystemModel
+
+/// Reads the address that the servers of a StatefulSet announce (`cluster-announce-ip`).
+package struct AnnouncedAddressReader {
+    package private(set) var address = AnnouncedAddress.podAddress
+
+    private let set: StatefulSet
+    private let container: Container
+    private let port: Int
+    /// The port that the other servers connect to.
+    private let announcedPort: Int
+    private let busPort: Int
+    private let services: [Service]
+    /// The port is known only in the pod, so pods that share an address may each have their own.
+    private let hasOwnPort: Bool
+
+    package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
+        (set, container, port) = (pods.set, pods.container, pods.listeningPort)
+        announcedPort = pods.announcedPort
+        busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + 10_000
+        services = pods.choice.manifests.objects.services
+        hasOwnPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
+        checkPorts(&notes)
+        guard let written = Self.writtenAddress(pods), !written.isEmpty else {
+            if Self.hasAddressForEachPod(pods) { address = .fixed(nil) }
+            return
+        }
+        if ShellText.isKnown(written) {
+            read(known: ShellText.plain(written), &notes)
+            return
+        }
+        let variables = FieldVariables(of: container, in: pods.choice.template(of: set))
+        if let domain = domain(afterPodNameIn: written, variables) {
+            read(domain: domain, pods, &notes)
+            return
+        }
+        switch variables.field(in: written) {
+        case "status.hostIP":
+            address = .workerAddress
+            let ports = ["cluster-announce-port", "cluster-announce-bus-port", "cluster-port"]
+            if !ports.contains(where: pods.conf.isUnknown) { checkWorkersPorts(&notes) }
+        case "status.podIP", "status.podIPs": break
+        case _ where pods.bitnami != nil && !written.contains("POD_IP") && !written.contains("hostname -"):
+            address = .fixed(nil)
+        case _ where Self.hasAddressForEachPod(pods): address = .fixed(nil)
+        // The address of a Service for this pod alone, as the kubelet puts it into its environment.
+        case nil where written.contains("SERVICE_HOST"): address = .fixed(nil)
+        case nil where !written.contains("POD_IP") && !written.contains("hostname"):
+            notes.assume(
+                "cluster-announce-ip",
+                "\(PrintableText.line(of: written)), which is known only at run time, is assumed to be the pod's "
+                    + "current address"
+            )
+        default: break
+        }
+    }
+
+    /// The address that the servers give to clients for themselves.
+    package static func clientEndpoint(_ pods: PodConfigurationReader, announcing address: AnnouncedAddress)
+        -> ClientEndpoint
+    {
+        if case .podName = address { return .hostname }
+        let preferred =
+            pods.bitnami?["CLUSTER_PREFERRED_ENDPOINT_TYPE"]
+            ?? pods.access.settings["cluster-preferred-endpoint-type"]?.value
+        if address == .podAddress, preferred?.lowercased() == "hostname" { return .hostname }
+        let announcesNothing = address == .podAddress && writtenAddress(pods)?.isEmpty != false
+        guard announcesNothing, pods.bitnami == nil, pods.showsAllSettings else { return .currentAddress }
+        return rewritesOwnAddress(pods) ? .currentAddress : .savedAddress
+    }
+
+    /// A widespread start script replaces the address in the line of nodes.conf that is flagged `myself`.
+    private static func rewritesOwnAddress(_ pods: PodConfigurationReader) -> Bool {
+        let spec = pods.set.template.spec
+        return ([pods.container] + spec.initContainers).contains { container in
+            pods.trace(container.command + container.arguments, in: container).commands.contains { command in
+                command.name == "sed" && command.words.contains { $0.contains("myself") }
+            }
+        }
+    }
+
+    private static let directive = "cluster-announce-ip"
+
+    /// The value as written in the manifests, possibly with variables; nil if they don't set it.
+    private static func writtenAddress(_ pods: PodConfigurationReader) -> String? {
+        guard let image = pods.bitnami else {
+            return pods.conf.others.last { $0.name == directive }?.arguments.first
+                ?? pods.start.value(ofOption: directive)
+        }
+        // The image's script overwrites the directive in any case.
+        guard !image.hasDynamicAddresses else { return nil }
+        let variable = image.layout.variable("CLUSTER_ANNOUNCE_IP")
+        return image["CLUSTER_ANNOUNCE_IP"] ?? pods.start.assignedVariables[variable] ?? "$\(variable)"
+    }
+
+    /// Whether the start script selects a different literal IP address for each pod name.
+    private static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
+        let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
+        guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
+        let addresses = (0..<min(pods.set.replicas, 2)).compactMap { ordinal -> String? in
+            let start = pods.choice.start(
+                of: pods.container, in: pods.set, hostname: pods.set.podName(ordinal: ordinal))
+            let line = start.written?.lines.map { ShellText.split($0.text) }.last { $0.first == directive }
+            return (start.value(ofOption: directive) ?? line?.last).flatMap { IPAddress.isNumeric($0) ? $0 : nil }
+        }
+        return Set(addresses).count == 2
+    }
+
+    private var object: String { "\(set.controller.rawValue.lowercased())/\(set.name)" }
+
+    /// The scheduler keeps pods apart only by the ports that they declare.
+    private func checkPorts(_ notes: inout Notes) {
+        let spec = set.template.spec
+        guard spec.hostNetwork, set.replicas > 1, spec.affinity.podAnti.required.isEmpty,
+            !container.ports.contains(where: { $0.containerPort == port })
+        else { return }
+        notes.findings.append(
+            Finding(
+                .undeclaredHostPort, .problem, object,
+                "its pods use their workers' network, and the container does not declare port \(port): two may land on "
+                    + "one worker, where the second can't start",
+                advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
+    }
+
+    /// Pods that all announce one address look like one node to the others.
+    private mutating func read(known: String, _ notes: inout Notes) {
+        if known.hasPrefix("$") { return notes.findings.append(literal(known)) }
+        guard set.replicas > 1, !hasOwnPort else {
+            address = .fixed(known)
+            return
+        }
+        notes.findings.append(
+            Finding(
+                .oneAnnouncedAddress, .problem, object,
+                "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the other servers "
+                    + "can reach at most one of them there",
+                advice: "announce each pod's own IP: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
+                causing: .oneAddress))
+    }
+
+    /// The labels that follow the pod's name, if the value is the pod's DNS name under its StatefulSet's Service.
+    private func domain(afterPodNameIn written: String, _ variables: FieldVariables) -> [String]? {
+        let text = ShellText.plain(written).filter { !"\"'".contains($0) }
+        if text.wholeMatch(of: /(\$\(|`)hostname (-f|--fqdn)[)`]/) != nil {
+            return [set.serviceName, set.namespace, "svc", "cluster", "local"]
+        }
+        let labels = text.split(separator: ".").map(String.init)
+        guard labels.count > 1, labels[1] == set.serviceName, labels[0].hasPrefix("$") else { return nil }
+        let isPodName =
+            ShellText.name(in: labels[0]).lowercased() == "hostname"
+            || variables.field(in: labels[0]) == "metadata.name"
+        let domain = labels.dropFirst().map { variables.field(in: $0) == "metadata.namespace" ? set.namespace : $0 }
+        let full = [set.serviceName, set.namespace, "svc"]
+        let resolves = zip(domain, full).allSatisfy(==) && domain.allSatisfy { ShellText.isKnown($0) }
+        return isPodName && resolves ? domain : nil
+    }
+
+    /// The cluster bus has room for an address of this many characters (NET_IP_STR_LEN).
+    private static let longestAddress = 45
+
+    private mutating func read(domain: [String], _ pods: PodConfigurationReader, _ notes: inout Notes) {
+        let name = ([set.podName(ordinal: max(0, set.replicas - 1))] + domain).joined(separator: ".")
+        guard name.count <= Self.longestAddress else {
+            return notes.findings.append(
+                Finding(
+                    .announcedNameTooLong, .problem, object,
+                    "its servers announce names such as \(PrintableText.line(of: name)), but cluster-announce-ip "
+                        + "holds only \(Self.longestAddress) characters: the other servers can't reach them",
+                    advice: "announce a shorter name, or the pod's IP", causing: .unreachableAddress))
+        }
+        guard pods.hasHeadlessService(named: set.serviceName) else {
+            return notes.assume(
+                Self.directive,
+                "the input has no headless Service \(PrintableText.line(of: set.serviceName)) for the announced DNS "
+                    + "names, so they are simulated as the pods' current addresses")
+        }
+        address = .podName(needsReadiness: pods.publishesUnreadyPods(service: set.serviceName) != true)
+    }
+
+    private func literal(_ text: String) -> Finding {
+        Finding(
+            .announcedVariable, .problem, object,
+            "its servers announce the text \(PrintableText.line(of: text)), because redis-server does not expand "
+                + "variables: the other servers can't reach them",
+            advice: "pass it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
+    }
+
+    /// Both the client port and the bus port must be open on the worker: through the host network, a hostPort, or a
+    /// Service's nodePort.
+    private func checkWorkersPorts(_ notes: inout Notes) {
+        guard let closed = [announcedPort, busPort].first(where: { !isOpen($0) }) else { return }
+        notes.findings.append(
+            Finding(
+                .unforwardedPort, .problem, object,
+                "its pods announce their worker's address, but nothing forwards its port \(closed) to them"
+                    + (closed == busPort ? ", where the cluster bus is expected" : "")
+                    + ": the other servers can't reach them",
+                advice: "announce status.podIP, or give the container hostPort \(port) and \(port + 10_000)",
+                causing: .unreachableAddress))
+    }
+
+    private func isOpen(_ announced: Int) -> Bool {
+        if set.template.spec.hostNetwork { return true }
+        let ports = container.ports.compactMap(\.hostPort)
+        return ports.contains(announced)
+            || services.contains { service in service.ports.contains { $0.nodePort == announced } }
+    }
+}
+
+/// The variables of a container whose values are known only inside the pod.
+private struct FieldVariables {
+    /// The field path of each variable, such as `status.podIP` for POD_IP.
+    private var fields: [(name: String, path: String)] = []
+
+    init(of container: Container, in template: YAMLNode?) {
+        let node = template?["spec"]?["containers"]?.elements?.first { ($0["name"]?.text ?? "") == container.name }
+        for variable in node?["env"]?.elements ?? [] {
+            guard let name = variable["name"]?.text,
+                let path = variable["valueFrom"]?["fieldRef"]?["fieldPath"]?.text
+            else { continue }
+            fields.append((name, path))
+        }
+    }
+
+    /// The pod field that a text refers to; nil if it names none of these variables.
+    func field(in text: String) -> String? { fields.first { text.contains($0.name) }?.path }
+}
+
+extension RedisSetFinder {
+    /// The template of a workload's pods, as written in its file.
+    func template(of set: StatefulSet) -> YAMLNode? {
+        manifests.source(set.controller.rawValue, set.namespace, set.name)?.node["spec"]?["template"]
+    }
+}
+
+extension ServerStart {
+    /// The value of an option of the server's command line, which may be one word with its name.
+    fileprivate func value(ofOption name: String) -> String? {
+        let words = options.flatMap { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
+        guard let index = words.lastIndex(of: "--" + name), words.indices.contains(index + 1) else { return nil }
+        return words[index + 1]
+    }
+}

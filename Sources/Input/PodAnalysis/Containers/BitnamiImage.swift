@@ -1,0 +1,59 @@
+import ContainerScripts
+import Kubernetes
+import Manifests
+
+/// A container whose server is started by the scripts of Bitnami's redis-cluster or valkey-cluster image. The rules
+/// were read from those scripts for Redis 7.4 to 8.8 and Valkey 8.0 to 9.0.
+struct BitnamiImage {
+    let layout: BitnamiLayout
+    /// The container's variables, including those that its own script sets.
+    let variables: ContainerVariables
+    /// The arguments of run.sh, which it passes to the server.
+    let arguments: [String]
+    /// False for a renamed image, which may have been built with a configuration of its own.
+    let isOriginal: Bool
+    private let version: String?
+
+    /// Nil for other containers.
+    init?(_ container: Container, _ start: ServerStart, _ variables: ContainerVariables) {
+        guard start.unseen != nil, start.denied == nil else { return nil }
+        let variables = variables.overridden(by: start.assignedVariables)
+        let name = container.image.split(separator: "/").last ?? ""
+        let isOriginal = container.image.contains("bitnami")
+        let layout = BitnamiLayout.allCases.first { layout in
+            if start.unseenWords.contains(layout.runScript) { return true }
+            return container.command.isEmpty && container.arguments.isEmpty
+                && name.hasPrefix("\(layout.rawValue)-cluster")
+                && (isOriginal || variables.isSet(layout.variable("NODES")))
+        }
+        guard let layout else { return nil }
+        (self.layout, self.variables, self.isOriginal) = (layout, variables, isOriginal)
+        arguments = Array(start.unseenWords.drop { $0 != layout.runScript }.dropFirst())
+        version = ImageVersion(of: container.image).written
+    }
+
+    /// The value of a variable, named without its prefix; nil if it is empty or unknown.
+    subscript(name: String) -> String? { variables[layout.variable(name)].flatMap { $0.isEmpty ? nil : $0 } }
+
+    /// Whether a variable is set to a value that only the pod knows, also through a file.
+    func isUnknown(_ name: String) -> Bool {
+        let variable = layout.variable(name)
+        return variables.isSet(variable) && variables[variable] == nil || variables.isSet(variable + "_FILE")
+    }
+
+    /// Each start announces the pod's address, and updates the peers' addresses in nodes.conf.
+    var hasDynamicAddresses: Bool { self["CLUSTER_DYNAMIC_IPS"].map(ImageConventions.isYes) ?? true }
+
+    /// The names that the script resolves before it starts the server.
+    var peerNames: [String] {
+        guard hasDynamicAddresses else { return [] }
+        return (self["NODES"] ?? "").split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
+    }
+
+    /// Late builds of Redis 7.4 began to pass `*_EXTRA_FLAGS` to the server, so older tags may ignore them.
+    var passesExtraFlags: Bool {
+        guard let version else { return true }
+        let numbers = version.split(separator: ".").compactMap { Int($0) }
+        return !numbers.lexicographicallyPrecedes(layout == .redis ? [8] : [8, 1])
+    }
+}

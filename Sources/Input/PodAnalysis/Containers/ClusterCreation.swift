@@ -1,0 +1,123 @@
+import ContainerScripts
+package import SavedText
+
+/// The commands in the manifests that join the servers into a cluster.
+package struct ClusterCreation {
+    package enum Step {
+        /// `--cluster create`
+        case create(hosts: [String], replicas: Int)
+        /// `--cluster add-node`; `existing` is a server of the cluster.
+        case add(server: String, existing: String, isReplica: Bool, master: String?)
+        /// `CLUSTER REPLICATE`
+        case replicate(server: String, master: String)
+
+        package var isCreation: Bool { if case .create = self { true } else { false } }
+    }
+
+    package private(set) var steps: [Step] = []
+    /// The scripts that have the steps.
+    package private(set) var scripts: [ManifestScripts.Script] = []
+    /// The location of the first command.
+    package private(set) var location: InputLocation
+    /// The option, variable or script that the commands come from.
+    package private(set) var source: String
+    /// Nothing in the manifests runs the commands.
+    package private(set) var isUnused = false
+    /// The steps describe the cluster's current state, however it was created.
+    package private(set) var isObserved = false
+
+    /// The replicas per master that a variable of Bitnami's images states.
+    package private(set) var statedReplicas: Int?
+
+    private static let variables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
+    private static let words = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + variables
+
+    /// Looks in the scripts that run; if none creates a cluster, in scripts that could be run by hand.
+    package static func find(in documents: [YAMLNode]) -> ClusterCreation? {
+        let scripts = ManifestScripts(documents, about: words)
+        let all = scripts.all
+        let stated = all.lazy.compactMap(byVariable).first
+        guard var found = creation(by: all) else { return stated ?? creation(by: scripts.unused) }
+        if case .create(_, let replicas) = stated?.steps.first { found.statedReplicas = replicas }
+        return found
+    }
+
+    private static func creation(by scripts: [ManifestScripts.Script]) -> ClusterCreation? {
+        var found: ClusterCreation?
+        for script in scripts {
+            let steps = script.run.commands.compactMap { step(of: $0, in: script.run) }
+            guard let first = steps.first else { continue }
+            // Scripts that nothing runs are not combined: the first one counts.
+            if found?.isUnused == true { break }
+            if found == nil {
+                found = ClusterCreation(location: script.location, source: script.unusedName ?? name(of: first))
+                found?.isUnused = script.unusedName != nil
+            }
+            found?.steps += steps
+            found?.scripts.append(script)
+        }
+        // A Job that adds replicas may be described before the one that creates the cluster.
+        guard var creation = found, creation.steps.contains(where: \.isCreation) || found?.isUnused == false else {
+            return nil
+        }
+        let others = creation.steps.filter { !$0.isCreation }
+        creation.steps = creation.steps.filter(\.isCreation) + others
+        if let last = others.last, !creation.isUnused { creation.source = name(of: last) }
+        return creation
+    }
+
+    private static func name(of step: Step) -> String {
+        switch step {
+        case .create: "--cluster-replicas"
+        case .add: "--cluster add-node"
+        case .replicate: "CLUSTER REPLICATE"
+        }
+    }
+
+    private static func step(of command: ShellRun.Command, in run: ShellRun) -> Step? {
+        guard ClientCall.names.contains(command.name) else { return nil }
+        let call = ClientCall(command.words[...], input: command.input)
+        let own = command.pod ?? run.hostname ?? ""
+        /// Resolves the pod's own address to its name.
+        func named(_ text: String) -> String {
+            !own.isEmpty && run.environment.isPodItself(text) ? own : text
+        }
+        switch call.manager.first {
+        case "create": return .create(hosts: Array(call.manager.dropFirst()), replicas: call.replicas ?? 0)
+        case "add-node":
+            guard call.manager.count > 1 else { return nil }
+            return .add(
+                server: named(call.manager[1]), existing: call.manager.count > 2 ? call.manager[2] : "",
+                isReplica: call.addsReplica, master: call.masterID)
+        case nil:
+            let order = call.orders.first { $0.prefix(2).map { $0.lowercased() } == ["cluster", "replicate"] }
+            guard let order, order.count > 2 else { return nil }
+            let isHere = call.host.map { $0.hasPrefix("127.") || $0 == "localhost" } ?? true
+            return .replicate(server: isHere ? own : named(call.host ?? own), master: order[2])
+        default: return nil
+        }
+    }
+
+    /// Bitnami's images create the cluster according to their variables.
+    private static func byVariable(_ script: ManifestScripts.Script) -> ClusterCreation? {
+        for name in variables {
+            guard let text = script.run.settings[name], let replicas = Int(text), (0...20).contains(replicas) else {
+                continue
+            }
+            let nodes = script.run.settings[name.replacing("CLUSTER_REPLICAS", with: "NODES")] ?? ""
+            let hosts = nodes.split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
+            return ClusterCreation(
+                steps: [.create(hosts: hosts, replicas: replicas)], location: script.location, source: name)
+        }
+        return nil
+    }
+
+    package init(observed steps: [Step], location: InputLocation, source: String) {
+        self.init(steps: steps, location: location, source: source)
+        isObserved = true
+    }
+
+    private init(steps: [Step] = [], location: InputLocation, source: String) {
+        (self.steps, self.location, self.source) = (steps, location, source)
+    }
+}

@@ -1,0 +1,119 @@
+package import Kubernetes
+package import Manifests
+package import RedisCluster
+package import SavedText
+package import SystemModel
+
+/// Which server a container runs: from its image tag, else from other hints in the manifests.
+package struct ContainerServer {
+    package let image: ImageVersion
+    package let product: ServerVersion.Product
+    /// The version and its source, such as `7.2.4` and `image redis:7.2.4-alpine`; nil if unknown.
+    package let statedVersion: (version: String, source: String)?
+    /// Where the image is named.
+    package let location: InputLocation?
+
+    package init(of container: Container, in manifests: ManifestSet) {
+        image = ImageVersion(of: container.image)
+        let uses = manifests.sources.compactMap { Use(of: container, in: $0) }
+        location = uses.first?.image.location
+        let labels = uses.lazy.compactMap(\.labelled).first
+        let runsValkey = container.words.contains { $0.hasSuffix("valkey-server") }
+        product = image.product ?? labels?.product ?? (runsValkey ? .valkey : .redis)
+        var found = image.written.map { [(version: $0, source: "image \(container.image)")] } ?? []
+        found += Self.variables(of: container)
+        found += Self.names(of: container, uses, manifests.objects.nodes)
+        if let labels, labels.product == product {
+            found.append((labels.version, "label \(Use.versionLabel) \(labels.version)"))
+        }
+        if image.isStack { found.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
+        // The tag decides the major version; a source that adds the minor version is preferred.
+        let major = image.written.map { $0.prefix { $0 != "." } }
+        statedVersion =
+            found.first { $0.version.contains(".") && (major == nil || $0.version.prefix { $0 != "." } == major) }
+            ?? found.first
+    }
+
+    /// The engine with the nearest rules, and whether they are the server's own.
+    package var engine: (engine: Engine, isExact: Bool) {
+        if let origin = image.otherProduct?.origin { return (Engine.nearest(to: origin), false) }
+        guard let statedVersion else { return (Engine.newest(of: product) ?? .redis70, false) }
+        return ImageVersion.engine(product, statedVersion.version)
+    }
+
+    /// The version whose directives the server's redis.conf may use under an engine's rules; nil if unknown.
+    func release(under engine: Engine) -> ServerVersion? {
+        let own = self.engine
+        guard own.engine == engine, !own.isExact else { return engine.version }
+        return image.otherProduct == nil
+            ? statedVersion.flatMap { ServerVersion(product: product.rawValue, version: $0.version) } : nil
+    }
+
+    /// Version variables, which official images set and manifests may set too.
+    private static func variables(of container: Container) -> [(version: String, source: String)] {
+        container.variables.compactMap { variable in
+            guard ["REDIS_VERSION", "VALKEY_VERSION"].contains(variable.name), case .text(let text) = variable.source,
+                let version = ImageVersion.version(in: text)
+            else { return nil }
+            return (version, "variable \(variable.name)")
+        }
+    }
+
+    /// Other names of the same image, matched by digest: those that workers list, and those that pods report.
+    private static func names(
+        of container: Container, _ uses: [Use], _ nodes: [KubernetesNode]
+    ) -> [(version: String, source: String)] {
+        let reported = uses.flatMap(\.reported)
+        let digests = Set(([container.image] + reported).compactMap(digest))
+        let listed = nodes.lazy.flatMap(\.images).filter { image in
+            image.names.contains { digest(of: $0).map(digests.contains) ?? false }
+        }
+        return (reported + listed.flatMap(\.names)).compactMap { name in
+            ImageVersion(of: name).written.map { ($0, "image \(name), another name of the same image") }
+        }
+    }
+
+    private static func digest(of image: String) -> Substring? {
+        image.firstIndex(of: "@").map { image[image.index(after: $0)...] }
+    }
+}
+
+/// An object whose pods run a container, as written in a manifest.
+private struct Use {
+    static let versionLabel = "app.kubernetes.io/version"
+
+    let image: YAMLNode
+    private let object: YAMLNode
+    private let template: YAMLNode
+    private let container: String
+
+    /// Nil if the object does not run the container.
+    init?(of container: Container, in source: ManifestSet.Source) {
+        let template = source.kind == "Pod" ? source.node : source.node["spec"]?["template"]
+        let containers = template?["spec"]?["containers"]?.elements ?? []
+        let found = containers.first {
+            ($0["name"]?.text ?? "") == container.name && $0["image"]?.text == container.image
+        }
+        guard let template, let image = found?["image"] else { return nil }
+        (self.image, self.template, object, self.container) = (image, template, source.node, container.name)
+    }
+
+    /// The product and version in the labels that charts write.
+    var labelled: (product: ServerVersion.Product, version: String)? {
+        for labels in [template, object].compactMap({ $0["metadata"]?["labels"] }) {
+            let names = ["app.kubernetes.io/name", "helm.sh/chart"].compactMap { labels[$0]?.text }
+            guard let product = names.lazy.compactMap(ImageVersion.product).first,
+                let version = labels[Self.versionLabel]?.text.flatMap(ImageVersion.version)
+            else { continue }
+            return (product, version)
+        }
+        return nil
+    }
+
+    /// The image's names in the status of a pod.
+    var reported: [String] {
+        let statuses = object["status"]?["containerStatuses"]?.elements ?? []
+        return statuses.filter { $0["name"]?.text == container }
+            .flatMap { [$0["image"]?.text, $0["imageID"]?.text].compactMap { $0 } }
+    }
+}

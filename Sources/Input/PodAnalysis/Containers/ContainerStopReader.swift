@@ -1,0 +1,63 @@
+import ContainerScripts
+package import InputFields
+import Kubernetes
+import RedisCluster
+import RedisText
+import Runbook
+import SavedText
+package import SystemModel
+
+/// Reads the parts of a server's shutdown that are simulated, and reports the rest.
+package struct ContainerStopReader {
+    package private(set) var stop: ContainerStop
+
+    package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
+        let (set, hook) = (pods.set, PreStopHook(pods))
+        let isDaemon = pods.conf.others.last { $0.name == "daemonize" }?.arguments.first?.lowercased() == "yes"
+        let runsInBackground = pods.start.runsInBackground || isDaemon && pods.start.pid1Shell != nil
+        stop = ContainerStop(
+            hook: hook.actions, signalReachesServer: pods.start.pid1Shell == nil, endsWithServer: !runsInBackground)
+        stop.sendsShutdown = hook.sendsShutdown
+        if case .exec(let command)? = pods.container.preStop { stop.hasOutdatedHook = FailoverHook.isOutdated(command) }
+        let object = "statefulset/\(set.name)"
+        if runsInBackground {
+            notes.findings.append(
+                Finding(
+                    .serverInBackground, .problem, object,
+                    "the server runs in the background of a container that keeps running without it: a server that "
+                        + "crashes is never restarted",
+                    advice: "make exec redis-server the script's last command"))
+        }
+        if case .fails(let reason, let advice)? = hook.refusal {
+            let login = LoginReader(pods).login.loginLine.map { "; to log in, \($0)" } ?? ""
+            notes.findings.append(
+                Finding(
+                    .hookWithoutFailover, .problem, object, "its preStop hook can't trigger a failover: \(reason)",
+                    advice: "in the hook, \(advice)\(login)"))
+        }
+        if hook.sendsShutdown, pods.conf.conf.failoverAtShutdown, !hook.actions.contains(where: \.isFailover) {
+            notes.findings.append(
+                Finding(
+                    .shutdownInHook, .problem, object,
+                    "its preStop hook sends SHUTDOWN: the server exits before SIGTERM, so shutdown-on-sigterm failover "
+                        + "hands nothing over", advice: "remove SHUTDOWN from the hook"))
+        }
+        if let denied = hook.denied {
+            notes.findings.append(
+                Finding(
+                    .hookNotExecutable, .problem, object,
+                    "its preStop hook does nothing: \(PrintableText.line(of: denied.program)) can't be run "
+                        + "(\(denied.why))",
+                    advice: "run it with sh, or give its volume defaultMode: 0755"))
+        }
+        let location =
+            pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
+        let clauses = [
+            hook.unmodelled.map { "does something that is not modelled (\($0))" },
+            hook.loginDoubt.map { "may be refused: \($0)" },
+        ]
+        for case let clause? in clauses {
+            notes.doubt("hook/preStop", "its preStop hook \(clause)", of: object, at: location, affecting: .stops)
+        }
+    }
+}

@@ -1,0 +1,165 @@
+import ContainerScripts
+import Kubernetes
+import ModelSources
+import RedisText
+package import SystemModel
+
+/// How a script in the server's container connects and logs in.
+package struct LoginReader {
+    private(set) var asksForPassword = false
+    /// A file that the manifests don't show may set or remove the password.
+    private(set) var isUnknown = false
+    package private(set) var login = ServerLogin()
+    private let pods: PodConfigurationReader
+    private let access: ServerAccess
+
+    /// Variables from which the scripts of common images set `requirepass`. With `_FILE` they name a file.
+    static let imagePasswordVariables = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
+    /// The commands of all hooks, probes and scripts that Rehearse writes.
+    private static let commands = [
+        "ping", "info", "role", "cluster|nodes", "cluster|info", "cluster|myid", "cluster|failover",
+        "cluster|replicate",
+        "cluster|meet", "config|set", "cluster|forget", "cluster|setslot", "migrate",
+    ]
+
+    package init(_ pods: PodConfigurationReader) {
+        (self.pods, access) = (pods, pods.access)
+        asksForPassword = access.isOpen == false
+        isUnknown = access.isOpen == nil || !pods.showsAllSettings
+        let last = Dictionary(access.settings.lines.map { ($0.name, ShellText.plain($0.value)) }) { $1 }
+        takePorts(last, hasPlainPort: access.plainPort != 0)
+        if pods.hasManagedUsers, pods.variables.isSet("VALKEYCLI_AUTH") {
+            (login.user, login.password) = ("_operator", .variable("VALKEYCLI_AUTH"))
+        } else {
+            chooseLogin()
+        }
+        if !access.listensOnLoopback { login.obstacle = "bind may leave out 127.0.0.1" }
+        for command in Self.commands {
+            let result =
+                pods.hasManagedUsers ? access.availability(of: command) : access.running(command, as: login.user)
+            login.unavailableCommands[command] = result.reason
+        }
+    }
+
+    // MARK: Passwords
+
+    /// Chooses the user with a known password who may run the most commands; the default user on a tie.
+    private mutating func chooseLogin() {
+        let names = (access.users ?? [:]).keys.filter {
+            $0 != "default" && Self.isPlainPath("/" + $0) && !$0.contains("/")
+        }
+        var logins: [(user: String?, password: ServerLogin.Password?)] = access.isOpen == true ? [(nil, nil)] : []
+        for user in [nil] + names.sorted() { logins += password(of: user).map { [(user, $0)] } ?? [] }
+        let counts = logins.map { login in Self.commands.count { access.running($0, as: login.user) == .works } }
+        if let best = counts.max().flatMap(counts.firstIndex) { (login.user, login.password) = logins[best] }
+        guard login.password == nil else { return }
+        let probes = pods.probeLogins
+        let mayHavePassword = isUnknown || asksForPassword || pods.entrypointPassword != nil
+        if mayHavePassword || !probes.isEmpty, let password = suggestedPassword(probes) {
+            (asksForPassword, login.password) = (mayHavePassword, password)
+        } else if asksForPassword {
+            login.obstacle = "no variable or file in the container is known to have the servers' password"
+        } else if !probes.isEmpty {
+            asksForPassword = mayHavePassword
+            login.obstacle = "a probe logs in, and no variable or file in the container is known to have its password"
+        } else if isUnknown, !isSeenWithoutPassword {
+            login.obstacle = "the input does not show whether the servers have a password"
+        }
+    }
+
+    private func password(of user: String?) -> ServerLogin.Password? {
+        let (settings, variables) = (access.settings, pods.variables)
+        // The texts of the user's passwords, each with the file in the container that has it.
+        var written: [(text: String, file: ServerLogin.Password?)] = []
+        let file = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
+        func isOption(_ name: String) -> Bool { pods.start.options.contains { $0.hasPrefix("--\(name)") } }
+        if user == nil, let line = settings["requirepass"] {
+            written.append(
+                (line.value, isOption("requirepass") || pods.bitnami != nil ? nil : file.map { .configuration($0) }))
+        }
+        let aclFile = settings["aclfile"]?.value
+        let rules =
+            pods.aclLines?.map { Array(ShellText.split($0).dropFirst()) } ?? settings.all("user").map(\.arguments)
+        if let word = rules.last(where: { $0.first == user ?? "default" })?.last(where: { $0.hasPrefix(">") }) {
+            let path = aclFile ?? (isOption("user") ? nil : file)
+            written.append((String(word.dropFirst()), path.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }))
+        }
+        written += settings["primaryauth"].map { [($0.value, nil)] } ?? []
+        func works(_ text: String) -> Bool { access.login(user: user, password: pods.credential(text)) == .works }
+        let valid = written.filter { works($0.text) }
+        return valid.lazy.compactMap { Self.source(of: $0.text, variables) }.first ?? valid.lazy.compactMap(\.file)
+            .first
+            ?? (access.users?[user ?? "default"]?.needsPassword == true
+                ? pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) } : nil)
+    }
+
+    /// The password of the container's own probes, or else a variable that images and redis-cli use for it.
+    private func suggestedPassword(_ probes: [ProbeLogin]) -> ServerLogin.Password? {
+        let usual = Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]
+        let ofProbes = probes.filter { $0.user == nil }.compactMap(\.password).map { text in
+            // The trace has replaced each variable whose value is known.
+            let names = usual + pods.container.variables.map(\.name)
+            return names.first { pods.variables[$0] == ShellText.plain(text) }.map { "$\($0)" } ?? text
+        }
+        let others = probes.isEmpty || asksForPassword ? usual.map { "$\($0)" } : []
+        return (ofProbes + others).lazy.filter { text in
+            !asksForPassword || !access.login(user: nil, password: pods.credential(text)).isFailure
+        }.compactMap { Self.source(of: $0, pods.variables) }.first
+    }
+
+    /// The servers have answered a query, and the container has no password that it could have used.
+    private var isSeenWithoutPassword: Bool {
+        pods.choice.directory.reports.contains { $0.isDocument && !$0.info.isEmpty }
+    }
+
+    /// The variable or the file that a password in a script comes from.
+    private static func source(of value: String, _ variables: ContainerVariables) -> ServerLogin.Password? {
+        guard value.contains("$") || value.contains("`") else { return nil }
+        if let read = ShellText.plain(value).firstMatch(of: /[(`](?:cat |< ?)"?([^"')` ]+)/) {
+            let word = String(read.output.1)
+            let path = word.hasPrefix("$") ? variables[ShellText.name(in: word)] : word
+            return path.flatMap { isPlainPath($0) ? .file($0) : nil }
+        }
+        let name = ShellText.name(in: value)
+        guard ["$\(name)", "${\(name)}", "$(\(name))"].contains(ShellText.plain(value).filter { $0 != "\"" }) else {
+            return nil
+        }
+        if let path = variables["\(name)_FILE"], isPlainPath(path) { return .file(path) }
+        return variables.isSet(name) ? .variable(name) : nil
+    }
+
+    // MARK: TLS
+
+    private mutating func takePorts(_ directives: [String: String], hasPlainPort: Bool) {
+        login.clusterPort = directives["cluster-port"].flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+        guard let text = directives["tls-port"], text != "0" else { return }
+        guard hasPlainPort else {
+            (login.tlsPort, login.tlsOptions) = (Int(text), Self.tls(directives))
+            return
+        }
+        func isOn(_ name: String) -> Bool { directives[name]?.lowercased() == "yes" }
+        login.secondPort = Int(text).map { port in
+            ServerLogin.SecondPort(
+                port: port, options: Self.tls(directives), carriesReplication: isOn("tls-replication"),
+                carriesBus: isOn("tls-cluster"))
+        }
+    }
+
+    /// The server's certificate also works for a client, because its peers present the same one on the cluster bus.
+    private static func tls(_ directives: [String: String]) -> [String] {
+        func option(_ name: String, _ files: String...) -> [String] {
+            files.lazy.compactMap { directives[$0] }.first(where: isPlainPath).map { [name, $0] } ?? []
+        }
+        let authority = option("--cacert", "tls-ca-cert-file") + option("--cacertdir", "tls-ca-cert-dir")
+        let identity =
+            option("--cert", "tls-client-cert-file", "tls-cert-file")
+            + option("--key", "tls-client-key-file", "tls-key-file")
+        let isIdentityNeeded = directives["tls-auth-clients"]?.lowercased() ?? "yes" == "yes"
+        return ["--tls"] + (authority.isEmpty ? ["--insecure"] : authority) + (isIdentityNeeded ? identity : [])
+    }
+
+    /// Commands print the path without quotes, so it must have no shell metacharacters.
+    private static func isPlainPath(_ path: String) -> Bool {
+        path.hasPrefix("/") && path.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "/._-".contains($0)) }
+    }
+}

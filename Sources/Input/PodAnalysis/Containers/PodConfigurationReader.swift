@@ -1,0 +1,355 @@
+package import ContainerScripts
+package import Indirection
+package import InputFields
+package import Kubernetes
+import ModelSources
+import RedisCluster
+package import RedisText
+import SavedText
+package import Settings
+package import SystemModel
+
+/// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
+/// looks like a redis.conf.
+package struct PodConfigurationReader {
+    @Indirect private(set) var choice: RedisSetFinder
+    @Indirect package private(set) var set: StatefulSet
+    @Indirect package private(set) var container: Container
+    @Indirect package private(set) var start: ServerStart
+    let variables: ContainerVariables
+    /// The files show every directive, though maybe not its value.
+    private(set) var showsAllSettings = false
+    /// Some directives come from included files.
+    private(set) var includesFiles = false
+    /// Nil unless the scripts of one of Bitnami's cluster images start the server.
+    let bitnami: BitnamiImage?
+    package var conf: RedisConfReader
+    /// The configuration before the answers of running servers override it.
+    package private(set) var writtenConfiguration: WrittenConfiguration?
+    package var notes = Notes()
+    /// The manifests contain neither the configuration nor any file that resembles one.
+    private var isUnseen = false
+    let engine: Engine
+    /// The version whose options the servers accept; nil if unknown.
+    let release: ServerVersion?
+    /// The number of pods in all StatefulSets of the cluster.
+    let count: Int
+
+    package init(
+        _ choice: RedisSetFinder, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int
+    ) {
+        self.choice = choice
+        self.set = set
+        self.container = container
+        self.engine = engine
+        self.count = count
+        let start = choice.start(of: container, in: set)
+        self.start = start
+        variables = choice.variables(of: container, set.namespace)
+        bitnami = BitnamiImage(container, start, variables)
+        release = ContainerServer(of: container, in: choice.manifests).release(under: engine)
+        conf = RedisConfReader(engine: engine, release: release, log: choice.log)
+    }
+
+    /// The port that the other servers connect to.
+    package var announcedPort: Int { number("cluster-announce-port") ?? listeningPort }
+
+    /// The TLS port if the plain one is turned off.
+    var listeningPort: Int { conf.conf.port == 0 ? number("tls-port") ?? 0 : conf.conf.port }
+
+    /// The numeric value of a directive that is not simulated; nil for 0, which means unset.
+    func number(_ directive: String) -> Int? {
+        conf.others.last { $0.name == directive }?.arguments.first.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+    }
+
+    /// The display name of the text that scripts write.
+    private static let scriptOrigin = "the start script"
+
+    var location: InputLocation { choice.location(of: set) }
+    /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
+    /// a file in a ConfigMap.
+    var written: WrittenFile? {
+        guard let written = start.written, choice.directory.redisConf != nil else { return start.written }
+        let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
+        return first?.node == nil ? nil : written
+    }
+    var commandLocation: InputLocation { choice.locationOfCommand(of: container, in: set) }
+    /// The command that starts the server, unless the manifests show it or its rules are known.
+    private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
+    private var object: String { "statefulset/\(set.name)" }
+
+    mutating func assume(_ text: String) { notes.assume("redis.conf", text) }
+
+    package mutating func read(_ overrides: [Override]) {
+        // If the server's own command is visible, no image script reads these variables.
+        let isSeen = unknownCommand == nil
+        if !isSeen { apply(ImageConventions.defaults(variables)) }
+        conf.markComplete(.manifest)
+        let isConfigKnown = readConfiguration()
+        if !isSeen { apply(ImageConventions.overrides(variables)) }
+        if let bitnami { readOptions(of: bitnami) } else { readOptions() }
+        if !start.directory.isEmpty { conf.begin(in: start.directory) }
+        showsAllSettings = !conf.hasUnreadDirectives
+        writtenConfiguration = WrittenConfiguration(
+            conf, access: access, aclFile: aclLines, isComplete: showsAllSettings && isSeen)
+        conf.read(choice.directory.reports)
+        for override in overrides { conf.apply(override) }
+        resolveClusterMode(isConfigKnown: isConfigKnown)
+        if start.unseen != nil { compareSize(variables) }
+        if isUnseen { warnOfDefaultTimeout() }
+        // Serious findings need the servers' actual configuration, not an assumed one.
+        let isOptionsAlone = start.unseen == nil && start.file == nil
+        notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || isOptionsAlone).all
+        notes.findings += maxmemoryAboveLimit
+    }
+
+    /// Most forecasts depend on the node timeout.
+    private mutating func warnOfDefaultTimeout() {
+        guard !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) else { return }
+        notes.warn(
+            at: location, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
+            "the manifests don't show the servers' configuration",
+            instead: "pass the servers' redis.conf or the output of CONFIG GET '*' on the command line, or add "
+                + "--set cluster-node-timeout=MILLISECONDS")
+    }
+
+    /// Bitnami's images create the cluster from the servers that a variable lists.
+    private mutating func compareSize(_ variables: ContainerVariables) {
+        let names = ["REDIS_NODES", "VALKEY_NODES"]
+        guard let name = names.first(where: { variables[$0] != nil }), let list = variables[name] else { return }
+        let listed = list.split { $0.isWhitespace || $0 == "," || $0 == ";" }.count
+        guard listed > 0, listed != count else { return }
+        notes.findings.append(
+            Finding(
+                .wrongNodeList, .warning, object,
+                "\(name) lists \(listed) nodes, and the set\(count == set.replicas ? " has" : "s have") \(count) pods: "
+                    + "all of them are assumed to belong to the cluster",
+                advice: "compare with CLUSTER NODES, and write cluster: {masters: ..., replicasPerMaster: ...} under "
+                    + "spec in environment.yaml"))
+    }
+
+    mutating func apply(_ settings: [ImageConventions.Setting]) {
+        for setting in settings {
+            conf.apply(
+                setting.directive, value: setting.value, at: location, origin: "variable \(setting.variable)")
+        }
+    }
+
+    // MARK: The file
+
+    /// True if the servers' actual configuration was read completely.
+    private mutating func readConfiguration() -> Bool {
+        if let file = choice.directory.redisConf, file.isNamed { return readNamed(file) }
+        return readOwnConfiguration()
+    }
+
+    /// Reads the configuration that the manifests show.
+    mutating func readOwnConfiguration() -> Bool {
+        if let bitnami {
+            readFiles(of: bitnami)
+            // The script also sets bind, protected-mode and the passwords.
+            return false
+        }
+        guard let written else { return readFile(start.file, in: container) }
+        return read(written)
+    }
+
+    /// True if every line of the file is known.
+    mutating func read(_ written: WrittenFile) -> Bool {
+        notes.findings += written.findings(start.file ?? "", of: object)
+        if written.isConditional {
+            assume("lines that the start script writes conditionally are assumed to be written")
+        }
+        if hasUnsupportedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
+        var isConfigKnown =
+            start.unseen == nil && written.unsupportedEdits.isEmpty && written.lines.allSatisfy(\.isKnown)
+        if let original = written.original {
+            isConfigKnown = readFile(original.path, in: original.container) && isConfigKnown
+        } else if let unseen = unknownCommand {
+            admit("what \(unseen) does", "the lines that the start script writes")
+        }
+        let known = written.lines.filter(\.isKnown).map(\.text)
+        read(
+            RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
+        for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
+        return isConfigKnown
+    }
+
+    /// Whether a script may set a simulated directive in a way that can't be followed.
+    private func hasUnsupportedLines(_ written: WrittenFile) -> Bool {
+        !written.unsupportedEdits.isEmpty || written.hasConditionalEdits
+            || written.conditionalLines.contains { line in
+                let name = line.split(whereSeparator: \.isWhitespace).first?.lowercased() ?? ""
+                return name == "include" || RedisDirectives.find(name, engine)?.isHostSpecific == false
+            }
+    }
+
+    /// - Parameter path: nil if no file is named.
+    mutating func readFile(_ path: String?, in container: Container) -> Bool {
+        let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
+        let found = named.flatMap { choice.configuration(at: $0, in: container, of: set) }
+        if let found, let text = choice.text(of: found) {
+            conf.isLiteral = start.unseen == nil && written == nil
+            read(text, found.map, found.key)
+            conf.isLiteral = false
+            if let unseen = unknownCommand { admit("what \(unseen) does", "\(found.key) of \(found.object)") }
+            return start.unseen == nil
+        }
+        if let file = choice.directory.redisConf {
+            conf.read(file.text)
+            if let unseen = unknownCommand { conf.markUnread("the manifests don't show what \(unseen) does") }
+            let reason =
+                found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
+            assume("the pods are assumed to read \(file.path) (\(reason))")
+            return start.unseen == nil
+        }
+        if let path = named, unknownCommand == nil, let found {
+            isUnseen = true
+            conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
+            notes.warn(
+                at: location, "the configuration \(path) of StatefulSet \(set.name)",
+                "\(found.object) or its key is not among the manifests",
+                instead: choice.directory.isFolder
+                    ? "add it, or put redis.conf into kubernetes/"
+                    : "add cm to kubectl get, or pass a redis.conf as well")
+            return false
+        }
+        if path == nil, start.unseen == nil {
+            assume("no file is specified: the defaults of \(engine.server), and the container's own options")
+            return false
+        }
+        readLikeliest(for: path)
+        return false
+    }
+
+    /// Reads the text that most looks like a redis.conf: from a ConfigMap that the pods mount, else from any.
+    private mutating func readLikeliest(for path: String?) {
+        let unknown = unknownCommand.map { "what \($0) does" } ?? "the contents of \(path ?? "")"
+        guard let likely = choice.likelyConfiguration(of: set, engine) else {
+            isUnseen = true
+            admit(unknown, "the defaults of \(engine.server), since no ConfigMap looks like a redis.conf")
+            return
+        }
+        read(choice.text(likely.node, ofConfigMap: likely.map), likely.map, likely.key)
+        admit(unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
+    }
+
+    /// Reports an unknown value and the assumption that replaces it.
+    private mutating func admit(_ unknown: String, _ taken: String) {
+        let unknown = PrintableText.line(of: unknown)
+        conf.markUnread("the manifests don't show \(unknown)")
+        // The configuration that the servers report replaces the assumption.
+        guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
+        assume("\(taken); the manifests don't show \(unknown)")
+        notes.findings.append(
+            Finding(
+                .assumedConfiguration, .note, object,
+                "the manifests don't show \(unknown); its configuration is assumed to be \(taken)",
+                advice: Finding.askingServers))
+    }
+
+    private mutating func read(_ original: RedisConfText, _ map: String, _ key: String) {
+        let edits = written?.original?.edits ?? []
+        let (text, unknown) = original.edited(by: edits, origin: Self.scriptOrigin)
+        read(text, at: "\(map)/\(key)", from: map)
+        for line in unknown { leaveOut(line.trimmed) }
+    }
+
+    /// - Parameter map: the ConfigMap that holds the text; empty if none does.
+    private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
+        let whole = text.withIncludes(at: path, choice.log) { pattern in
+            guard start.writtenFile(pattern) != nil else {
+                return choice.included(pattern, from: map, in: container, of: set)
+            }
+            return lines(ofFile: pattern).map { lines in
+                var text = RedisConfText(lines: lines, at: commandLocation, origin: Self.scriptOrigin)
+                // The script may have copied it from a Secret.
+                for index in text.lines.indices { text.lines[index].isHidden = true }
+                return [IncludedFile(path: pattern, text: text)]
+            }
+        }
+        includesFiles = includesFiles || whole.lines.map(\.text) != text.lines.map(\.text)
+        conf.read(whole)
+    }
+
+    // MARK: Options
+
+    /// Reads the options whose values are known.
+    private mutating func readOptions() {
+        if start.options.last == "-" || start.file == nil && start.options.first == "-" {
+            assume("the configuration that the server reads from standard input is not among the manifests")
+            conf.markUnread("the server reads configuration from its standard input")
+        }
+        let server = release ?? engine.version
+        let lines = ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server)
+        if let file = misplacedFile(in: lines, server) {
+            choice.log.error(
+                at: commandLocation, "the file \(YAMLNode.shortened(file)) after options",
+                "redis-server takes a configuration file as its first argument only, and would not start",
+                instead: "write redis-server \(YAMLNode.shortened(file)) before the options")
+            return
+        }
+        read(options: start.options, hasFile: start.file != nil, at: commandLocation, origin: "the container's command")
+    }
+
+    /// - Parameter isHidden: the options come from a Secret.
+    mutating func read(
+        options: [String], hasFile: Bool, at location: InputLocation, origin: String, isHidden: Bool = false
+    ) {
+        let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
+        var text = RedisConfText(
+            lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: location, origin: origin)
+        for index in text.lines.indices { text.lines[index].isHidden = isHidden }
+        read(text, at: origin, from: "")
+        for line in lines where !isHidden && !ShellText.isKnown(line) {
+            let words = (RedisConfText.words(of: line) ?? []).map(\.text)
+            leaveOut("--" + words.joined(separator: " "))
+            conf.checkValueCount(of: words, at: location)
+            // A variable after an option's value may expand to further options.
+            if words.first != "bind", let extra = words.dropFirst(2).first(where: { $0.hasPrefix("$") }) {
+                conf.markUnread("the options in \(YAMLNode.shortened(extra)) are known only at run time")
+            }
+        }
+    }
+
+    /// A file name that the server would parse as an extra value of the preceding option.
+    private func misplacedFile(in lines: [String], _ server: ServerVersion) -> String? {
+        guard start.file == nil else { return nil }
+        return lines.lazy.compactMap { line -> String? in
+            let words = (RedisConfText.words(of: line) ?? []).map(\.text)
+            guard words.count > 2, let last = words.last, last.hasSuffix(".conf"),
+                let option = RedisDirective.named(words[0].lowercased()),
+                (try? option.value(of: Array(words.dropFirst()), for: server)) == nil
+            else { return nil }
+            return last
+        }.first
+    }
+
+    /// Skips a setting whose value is known only inside the pod, and reports this if the model uses the directive. For
+    /// a path, it is enough to know that each pod has its own.
+    private mutating func leaveOut(_ setting: String) {
+        let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
+        guard let name = words.first?.lowercased() else { return }
+        conf.forget(name)
+        if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
+            let isLiteral = setting.hasPrefix("--") && !start.hasShell && !setting.contains("$(")
+            conf.settings.add(
+                name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandLocation)
+        }
+        if name == "include" || !ShellText.isKnown(name) {
+            conf.markUnread(
+                "the effect of \(YAMLNode.shortened(name == "include" ? setting : words[0])) is known only at run time")
+        }
+        guard let directive = RedisDirectives.find(name, engine) else { return }
+        if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
+            return conf.takePodPath(name, words[1], at: commandLocation, origin: Self.scriptOrigin)
+        }
+        if let line = choice.hiddenVariables(of: container, set.namespace).reveal(words.joined(separator: " ")) {
+            var text = RedisConfText(lines: [line], at: commandLocation, origin: "a Secret")
+            text.lines[0].isHidden = true
+            return conf.read(text)
+        }
+        if !directive.isHostSpecific { conf.markUnknownValue(of: directive) }
+        assume("\(PrintableText.line(of: setting)) is ignored: its value is known only at run time")
+    }
+}

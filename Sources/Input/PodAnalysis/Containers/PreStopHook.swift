@@ -1,0 +1,190 @@
+import ContainerScripts
+import Kubernetes
+import ModelSources
+import RedisCluster
+import RedisText
+import SavedText
+package import SystemModel
+
+/// The parts of a container's preStop hook that can be simulated: sleep, and CLUSTER FAILOVER.
+struct PreStopHook {
+    private(set) var actions: [ContainerStop.HookStep] = []
+    /// The first action that is not modelled; nil if there is none.
+    private(set) var unmodelled: String?
+    /// Why the server refuses the hook's CLUSTER FAILOVER.
+    private(set) var refusal: AccessResult?
+    /// It ends with SHUTDOWN.
+    private(set) var sendsShutdown = false
+
+    /// Why the server may refuse it.
+    private(set) var loginDoubt: String?
+    /// A program that the hook calls but that can't be run.
+    private(set) var denied: ShellRun.Denial?
+
+    private let pods: PodConfigurationReader
+    /// Whether the hook has sent CLUSTER FAILOVER, or tried to.
+    private var hasSentFailover = false
+    /// Why the server refused an earlier query.
+    private var silence: AccessResult?
+
+    /// The server's answers so far. A loop sends the same command many times.
+    private var answers: [[String?]: (connection: AccessResult, reply: AccessResult)] = [:]
+
+    /// Commands that take no time and change nothing.
+    fileprivate static let ignorable: Set<String> = [
+        "", "echo", "printf", "[", "[[", "test", "true", "false", ":", "export", "grep", "egrep", "fgrep", "awk",
+        "gawk",
+        "sed", "cut", "head", "tail", "tr", "cat", "wc", "sort", "uniq", "xargs", "date", "hostname", "getent", "dig",
+        "nslookup", "seq", "source", ".", "trap", "wait", "tee", "basename", "dirname", "expr", "jq", "logger", "touch",
+        "pidof", "pgrep", "which", "type", "command", "id", "env", "paste", "umask", "mkdir", "rm", "is_boolean_yes",
+    ]
+    /// Programs that forward their input over the network.
+    static let netcatPrograms: Set<String> = ["nc", "ncat", "netcat", "telnet"]
+
+    init(_ pods: PodConfigurationReader) {
+        self.pods = pods
+        switch pods.container.preStop {
+        case nil: break
+        case .sleep(let seconds): sleep(for: "\(seconds)", afterFailover: false)
+        case .other(let kind): unmodelled = kind
+        case .exec(let command):
+            let run = pods.trace(command)
+            for command in run.commands where !sendsShutdown { read(command) }
+            denied = run.denial
+            if actions.contains(where: \.isFailover) {
+                // One of several attempts is enough.
+                refusal = nil
+            } else {
+                // If no failover was requested, the hook does not wait for one.
+                actions.removeAll { if case .sleep(_, afterFailover: true) = $0 { true } else { false } }
+            }
+        }
+    }
+
+    private mutating func read(_ command: ShellRun.Command) {
+        let name = command.name
+        if ClientCall.names.contains(name) {
+            read(ClientCall(command.words[...], input: command.input), command)
+        } else if Self.netcatPrograms.contains(name), let input = command.input {
+            let host = command.words.dropFirst().first { !$0.hasPrefix("-") }
+            let options = ["-h", host ?? "localhost", "-p", command.words.last ?? ""]
+            read(ClientCall(["redis-cli"] + options[...], input: input), command)
+        } else if name == "sleep" {
+            if command.loops > 0 { return awaitTakeover() }
+            // A conditional sleep after the request runs on the master only.
+            sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.mayNotRun && hasSentFailover)
+        } else if !command.isIgnorable {
+            leave(command)
+        }
+    }
+
+    private mutating func leave(_ command: ShellRun.Command) {
+        unmodelled = unmodelled ?? RedactedCommand.text(command.words.prefix(20).map(ShellText.plain))
+    }
+
+    private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
+        let request = command.words + [command.input, command.password]
+        let (connection, reply) = answers[request] ?? pods.answer(to: call, password: command.password)
+        answers[request] = (connection, reply)
+        let answer = AccessResult.all([connection, reply])
+        let refused = answer.isFailure ? answer : nil
+        guard let failover = call.failover else {
+            if call.isQuestion {
+                silence = silence ?? refused
+            } else if refused == nil {
+                read(order: call, command)
+            }
+            return
+        }
+        if case .unknown(let reason) = answer { loginDoubt = loginDoubt ?? reason }
+        if command.isReplicaOnly { return }
+        let isFirst = !hasSentFailover
+        hasSentFailover = true
+        // A hook that depends on the role and can't query it does no handover.
+        if let why = refused ?? (command.mayNotRun ? silence : nil) {
+            refusal = refusal ?? why
+            return
+        }
+        var mode: FailoverMode = failover.contains("force") ? .force : .plain
+        if failover.contains("takeover") { mode = .takeover }
+        let action: ContainerStop.HookStep =
+            isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
+        // A loop only retries the same request.
+        if isFirst || command.loops == 0 || !actions.contains(action) { actions.append(action) }
+    }
+
+    /// A command that changes something, other than CLUSTER FAILOVER.
+    private mutating func read(order call: ClientCall, _ command: ShellRun.Command) {
+        guard isSentToItself(call, command), call.orders.count == 1 else { return leave(command) }
+        switch call.orders[0].map({ $0.lowercased() }) {
+        case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
+        case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
+        case ["bgsave"], ["cluster", "saveconfig"], ["config", "set", "slave-priority", "0"]: break
+        // SAVE blocks the server, which no longer matters after a handover.
+        case ["save"] where actions.contains(.awaitTakeover): break
+        default: leave(command)
+        }
+    }
+
+    /// A loop that sleeps is polling. After a failover request it is assumed to wait for the result.
+    private mutating func awaitTakeover() {
+        if !hasSentFailover {
+            unmodelled = unmodelled ?? "a loop that sleeps"
+        } else if !actions.isEmpty, actions.last != .awaitTakeover {
+            actions.append(.awaitTakeover)
+        }
+    }
+
+    /// `5`, `0.5`, `5s`, `2m`
+    private mutating func sleep(for text: String, afterFailover: Bool) {
+        let unit = ["s": 1.0, "m": 60, "h": 3600][text.suffix(1)]
+        let seconds = Double(unit == nil ? text : String(text.dropLast())).map { $0 * (unit ?? 1) }
+        guard let seconds, (0...86_400).contains(seconds) else {
+            unmodelled = unmodelled ?? "sleep \(text)"
+            return
+        }
+        let time = Int64(seconds * 1e9)
+        if case .sleep(let before, afterFailover) = actions.last, before + time <= 86_400_000_000_000 {
+            actions[actions.count - 1] = .sleep(before + time, afterFailover: afterFailover)
+        } else {
+            actions.append(.sleep(time, afterFailover: afterFailover))
+        }
+    }
+
+    /// Whether the call has no `-h`, or passes the pod's own name or address to it.
+    private func isSentToItself(_ call: ClientCall, _ command: ShellRun.Command) -> Bool {
+        guard command.pod == nil else { return false }
+        guard let host = call.host else { return !call.hasUnknownOptions }
+        if ["localhost", "::1", "0.0.0.0"].contains(host) || host.hasPrefix("127.") { return true }
+        return pods.variables.isPodItself(host)
+    }
+}
+
+extension ContainerStop.HookStep {
+    var isFailover: Bool {
+        switch self {
+        case .failover, .failoverOfItself: true
+        case .awaitTakeover, .sleep: false
+        }
+    }
+
+    /// The description that `check` prints.
+    package var displayName: String {
+        switch self {
+        case .failover: "CLUSTER FAILOVER to a replica"
+        case .failoverOfItself: "CLUSTER FAILOVER to itself"
+        case .awaitTakeover: "waits for the failover"
+        case .sleep(let time, let afterFailover):
+            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it sent a failover" : "")"
+        }
+    }
+}
+
+extension ShellRun.Command {
+    /// It takes no time, and changes nothing that a server depends on.
+    var isIgnorable: Bool {
+        let changesFiles = name == "rm" || name == "sed" && words.contains { $0.hasPrefix("-i") }
+        guard changesFiles else { return PreStopHook.ignorable.contains(name) }
+        return !words.contains { word in [".conf", ".rdb", "append", "/data"].contains(where: word.contains) }
+    }
+}

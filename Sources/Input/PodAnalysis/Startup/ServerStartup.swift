@@ -1,0 +1,184 @@
+import ContainerScripts
+package import InputFields
+import Kubernetes
+import Manifests
+import RedisCluster
+import RedisText
+import SavedText
+import SystemModel
+
+/// The one place that decides whether the pods of a workload get as far as a running server: they are admitted, the
+/// kubelet creates their containers, their scripts succeed, and the server can write its files.
+package struct ServerStartup {
+    package private(set) var notes = Notes()
+    private let pods: PodConfigurationReader
+    /// The commands of the init containers and of the start script.
+    private var commands: [ShellRun.Command] = []
+
+    /// Parts of the names of drivers whose new volumes only root may write.
+    private static let diskDrivers = ["ebs", "pd.csi", "gce-pd", "disk", "rbd", "cinder", "longhorn", "vsphere"]
+    private static let writeAdvice = "use a path on a writable volume, such as the data volume or an emptyDir"
+
+    package init(_ pods: PodConfigurationReader, isOnOpenShift: Bool) {
+        self.pods = pods
+        guard pods.set.replicas > 0, let pod = pods.choice.podSpec(of: pods.set) else { return }
+        func rights(_ containers: [Container], _ key: String) -> [ContainerRights] {
+            zip(containers, pod[key]?.elements ?? []).map {
+                ContainerRights(container: $0, node: $1, pod: pod, isOnOpenShift: isOnOpenShift)
+            }
+        }
+        let spec = pods.set.template.spec
+        let (first, main) = (rights(spec.initContainers, "initContainers"), rights(spec.containers, "containers"))
+        if !isOnOpenShift { checkAdmission(of: first + main) }
+        for container in first { run(container) }
+        for container in main {
+            if container.container.name == pods.container.name {
+                start(container)
+            } else {
+                // Without its sidecar, a pod is never Ready.
+                add(container.creation.doubted, at: container.node.location)
+            }
+        }
+    }
+
+    /// Only the first failure is reported, because nothing runs after it.
+    private mutating func add(
+        _ result: AccessResult, id: String = "start", rule: Rule = .failedStart, at location: InputLocation
+    ) {
+        guard notes.findings.isEmpty else { return }
+        switch result {
+        case .works: break
+        case .unknown(let reason):
+            notes.doubt(
+                id, "it may be that no server starts: \(reason)", of: pods.set.reference, at: location,
+                settledBy: .readyPods)
+        case .fails(let reason, let advice):
+            let sentence = "\(PrintableText.line(of: reason)): no server ever starts"
+            notes.findings.append(
+                Finding(rule, .problem, pods.set.reference, sentence, advice: advice, causing: .noStart))
+        }
+    }
+
+    // MARK: Containers
+
+    /// A webhook may add the missing fields, or the namespace may be exempt.
+    private mutating func checkAdmission(of containers: [ContainerRights]) {
+        let namespace = pods.choice.manifests.objects.namespaces.first { $0.name == pods.set.namespace }
+        guard namespace?.labels["pod-security.kubernetes.io/enforce"] == "restricted", pods.operatorKind == nil,
+            let field = containers.compactMap(\.missingRestriction).first
+        else { return }
+        add(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.location)
+    }
+
+    @discardableResult
+    private mutating func run(_ rights: ContainerRights) -> ScriptOutcome {
+        let (container, choice, set) = (rights.container, pods.choice, pods.set)
+        add(rights.creation, at: rights.node.location)
+        let outcome = ScriptOutcome(
+            of: container, variables: choice.variables(of: container, set.namespace),
+            script: { choice.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
+        commands += outcome.commands
+        if let fatal = outcome.fatal {
+            let result = AccessResult.fails(
+                "the container \(YAMLNode.shortened(container.name)) exits, because \(fatal.clause)",
+                advice: fatal.path == nil
+                    ? "run the script with sh, or give its volume defaultMode: 0755"
+                    : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
+            add(fatal.isCertain ? result : result.doubted, rule: .failedScript, at: rights.node.location)
+        }
+        for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
+            add(.unknown(refusal.clause), at: rights.node.location)
+        }
+        return outcome
+    }
+
+    /// Whether the configuration was read as if a write to this path had succeeded.
+    private func isConfiguration(_ path: String?, in container: Container) -> Bool {
+        guard let path, pods.choice.script(at: path, in: container, of: pods.set) == nil else { return false }
+        if pods.includesFiles, path.hasSuffix(".conf") { return true }
+        let target = RedisSetFinder.identity(of: path, in: container).split(separator: "/")
+        return [pods.start.file, pods.conf.settings["aclfile"]?.value].compactMap(\.self).contains { file in
+            pods.start.writtenFile(file) != nil
+                && RedisSetFinder.identity(of: file, in: pods.container).split(separator: "/").starts(with: target)
+        }
+    }
+
+    private mutating func start(_ container: ContainerRights) {
+        var server = container
+        let usesEntrypoint = pods.hasOfficialImage && pods.container.command.isEmpty && !pods.start.hasShell
+        server.hasLeftRoot = run(container).switchesUser || usesEntrypoint
+        if server.hasLeftRoot, container.isRoot == true, let lost = ["SETUID", "SETGID"].first(where: server.drops) {
+            add(.unknown("it starts as root, and can't switch users without \(lost)"), at: container.node.location)
+        }
+        let paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
+        checkWrittenFiles(paths, server)
+        checkReadFiles()
+        if let mount = paths.identityMount { checkOwner(of: mount, container) }
+    }
+
+    // MARK: The server's files
+
+    private mutating func checkWrittenFiles(_ paths: ServerPaths, _ server: ContainerRights) {
+        let conf = pods.conf.conf
+        var files = [
+            (directive: "cluster-config-file", path: paths.identity, isAbsolute: conf.clusterConfigFile.hasPrefix("/"))
+        ]
+        files.append(("dir", paths.dataset + (conf.appendOnly ? "/appendonlydir" : "/dump.rdb"), false))
+        for name in ["logfile", "unixsocket"] {
+            guard let path = pods.conf.settings[name]?.arguments.first, !path.hasPrefix("$") else { continue }
+            files.append((name, PathText.joined(paths.dataset, path), path.hasPrefix("/")))
+        }
+        for (name, path, isAbsolute) in files where isAbsolute || paths.knowsDirectory {
+            let (id, location) = ("directive/\(name)", pods.conf.settings[name]?.location ?? pods.commandLocation)
+            if let obstacle = server.obstacle(to: .file(path)) {
+                let result = AccessResult.fails(
+                    "the server can't write the path of \(name) (\(obstacle.clause))",
+                    advice: "for \(name), \(Self.writeAdvice)")
+                // Without an AOF, the server starts, and fails at its first snapshot or full resync.
+                let isCertain = obstacle.isCertain && pods.showsAllSettings && (name != "dir" || conf.appendOnly)
+                add(isCertain ? result : result.doubted, id: id, at: location)
+            } else if mayLackDirectory(of: path, server) {
+                add(.unknown("nothing creates the directory for \(name)"), id: id, at: location)
+            }
+        }
+    }
+
+    private func mayLackDirectory(of path: String, _ server: ContainerRights) -> Bool {
+        let directory = PathText.joined(path, "..")
+        guard pods.hasOfficialImage, pods.operatorKind == nil, pods.start.unseen == nil, ShellText.isKnown(directory),
+            !server.has(directory: directory), !["/dev", "/proc"].contains(where: path.isPath)
+        else { return false }
+        // An init container may mount the volume at another path.
+        let name = directory.split(separator: "/").last ?? ""
+        return !commands.contains { command in
+            ["mkdir", "install", "ln"].contains(command.name)
+                && command.words.contains { $0.contains(name) || !ShellText.isKnown($0) }
+        }
+    }
+
+    private mutating func checkReadFiles() {
+        // A script may create any file.
+        guard pods.hasOfficialImage, !pods.start.hasShell, pods.operatorKind == nil else { return }
+        let existing = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
+        let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
+        for name in certificates + ["loadmodule"] {
+            guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
+                !existing.contains(where: path.isPath),
+                RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
+            else { continue }
+            add(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
+        }
+    }
+
+    private mutating func checkOwner(of mount: VolumeMount, _ container: ContainerRights) {
+        guard container.setting("runAsUser") ?? "0" != "0", container.setting("fsGroup") == nil,
+            !container.isOnOpenShift, !commands.contains(where: { ["chown", "chmod"].contains($0.name) }),
+            let storage = VolumeLookup(set: pods.set, objects: pods.choice.manifests.objects).storageClass(
+                mount.volume),
+            Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
+        else { return }
+        add(
+            .unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"),
+            at: container.node.location)
+    }
+}

@@ -1,0 +1,157 @@
+package import ContainerScripts
+import InputFields
+package import Kubernetes
+package import RedisCluster
+import RedisText
+package import SystemModel
+
+/// The volume on which a pod's server keeps nodes.conf, and its properties.
+package struct DataVolume {
+    /// Nil if the file is not on a volume, and so is lost with the container.
+    package let volume: String?
+    /// The claim template that the volume is created from, if any.
+    package let template: PersistentVolumeClaim?
+    /// The claim and the path of nodes.conf on it, if the template names a claim directly. Pods with the same value
+    /// share one file.
+    let shared: (claim: String, path: String)?
+    /// The same for the AOF and snapshots, if each server has its own nodes.conf next to them.
+    let sharedData: String?
+    /// The host directory of nodes.conf, if pods on one worker share it.
+    let hostPath: String?
+    package let kind: StorageKind
+    /// The NFS servers that can hold the data, each once, in the volumes' order.
+    package let servers: [String]
+    /// The managed or highly available product behind them, if there is one.
+    package let nfsProduct: String?
+    /// Which files survive a restart.
+    package let files: ServerFiles
+    /// The path of nodes.conf inside the container.
+    package let identityPath: String
+
+    package var isNFS: Bool { kind == .nfs }
+
+    package init(of set: StatefulSet, _ objects: ClusterObjects, _ conf: RedisConf) {
+        let paths = ServerPaths(of: RedisSetFinder.container(of: set), set, conf)
+        identityPath = paths.identity
+        let mounted = paths.identityMount?.volume
+        volume = mounted
+        template = set.volumeClaimTemplates.first { $0.name == mounted }
+        let volumes = VolumeLookup(set: set, objects: objects)
+        let source = volumes.source(mounted)
+        // `subPathExpr: $(POD_NAME)` gives each pod its own directory on the volume, and so do per-pod names in
+        // redis.conf.
+        let location = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
+        switch source {
+        case .claim(let claim) where template == nil && ShellText.isKnown(location):
+            shared = ("persistentvolumeclaim/\(claim)", location)
+        case .other(let kind) where Self.sharedKinds.contains(kind) && ShellText.isKnown(location):
+            shared = ("volume/\(mounted ?? kind)", location)
+        default: shared = nil
+        }
+        let dataLocation = "\(paths.datasetMount?.subPath ?? ""):\(paths.dataset)"
+        if template == nil, shared == nil, case .claim(let claim) = volumes.source(paths.datasetMount?.volume),
+            ShellText.isKnown(dataLocation)
+        {
+            sharedData = claim
+        } else {
+            sharedData = nil
+        }
+        if case .hostPath(let path) = source, ShellText.isKnown(location) {
+            hostPath = path + location
+        } else {
+            hostPath = nil
+        }
+        let found = volumes.behind(mounted).compactMap { $0.nfs?.server }
+        servers = found.enumerated().filter { found.firstIndex(of: $0.element) == $0.offset }.map(\.element)
+        kind = volumes.kind(mounted)
+        nfsProduct = kind == .nfs ? volumes.nfsProduct(mounted) : nil
+        var files = ServerFiles(
+            identity: volumes.survival(mounted), dataset: volumes.survival(paths.datasetMount?.volume),
+            directory: conf.directory, identityFile: conf.clusterConfigFile)
+        files.identityLocation = volumes.location(of: paths.identity, under: paths.identityMount)
+        files.datasetLocation = volumes.location(of: paths.dataset, under: paths.datasetMount)
+        self.files = files
+    }
+
+    /// Kinds of volume in a pod template that all pods share.
+    private static let sharedKinds = ["nfs", "cephfs", "glusterfs", "azureFile", "flexVolume"]
+
+    /// How long nodes.conf survives if scripts delete it before the server starts: for one container, or for one pod.
+    package func identity(after deleted: WrittenFiles.Deletions, in container: Container) -> ServerFiles.Survival {
+        let own = RedisSetFinder.identity(of: identityPath, in: container)
+        func isHit(_ patterns: [String]) -> Bool {
+            patterns.contains { $0 == own || RedisConfText.matches(own, $0) || own.hasPrefix($0 + "/") }
+        }
+        if isHit(deleted.own) { return .container }
+        return isHit(deleted.before) ? min(files.identity, .pod) : files.identity
+    }
+
+    /// Describes one StatefulSet of the roster, whose file paths may differ from those of the others.
+    package init(of set: StatefulSet, in deployment: KubernetesDeployment, _ conf: RedisConf) {
+        var conf = conf
+        let sets = deployment.roster.sets
+        if let index = sets.firstIndex(where: { ($0.namespace, $0.name) == (set.namespace, set.name) }) {
+            conf.directory = deployment.files[index].directory
+            conf.clusterConfigFile = deployment.files[index].identityFile
+        }
+        self.init(of: set, deployment.objects, conf)
+    }
+
+    /// The claims on which several pods share one nodes.conf, with those pods' StatefulSets.
+    package static func shared(
+        by all: [(set: StatefulSet, data: DataVolume)]
+    ) -> [(claim: String, sets: [StatefulSet], pods: Int)] {
+        var volumes: [(location: (claim: String, path: String), sets: [StatefulSet])] = []
+        for (set, data) in all {
+            guard let location = data.shared else { continue }
+            if let index = volumes.firstIndex(where: { $0.location == location }) {
+                volumes[index].sets.append(set)
+            } else {
+                volumes.append((location, [set]))
+            }
+        }
+        return volumes.map { ($0.location.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
+            .filter { $0.pods > 1 }
+    }
+}
+
+/// The paths of a server's files in its container, and the volumes mounted there.
+struct ServerPaths {
+    let identity: String
+    let dataset: String
+    let identityMount: VolumeMount?
+    let datasetMount: VolumeMount?
+    /// False if only the image knows the server's working directory.
+    let knowsDirectory: Bool
+
+    init(of container: Container?, _ set: StatefulSet, _ conf: RedisConf) {
+        let mounts = container?.mounts ?? []
+        let start = container?.workingDirectory ?? container.flatMap { ServerPaths.home(of: $0.image) }
+        dataset = PathText.joined(start ?? "/data", conf.directory)
+        identity = PathText.joined(dataset, conf.clusterConfigFile)
+        // An unknown image is assumed to work in the pod's own volume.
+        let isUnknown = start == nil && !conf.directory.hasPrefix("/")
+        knowsDirectory = !isUnknown
+        let own =
+            isUnknown ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
+        datasetMount = ServerPaths.mount(at: dataset, mounts) ?? own
+        let isBeside = !conf.clusterConfigFile.hasPrefix("/")
+        identityMount = isBeside ? datasetMount : ServerPaths.mount(at: identity, mounts)
+    }
+
+    /// The working directory of well-known images.
+    private static func home(of image: String) -> String? {
+        let path = (image.split(separator: "@").first ?? "").split(separator: "/")
+        let name = path.last?.split(separator: ":").first ?? ""
+        let owner = path.dropLast().last ?? "library"
+        if image.contains("bitnami") { return "/bitnami/\(image.contains("valkey") ? "valkey" : "redis")/data" }
+        let isOfficial = ["library", "valkey", "redis"].contains(owner) || owner.contains(".") || owner.contains(":")
+        return isOfficial && ["redis", "valkey", "redis-stack-server"].contains(name) ? "/data" : nil
+    }
+
+    /// The innermost mount that contains a path.
+    private static func mount(at path: String, _ mounts: [VolumeMount]) -> VolumeMount? {
+        mounts.filter { path == $0.path || path.hasPrefix($0.path + "/") || $0.path == "/" }
+            .max { $0.path.count < $1.path.count }
+    }
+}

@@ -1,0 +1,95 @@
+import Kubernetes
+import Manifests
+import ModelSources
+import SavedText
+
+/// Explains why the manifests contain no servers, and which command prints them.
+struct MissingServers {
+    let choice: RedisSetFinder
+
+    private var directory: ModelDirectory { choice.directory }
+    private var log: DiagnosticLog { choice.log }
+
+    /// False if there is a StatefulSet and no explanation applies.
+    func refuse() -> Bool {
+        if !directory.unrendered.isEmpty {
+            // There are usually many templates, and one command renders them all.
+            let (templates, others) = (
+                directory.unrendered.filter { $0.name.hasPrefix("template") },
+                directory.unrendered.filter { !$0.name.hasPrefix("template") }
+            )
+            (others.isEmpty ? Array(templates.prefix(1)) : others).forEach { log.add($0.refusal) }
+            return true
+        }
+        if let object = operatorObject {
+            let release = GitOpsRelease(object)
+            let namespace =
+                (release == nil ? object["metadata"]?["namespace"]?.text : release?.namespace) ?? "NAMESPACE"
+            log.error(
+                at: object.location, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
+                "its operator creates them in the Kubernetes cluster",
+                instead: (release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or ")
+                    + "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
+                    + "which includes the objects that the operator created")
+            return true
+        }
+        if let pod = ServerWorkloads(manifests: choice.manifests).barePods.first {
+            log.error(
+                at: pod.node.location, "pod \(pod.name) runs Redis, and nothing owns it",
+                "nothing recreates it, so each loss is permanent",
+                instead: "write a StatefulSet with volumeClaimTemplates for such pods")
+            return true
+        }
+        let workloads = ServerWorkloads(manifests: choice.manifests)
+        if let set = objects.first(where: { $0["kind"]?.text == "DaemonSet" && workloads.makesServers($0) }) {
+            log.error(
+                at: set.location, "a DaemonSet that runs the servers",
+                "it runs one server on every node, and such clusters are not modelled",
+                instead:
+                    "write it as a StatefulSet with as many replicas as nodes, and required podAntiAffinity on "
+                    + "kubernetes.io/hostname"
+            )
+            return true
+        }
+        if !workloads.deploymentsOfServers.isEmpty {
+            log.add(choice.refusal(of: workloads.deploymentsOfServers))
+            return true
+        }
+        guard choice.manifests.objects.statefulSets.isEmpty else { return false }
+        if objects.isEmpty, let listing = directory.manifests.first {
+            log.error(
+                at: listing.location, "an empty listing", "kubectl found no objects",
+                instead: "use the servers' namespace: kubectl get \(Self.kinds) -n NAMESPACE -o yaml")
+            return true
+        }
+        log.error(
+            at: .start(of: directory.manifestRoot),
+            "no StatefulSet, and no Deployment that runs a Redis Cluster server",
+            "the pods are unknown",
+            instead: "run kubectl get \(Self.kinds) -n NAMESPACE -o yaml \(target)")
+        return true
+    }
+
+    private var objects: [YAMLNode] { directory.manifests.flatMap { $0["items"]?.elements ?? [$0] } }
+
+    private static let kinds = "pods,pvc,svc,cm,netpol,sts,deploy,pdb"
+
+    private var target: String { directory.newFile("cluster", "objects", "running") }
+
+    /// An object from which an operator or controller creates the servers: `RedisCluster`, `ValkeyCluster`,
+    /// `HelmRelease`.
+    private var operatorObject: YAMLNode? {
+        objects.first { object in
+            let kind = object["kind"]?.text?.lowercased() ?? ""
+            guard object["apiVersion"]?.text?.contains("/") ?? false else { return false }
+            if ["redis", "valkey"].contains(where: kind.contains) { return true }
+            return ["helmrelease", "helmchart", "application", "cluster"].contains(kind)
+                && ["redis", "valkey"].contains { mentions($0, object) }
+        } ?? objects.first { choice.manifests.objects.statefulSets.isEmpty && GitOpsRelease($0) != nil }
+    }
+
+    private func mentions(_ word: String, _ node: YAMLNode) -> Bool {
+        if let text = node.text { return text.contains(word) }
+        return (node.entries?.map(\.value) ?? node.elements ?? []).contains { mentions(word, $0) }
+    }
+}

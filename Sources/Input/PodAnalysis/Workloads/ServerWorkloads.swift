@@ -1,0 +1,146 @@
+import ContainerScripts
+import Kubernetes
+package import Manifests
+import SavedText
+
+/// Finds workloads other than StatefulSets whose pods are Redis Cluster servers. Most Redis-related workloads are
+/// something else: exporters, browsers, operators, Sentinels, standalone caches.
+struct ServerWorkloads {
+    let manifests: ManifestSet
+
+    private static let kinds = OtherWorkload.Kind.allCases.map(\.rawValue)
+
+    /// - Parameter names: the names from environment.yaml. A StatefulSet with such a name takes precedence.
+    func sources(named names: [String]) -> [ManifestSet.Source] {
+        let sets = manifests.objects.statefulSets
+        let workloads = manifests.sources.filter { Self.kinds.contains($0.kind) && !isOfDeployment($0.node) }
+        if !names.isEmpty {
+            func isNamed(_ namespace: String, _ name: String) -> (String) -> Bool {
+                { $0 == name || $0 == "\(namespace)/\(name)" }
+            }
+            let open = names.filter { name in !sets.contains { isNamed($0.namespace, $0.name)(name) } }
+            return workloads.filter { open.contains(where: isNamed($0.namespace, $0.name)) }
+        }
+        return hasServers ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
+    }
+
+    /// Whether any existing StatefulSet could run the servers.
+    private var hasServers: Bool {
+        let family = StatefulSetGroup(manifests: manifests)
+        return manifests.objects.statefulSets.contains {
+            RedisSetFinder.runsRedis($0) && family.suggestsClusterMode($0)
+        }
+    }
+
+    /// Workloads that own server pods but are missing from the manifests.
+    func implied(named names: [String]) -> [ImpliedSets.Implied] {
+        let sets = manifests.objects.statefulSets
+        guard names.isEmpty ? !hasServers && !sets.contains(where: RedisSetFinder.runsRedis) : true else { return [] }
+        let missing = names.filter { name in !sets.contains { name == $0.name || name == "\($0.namespace)/\($0.name)" }
+        }
+        guard names.isEmpty || !missing.isEmpty else { return [] }
+        let found = ImpliedSets(manifests) { isServerOfCluster($0.node, $0.namespace) }.sets
+        return found.filter { one in
+            names.isEmpty || missing.contains { $0 == one.set.name || $0 == "\(one.set.namespace)/\(one.set.name)" }
+        }
+    }
+
+    private func isOfDeployment(_ node: YAMLNode) -> Bool {
+        (node["metadata"]?["ownerReferences"]?.elements ?? []).contains { $0["kind"]?.text == "Deployment" }
+    }
+
+    /// Deployments that run Redis or Valkey, in any mode.
+    var deploymentsOfServers: [ManifestSet.Source] {
+        manifests.sources.filter { source in
+            let containers = source.node["spec"]?["template"]?["spec"]?["containers"]?.elements ?? []
+            return source.kind == "Deployment" && containers.contains(where: Self.runsServer)
+        }
+    }
+
+    /// Pods that run cluster servers and that no controller recreates.
+    var barePods: [ManifestSet.Source] {
+        manifests.sources.filter { source in
+            source.kind == "Pod" && source.node["metadata"]?["ownerReferences"] == nil
+                && isServerOfCluster(source.node, source.namespace)
+        }
+    }
+
+    /// Whether the pods that an object of any kind creates run cluster servers.
+    func makesServers(_ object: YAMLNode) -> Bool {
+        isServerOfCluster(object["spec"]?["template"], object["metadata"]?["namespace"]?.text ?? "default")
+    }
+
+    /// - Parameter pod: a Pod or a pod template.
+    private func isServerOfCluster(_ pod: YAMLNode?, _ namespace: String) -> Bool {
+        let containers = (pod?["spec"]?["containers"]?.elements ?? []).filter(Self.runsServer)
+        guard !containers.isEmpty else { return false }
+        let configured = Self.enablesCluster(containers.flatMap { Self.words(in: $0) }) ?? maps(of: pod, namespace)
+        if let configured { return configured }
+        return containers.contains { container in
+            let image = Self.imageName(of: container)
+            let ports = container["ports"]?.elements ?? []
+            return image.contains("cluster")
+                || ports.contains { Int($0["containerPort"]?.text ?? "").map { $0 > 10_000 && $0 != 26_379 } ?? false }
+                || (container["env"]?.elements ?? []).contains { $0["name"]?.text?.contains("_CLUSTER_") ?? false }
+        }
+    }
+
+    private static func runsServer(_ container: YAMLNode) -> Bool {
+        let words = words(in: container)
+        if words.contains(where: { $0.contains("sentinel") }) { return false }
+        if words.contains(where: ServerStart.isServer) { return true }
+        let image = imageName(of: container)
+        let others = ["exporter", "commander", "insight", "sentinel", "operator", "proxy", "ui", "admin", "shake"]
+        return ["redis", "valkey"].contains(where: image.hasPrefix) && !words.contains { $0.hasSuffix("-cli") }
+            && !image.split(whereSeparator: { "-_".contains($0) }).contains { others.contains(String($0)) }
+    }
+
+    /// The image's base name: `redis-cluster` for `docker.io/bitnami/redis-cluster:7.0`.
+    private static func imageName(of container: YAMLNode) -> String {
+        let path = container["image"]?.text?.split(separator: "@").first?.split(separator: "/").last
+        return path?.split(separator: ":").first.map(String.init) ?? ""
+    }
+
+    /// The words of its command line, with scripts split at white space.
+    private static func words(in container: YAMLNode) -> [String] {
+        let parts: [YAMLNode] = (container["command"]?.elements ?? []) + (container["args"]?.elements ?? [])
+        return parts.compactMap(\.text).flatMap { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
+    }
+
+    /// The value of `--cluster-enabled`; nil if the option is absent.
+    private static func enablesCluster(_ words: [String]) -> Bool? {
+        guard let option = words.lastIndex(of: "--cluster-enabled"), option + 1 < words.count else { return nil }
+        return words[option + 1].contains("yes")
+    }
+
+    /// Whether the pod's ConfigMaps enable cluster mode; nil if none of them sets it.
+    private func maps(of pod: YAMLNode?, _ namespace: String) -> Bool? {
+        let volumes = pod?["spec"]?["volumes"]?.elements ?? []
+        let projected = volumes.flatMap { $0["projected"]?["sources"]?.elements ?? [] }
+        let names =
+            volumes.compactMap { $0["configMap"]?["name"]?.text }
+            + projected.compactMap { $0["configMap"]?["name"]?.text }
+        let texts = manifests.objects.configMaps.filter { $0.namespace == namespace && names.contains($0.name) }
+            .flatMap { $0.data.entries.map(\.value) }
+        return StatefulSetGroup.enablesCluster(texts)
+    }
+}
+
+extension ManifestSet {
+    /// Adds Deployments and similar workloads to the StatefulSets if their pods are the servers: those that
+    /// environment.yaml names, else those that clearly run servers. A missing workload is inferred from its pods;
+    /// returns the inferred ones.
+    package mutating func adoptServerWorkloads(named names: [String]) -> [String] {
+        let workloads = ServerWorkloads(manifests: self)
+        for source in workloads.sources(named: names) {
+            let workload = objects.otherWorkloads.first {
+                ($0.kind.rawValue, $0.namespace, $0.name) == (source.kind, source.namespace, source.name)
+            }
+            guard let workload else { continue }
+            adopt(DeploymentManifest.servers(workload, source.node, notes), source.node)
+        }
+        let implied = ServerWorkloads(manifests: self).implied(named: names)
+        for one in implied { adopt(one.set, one.node) }
+        return implied.map(\.owner)
+    }
+}

@@ -1,0 +1,31 @@
+package import InputFields
+import Kubernetes
+import Manifests
+import SavedText
+package import SystemModel
+
+extension KubernetesDeployment {
+    /// Findings about StatefulSets whose servers announce the same address and port.
+    package var sharedAddresses: [Finding] {
+        var known: [(address: String, sets: [Int])] = []
+        for (index, address) in announced.enumerated() {
+            guard case .fixed(let ip?) = address else { continue }
+            let text = "\(ip) port \(ports?[index] ?? 0)"
+            if let found = known.firstIndex(where: { $0.address == text }) {
+                known[found].sets.append(index)
+            } else {
+                known.append((text, [index]))
+            }
+        }
+        return known.filter { $0.sets.count > 1 }.map { one in
+            let sets = one.sets.map { roster.sets[$0] }
+            return Finding(
+                .sharedAddresses, .problem, sets.reference,
+                "they announce the same address, "
+                    + "\(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the other servers can "
+                    + "reach at most one of them there",
+                advice: "give each its own address or port: cluster-announce-ip, cluster-announce-port",
+                causing: .oneAddress)
+        }
+    }
+}

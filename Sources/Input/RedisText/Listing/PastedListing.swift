@@ -1,0 +1,137 @@
+import Foundation
+package import SavedText
+import YAML
+
+/// The lines of CLUSTER NODES in pasted text: below a prompt, in a JSON string with `\n`, in a table, or from several
+/// nodes in a row.
+package struct PastedListing {
+    /// One line per node; any other line is empty.
+    package let text: String
+    /// The one-based number of the first line with a node.
+    let first: Int
+    /// The one-based line that lists a node again with a different state, or else on which a second node is `myself`.
+    private(set) var otherView: (line: Int, isOfSameCluster: Bool)?
+    /// The lines that are flagged `myself`, of every view.
+    private(set) var ownLines: [String] = []
+    private let path: String
+    /// The whole listing was on one line, separated by `\n`.
+    private let isEscaped: Bool
+
+    package init(_ file: SourceFile) {
+        path = file.path
+        let escaped = Self.escaped(file.lines)
+        isEscaped = escaped != nil
+        let lines = ClusterCheckText.listing(file.lines) ?? escaped ?? file.lines
+        let found = NodeLines(lines)
+        // If a node is listed several times, the line with the latest epoch wins.
+        var known: [Substring: (line: Int, epoch: UInt64, state: [String])] = [:]
+        var kept: [Substring] = []
+        var hasMyself = false
+        var peerAddresses: [Substring: Substring] = [:]
+        for (number, line) in lines.enumerated() {
+            kept.append("")
+            if found.nodes[number] == nil, found.taken.contains(number) { continue }
+            let plain = Self.unquoted(line)
+            // In a wrapped listing the slots may be on the next line.
+            let isContinued =
+                found.taken.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
+            let line = NodeLines.isPlain(plain) && !isContinued ? plain : found.nodes[number]?[...] ?? plain
+            let words = line.split(whereSeparator: \.isWhitespace)
+            guard let first = words.first, Self.isID(first) && words.count > 1 || first == "vars" else { continue }
+            let epoch = words.count > 6 ? UInt64(words[6]) ?? 0 : 0
+            let state = Self.state(words)
+            if words.count > 2, words[2].hasPrefix("myself") { ownLines.append(String(line)) }
+            if words.count > 7, words[7] == "connected", words[2] == "master" || words[2] == "slave" {
+                peerAddresses[first] = words[1]
+            }
+            if let before = known[first] {
+                if before.state != state, otherView?.isOfSameCluster != true { otherView = (number + 1, true) }
+                guard epoch > before.epoch else { continue }
+                kept[before.line] = ""
+            } else if words.count > 2, words[2].hasPrefix("myself") {
+                if hasMyself, otherView == nil { otherView = (number + 1, false) }
+                hasMyself = true
+            }
+            known[first] = (number, epoch, state)
+            kept[number] = line
+        }
+        first = (kept.firstIndex { !$0.isEmpty } ?? 0) + 1
+        text = kept.map { Self.withAddressFromPeer($0, peerAddresses) }.joined(separator: "\n")
+    }
+
+    /// A restarted server keeps its old address in its own line, so the address in another server's view is better.
+    private static func withAddressFromPeer(_ line: Substring, _ addresses: [Substring: Substring]) -> String {
+        var words = line.split(whereSeparator: \.isWhitespace)
+        guard words.count > 2, words[2].hasPrefix("myself"), let address = addresses[words[0]], address != words[1]
+        else { return String(line) }
+        words[1] = address
+        return words.joined(separator: " ")
+    }
+
+    func location(ofLine line: Int, column: Int) -> InputLocation {
+        .file(path, line: isEscaped ? 1 : line, column: isEscaped ? 1 : column)
+    }
+
+    /// Splits a quoted string at its escaped line breaks; nil if the file has real lines.
+    private static func escaped(_ lines: [Substring]) -> [Substring]? {
+        let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count >= 8 }
+        guard escaped.count == 1, !lines.contains(where: { !$0.contains("\\n") && isNode($0) }) else { return nil }
+        return escaped[0].replacing("\\r", with: "").components(separatedBy: "\\n").map { $0[...] }
+    }
+
+    /// A node's role and slots, without the fields that differ between observers.
+    private static func state(_ words: [Substring]) -> [String] {
+        guard words.count > 7 else { return [] }
+        let flags = words[2].split(separator: ",").filter { $0 != "myself" && $0 != "fail?" }
+        return [flags.joined(separator: ","), String(words[3])]
+            + words[8...].filter { !$0.hasPrefix("[") }.map(String.init)
+    }
+
+    /// Whether a file contains the output of CLUSTER NODES.
+    package static func isOne(_ file: SourceFile) -> Bool {
+        if TextBytes.has("connected", in: file.text) {
+            let isPlain = file.lines.contains { line in
+                isNode(line) || TextBytes.has("\\n", in: String(line)) && isNode(line.prefix { $0 != "\\" })
+            }
+            if isPlain || !NodeLines(file.lines).nodes.isEmpty { return true }
+        }
+        return TextBytes.has("slots:", in: file.text) && ClusterCheckText.listing(file.lines) != nil
+    }
+
+    /// Whether all node lines are indented, as in a nodes.conf inside a ConfigMap.
+    package static func isWithinText(_ file: SourceFile) -> Bool {
+        !file.lines.contains { isNode($0) && $0.first?.isWhitespace == false }
+    }
+
+    /// The file's lines, with the node lines blanked.
+    package static func others(_ file: SourceFile) -> [Substring] {
+        let taken = NodeLines(file.lines).taken
+        return file.lines.enumerated().map { number, line in
+            taken.contains(number) || isNode(line) || line.hasPrefix("vars ") ? "" : line
+        }
+    }
+
+    /// Whether a line has an ID, an address with a port, and flags.
+    private static func isNode(_ line: Substring) -> Bool {
+        // Splitting every long line of a manifest would take longer than parsing it.
+        guard line.utf8.count > 60, TextBytes.has(":", in: String(line)) else { return false }
+        let words = words(of: line)
+        guard words.count >= 8, isID(words[0]), words[1].contains(":") else { return false }
+        return ["master", "slave", "replica", "noflags", "handshake", "noaddr"].contains { words[2].contains($0) }
+    }
+
+    /// Whether a word is a node id, possibly truncated.
+    static func isID(_ word: Substring) -> Bool { word.count > 30 && word.allSatisfy(\.isHexDigit) }
+
+    private static func words(of line: Substring) -> [Substring] {
+        unquoted(line).split(whereSeparator: \.isWhitespace)
+    }
+
+    private static func unquoted(_ line: Substring) -> Substring {
+        var line = line
+        // Mail quotes lines with `>`.
+        while let sign = line.first, "\"'> ".contains(sign) { line = line.dropFirst() }
+        while let sign = line.last, sign == "\"" || sign == "'" || sign == "," { line = line.dropLast() }
+        return line
+    }
+}

@@ -1,0 +1,94 @@
+import RedisCluster
+package import SavedText
+
+/// The output of `redis-cli CONFIG GET '*'`: each directive on a line and its value on the next. On a terminal both are
+/// numbered and quoted.
+package enum ConfigGetOutput {
+    /// Converts it to a redis.conf, keeping each directive's line number; nil for any other text.
+    package static func configuration(_ file: SourceFile) -> SourceFile? {
+        // A server's full configuration is about 400 lines.
+        guard file.lines.count <= 5000 else { return nil }
+        if let first = file.text.first(where: { !$0.isWhitespace }), first == "{" || first == "[" {
+            return ofJSON(file)
+        }
+        guard !file.lines.contains(where: { $0.utf8.starts(with: "apiVersion:".utf8) }) else { return nil }
+        var lines = Array(repeating: "", count: file.lines.count)
+        var (known, others) = (0, 0)
+        var index = 0
+        while index < file.lines.count {
+            let (text, _) = plain(file.lines[index])
+            let words = text.split(separator: " => ", maxSplits: 1, omittingEmptySubsequences: false)
+            let name = unquoted(words[0]).lowercased()
+            let start = index
+            index += 1
+            if name.isEmpty || PastedLines.isPrompt(file.lines[start]) { continue }
+            guard isName(name) else {
+                others += 1
+                continue
+            }
+            var value = words.count > 1 ? unquoted(words[1]) : ""
+            if words.count == 1, index < file.lines.count {
+                let next = plain(file.lines[index])
+                // An editor may have removed blank lines, and with them the empty values.
+                if !isName(next.text) || next.isQuoted {
+                    value = unquoted(next.text)
+                    index += 1
+                }
+            }
+            guard let directive = RedisDirective.named(name) else {
+                others += 1
+                continue
+            }
+            known += 1
+            lines[start] = line(directive, name, value)
+        }
+        guard known > 0, known >= others * 3 else { return nil }
+        return file.replacing(lines)
+    }
+
+    /// Parses the output of `redis-cli --json`: alternating names and values, all of them strings.
+    private static func ofJSON(_ file: SourceFile) -> SourceFile? {
+        let parts = file.text.split(separator: "\"", omittingEmptySubsequences: false)
+        let texts = parts.enumerated().filter { $0.offset % 2 == 1 }.map { String($0.element) }
+        guard texts.count >= 2, texts.count % 2 == 0, !file.text.contains("\\\"") else { return nil }
+        var lines: [String] = []
+        for pair in stride(from: 0, to: texts.count, by: 2) {
+            let name = texts[pair].lowercased()
+            if let directive = RedisDirective.named(name) { lines.append(line(directive, name, texts[pair + 1])) }
+        }
+        guard lines.count * 4 >= texts.count / 2 * 3 else { return nil }
+        return SourceFile(path: file.path, text: lines.joined(separator: "\n"))
+    }
+
+    /// Strips the number that redis-cli shows on a terminal: `12) `, or `12# ` with RESP3.
+    private static func plain(_ line: Substring) -> (text: String, isQuoted: Bool) {
+        var text = line.trimmed[...]
+        let digits = text.prefix { $0.isNumber }
+        if !digits.isEmpty, let sign = text.dropFirst(digits.count).first, sign == ")" || sign == "#" {
+            text = text.dropFirst(digits.count + 1).trimmed[...]
+            return (String(text), text.hasPrefix("\""))
+        }
+        return (String(text), false)
+    }
+
+    private static func unquoted(_ text: some StringProtocol) -> String {
+        let text = text.trimmed
+        guard text.hasPrefix("\""), let words = RedisConfText.words(of: text), words.count == 1 else { return text }
+        return words[0].text
+    }
+
+    private static func isName(_ text: String) -> Bool {
+        RedisDirective.named(text.lowercased()) != nil
+    }
+
+    /// The directive as a redis.conf line; empty if the value only means unset.
+    private static func line(_ directive: RedisDirective, _ name: String, _ value: String) -> String {
+        let version = EngineVersion.all.last { $0.version.product == .redis }?.version ?? EngineVersion.all[0].version
+        let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
+        if !words.isEmpty, (try? directive.value(of: words, for: version)) != nil { return "\(name) \(value)" }
+        let isTaken = (try? directive.value(of: [value], for: version)) != nil
+        guard isTaken, !value.isEmpty || name == "save" else { return "" }
+        let quoted = value.flatMap { $0 == "\"" || $0 == "\\" ? "\\\($0)" : String($0) }
+        return "\(name) \"\(String(quoted))\""
+    }
+}

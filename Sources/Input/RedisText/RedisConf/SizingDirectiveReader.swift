@@ -1,0 +1,58 @@
+import RedisCluster
+package import SavedText
+package import SystemModel
+
+/// Reads the directives that only sizing uses. A value that redis-server would refuse is an error here too.
+package enum SizingDirectiveReader {
+    /// Whether sizing depends on a directive.
+    package static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
+
+    package static func read(
+        _ others: [(name: String, arguments: [String], location: InputLocation)], _ log: DiagnosticLog
+    ) -> SizingDirectives {
+        var directives = SizingDirectives()
+        for (name, arguments, location) in others where follows(name) {
+            guard let directive = RedisDirective.named(name) else { continue }
+            do {
+                // These directives accept the same values in all versions.
+                let plain = arguments.map { $0 == "\"\"" ? "" : $0 }
+                let value = try directive.value(of: plain, for: Engine.redis70.version)
+                apply(directive.name, value, to: &directives)
+            } catch {
+                log.error(
+                    at: location, "\(name) \(YAMLNode.shortened(arguments.joined(separator: " ")))", error.why,
+                    instead: error.instead)
+            }
+        }
+        return directives
+    }
+
+    private static var numbers: [String: WritableKeyPath<SizingDirectives, Double>] {
+        [
+            "maxmemory": \.maxMemory, "auto-aof-rewrite-percentage": \.rewritePercentage,
+            "auto-aof-rewrite-min-size": \.rewriteMinimum, "hash-max-listpack-entries": \.hashListpackEntries,
+            "hash-max-listpack-value": \.hashListpackValue, "set-max-listpack-entries": \.setListpackEntries,
+            "set-max-listpack-value": \.setListpackValue, "zset-max-listpack-entries": \.zsetListpackEntries,
+            "zset-max-listpack-value": \.zsetListpackValue, "replica-full-sync-buffer-limit": \.fullSyncBuffer,
+        ]
+    }
+
+    /// - Parameter value: the value as CONFIG GET prints it.
+    private static func apply(_ name: String, _ value: String, to directives: inout SizingDirectives) {
+        let words = value.split(separator: " ")
+        if let setting = numbers[name] {
+            directives[keyPath: setting] = Double(value) ?? 0
+        } else if name == "maxmemory-policy" {
+            directives.maxMemoryPolicy = value
+        } else if name == "save" {
+            directives.savePoints = SavePoint.list(words)
+        } else {
+            // Only the class of replicas matters here.
+            for index in stride(from: 0, to: words.count - 3, by: 4) where words[index] == "slave" {
+                directives.replicaBufferHard = Double(words[index + 1]) ?? 0
+                directives.replicaBufferSoft = Double(words[index + 2]) ?? 0
+                directives.replicaBufferSoftSeconds = Double(words[index + 3]) ?? 0
+            }
+        }
+    }
+}

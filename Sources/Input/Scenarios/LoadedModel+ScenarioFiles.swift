@@ -1,0 +1,98 @@
+package import InputFields
+package import ModelFile
+package import ModelSources
+import Parallelism
+package import SavedText
+import Settings
+package import SystemModel
+
+/// The scenarios that a model offers.
+extension LoadedModel {
+    /// The model's own scenarios first, then the built-in ones that they don't override.
+    package var scenarioFiles: [ScenarioFile] {
+        let builtIn = builtInScenarios.value { BuiltInScenarios(modelAsRead).files + defaultLayoutScenarios }
+        return ownScenarios + builtIn.filter { !ownScenarioNames.contains($0.name) }
+    }
+
+    package var scenarioNames: [String] { scenarioFiles.map(\.name) }
+    package var ownScenarioNames: [String] { ownScenarios.map(\.name) }
+
+    /// The default scenario: the one on the command line, or else the death of a master.
+    package var firstScenario: String { givenScenario?.name ?? BuiltInScenarios.first(of: modelAsRead) }
+    /// Whether exactly one scenario file is named on the command line.
+    package var isScenarioGiven: Bool { givenScenario != nil }
+
+    private var givenScenario: ScenarioFile? {
+        let given: [ScenarioFile] = ownScenarios.filter(\.isGiven)
+        return given.count == 1 ? given[0] : nil
+    }
+
+    /// The files that a run of a scenario has read, sorted by their paths within the model's directory.
+    package func inputFiles(scenario name: String?) -> [InputFile] {
+        let file: ScenarioFile? = name.flatMap { name in scenarioFiles.first { $0.name == name } }
+        return inputFiles(with: try? file?.source.get())
+    }
+
+    /// The model to use for a scenario. This is the model itself, unless the scenario loses a rack or a zone and all
+    /// servers are on one host.
+    package func withLayout(forScenario scenario: String?) -> LoadedModel {
+        guard spread != nil, let scenario, needsLayout(scenario) else { return self }
+        return withDefaultLayout
+    }
+
+    /// The model against which a scenario is read.
+    package func model(of file: ScenarioFile) -> SystemModel { file.usesDefaultLayout ? spread ?? model : model }
+
+    /// Why a built-in scenario does not suit the cluster; nil for other names.
+    package func unsuitableReason(_ name: String) -> Diagnostic? {
+        if name == BuiltInScenarios.nameOfMassFailure {
+            let isOfProcesses = if case .processes = model.deployment { true } else { false }
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"",
+                "there is one master",
+                instead: isOfProcesses
+                    ? "add --set cluster.masters=\(BuiltInScenarios.minMastersForMassFailure), or run kill-master"
+                    : "run kill-master")
+        }
+        if case .processes(let bare) = model.deployment, bare.hosts.count > 1,
+            ["lose-worker", "cut-worker"].contains(name)
+        {
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"",
+                "without manifests, workers are called hosts",
+                instead: "run \(name.replacing("worker", with: "host"))")
+        }
+        guard BuiltInScenarios.topologyScenarioNames.contains(name) else { return nil }
+        let kinds = name == "lose-rack" ? "racks" : "zones"
+        guard case .processes(let deployment) = model.deployment else {
+            return Diagnostic(
+                at: location, "no scenario \"\(name)\"",
+                "the scheduler places the pods, and no label distinguishes the nodes' \(kinds)",
+                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kinds.dropLast())")
+        }
+        let why =
+            switch deployment.domains.count(where: { $0.kind == kinds.dropLast() }) {
+            case 0: "the files don't say in which \(kinds) the servers run"
+            case 1: "there is only one, and it holds all servers"
+            default: "each of the \(kinds) has one server"
+            }
+        return Diagnostic(
+            at: location, "no scenario \"\(name)\"", why,
+            instead: HostTopology.advice(String(kinds.dropLast())))
+    }
+
+    private func needsLayout(_ scenario: String) -> Bool {
+        scenarioFiles.first { $0.name == scenario }?.usesDefaultLayout ?? false
+    }
+
+    /// The scenarios that lose a rack or a zone of the default layout.
+    private var defaultLayoutScenarios: [ScenarioFile] {
+        guard let spread else { return [] }
+        return BuiltInScenarios(spread).topologyScenarios(taking: HostLayout.usual(spread.shape).displayName).map {
+            file in
+            var file = file
+            file.usesDefaultLayout = true
+            return file
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import InputFields
+package import SystemModel
+
+extension Demand {
+    private static let derivedWrites: String = "guess: one for each new key"
+    private static let derivedKeys: String = "new keys per second times their lifetime"
+
+    /// The key of the amount from which this one was derived, or else its own.
+    package func statedAmount(behind key: String) -> String {
+        guard [Self.derivedWrites, Self.derivedKeys].contains(source(of: key)) else { return key }
+        return newKeys.value > 0 ? "newKeys" : "writes"
+    }
+
+    /// Fills in the figures that follow from a TTL and the rate of new keys. If neither that rate nor the number of
+    /// keys is stated, every write is taken to create a key.
+    mutating func completeFromLifetime() {
+        let lacksKeys = source(of: "keys") == nil
+        let rate = lacksKeys && newKeys.value == 0 ? writes : newKeys
+        if source(of: "writes") == nil, newKeys.value > 0 {
+            writes = newKeys
+            record("writes", QuantityUnit.plain.text(writes.value), from: Self.derivedWrites)
+        }
+        guard let lifetime, rate.value > 0 else { return }
+        if source(of: "expiring") == nil {
+            expiring = 1
+            record("expiring", "100%", from: "guess: a lifetime is stated")
+        }
+        guard lacksKeys else { return }
+        keys = Amount(rate.value * lifetime / (expiring > 0 ? expiring : 1), growth: rate.growth)
+        if case .linear(let perMonth) = rate.growth { keys.growth = .linear(perMonth: perMonth * lifetime) }
+        record("keys", QuantityUnit.plain.text(keys.value), from: Self.derivedKeys)
+    }
+
+    private mutating func record(_ path: String, _ value: String, from source: String) {
+        provenance.removeAll { $0.path == path }
+        provenance.append(.init(path: path, value: value, source: source))
+    }
+}

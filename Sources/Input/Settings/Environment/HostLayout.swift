@@ -1,0 +1,104 @@
+package import SystemModel
+
+/// The layout of a large cluster whose hosts are not listed: one host per server, spread over zones and racks as a
+/// careful operator would.
+package struct HostLayout {
+    /// Zones are named by letters.
+    static let maxZones = 26
+
+    package let zones: Int
+    /// Nil if no racks are specified.
+    package let racksPerZone: Int?
+
+    private var racks: Int { racksPerZone ?? 1 }
+
+    /// With at least this many servers, `usual` leaves no rack empty.
+    package static let minServers = 6
+
+    /// The default layout for scenarios that lose a rack or a zone, if the files give none.
+    package static func usual(_ shape: ClusterShape) -> HostLayout {
+        let racks = shape.nodes / (3 * minServersPerRack)
+        return HostLayout(zones: 3, racksPerZone: min(4, max(2, racks)))
+    }
+
+    /// The minimum number of servers per rack in a zone with more than two racks.
+    private static let minServersPerRack = 4
+
+    /// For example, "3 zones with 4 racks each".
+    package var displayName: String {
+        func count(_ number: Int, _ noun: String) -> String { "\(number) \(noun)\(number == 1 ? "" : "s")" }
+        return count(zones, "zone") + (racksPerZone.map { " with \(count($0, "rack")) each" } ?? "")
+    }
+
+    package func deployment(_ shape: ClusterShape, _ storage: ProcessDeployment.Storage) -> ProcessDeployment {
+        let rackOfEach = racks(of: shape)
+        var deployment = ProcessDeployment(
+            hosts: [], placement: Array(repeating: 0, count: shape.nodes), storage: storage)
+        var (zonesWithHosts, racksWithHosts): ([FaultDomain], [FaultDomain]) = ([], [])
+        for zone in 0..<zones {
+            let first = deployment.hosts.count
+            for rack in 0..<racks {
+                let servers = Self.mixed(rackOfEach.indices.filter { rackOfEach[$0] == rack * zones + zone }, shape)
+                let name = name(zone: zone, rack: rack)
+                for (number, server) in servers.enumerated() {
+                    deployment.placement[server] = deployment.hosts.count
+                    deployment.hosts.append("\(name)-\(number + 1)")
+                }
+                let hosts = Array(deployment.hosts.suffix(servers.count))
+                racksWithHosts.append(FaultDomain(key: "rack", name: name, workers: hosts))
+            }
+            let hosts = Array(deployment.hosts[first...])
+            zonesWithHosts.append(FaultDomain(key: "zone", name: Self.letter(zone), workers: hosts))
+        }
+        deployment.domains = zonesWithHosts + (racksPerZone == nil ? [] : racksWithHosts)
+        return deployment
+    }
+
+    /// Alternates masters and replicas, so that any part of a rack has both.
+    private static func mixed(_ servers: [Int], _ shape: ClusterShape) -> [Int] {
+        let roles = [servers.filter { $0 < shape.masters }, servers.filter { $0 >= shape.masters }]
+        let ranked = roles.flatMap { role in
+            role.enumerated().map { (rank: Double($0.offset) / Double(role.count), server: $0.element) }
+        }
+        return ranked.sorted { $0 < $1 }.map(\.server)
+    }
+
+    private static func letter(_ zone: Int) -> String { String(UnicodeScalar(UInt8(97 + zone))) }
+
+    private func name(zone: Int, rack: Int) -> String {
+        racksPerZone == nil ? Self.letter(zone) : "\(Self.letter(zone))\(rack + 1)"
+    }
+
+    /// The rack of each server; rack r of zone z is r * zones + z.
+    ///
+    /// Masters go to the zones in turn. A replica goes where its shard has the fewest servers, in another zone if
+    /// possible, and there to the emptiest rack. Ties go to the rack with the fewest replicas for its master's rack, so
+    /// that the replicas that take over for a lost rack are spread widely.
+    private func racks(of shape: ClusterShape) -> [Int] {
+        let count = zones * racks
+        var found = (0..<shape.masters).map { $0 % count }
+        var servers = (0..<count).map { rack in found.count { $0 == rack } }
+        var members = (0..<shape.masters).map { [found[$0]] }
+        var heirs = [Int](repeating: 0, count: count * count)
+        for replica in shape.masters..<shape.nodes {
+            let master = shape.master(of: replica) ?? 0
+            let (home, shard) = (found[master], members[master])
+            var best = (rank: [Int.max], rack: 0)
+            for step in racks..<(count + racks) {
+                // Ties go to the next zone first.
+                let zone = (home + step / racks) % zones
+                let rack = (home / zones + step) % racks * zones + zone
+                let rank = [
+                    shard.count { $0 % zones == rack % zones }, shard.count { $0 == rack }, servers[rack],
+                    heirs[home * count + rack],
+                ]
+                if rank.lexicographicallyPrecedes(best.rank) { best = (rank, rack) }
+            }
+            found.append(best.rack)
+            members[master].append(best.rack)
+            servers[best.rack] += 1
+            heirs[home * count + best.rack] += 1
+        }
+        return found
+    }
+}

@@ -1,0 +1,269 @@
+import DiscreteEvent
+import InputFields
+import SavedText
+package import SystemModel
+
+/// Reads the sections of an environment into its settings, and records the source of each number.
+package struct SettingsReader {
+    private(set) var environment = Environment()
+    private let log: DiagnosticLog
+
+    /// The source of a duration that the file omits.
+    package static let builtIn = "guess (built in, the file doesn't say)"
+
+    /// The source of an omitted dataset time, until a workload gives the dataset's size.
+    package static let noDataset = "guess (the dataset is assumed to be empty: set its size in demand.yaml)"
+
+    init(log: DiagnosticLog) { self.log = log }
+
+    mutating func read(_ spec: Fields) {
+        readNetwork(spec)
+        readProcess(spec)
+        readDisk(spec)
+        readNFS(spec)
+        readKubernetes(spec)
+        readDisturbances(spec)
+        number(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
+        rejectNegligibleLoad(spec)
+    }
+
+    /// Below one write per 1000 s, a simulation of minutes can't be distinguished from one without load.
+    private func rejectNegligibleLoad(_ spec: Fields) {
+        guard environment.load > 0, environment.load < 0.001, let node = spec.take("load") else { return }
+        log.error(
+            at: node.location, "a load of \(environment.load)", "that is less than one write in 1000 s",
+            instead: "write 0, or 0.001 or more")
+    }
+
+    private mutating func readNetwork(_ spec: Fields) {
+        let fields = spec.section("network", "the network section")
+        durations(
+            fields, "network",
+            [
+                ("withinHost", \.network.withinHost), ("betweenHosts", \.network.betweenHosts),
+                ("staleNeighbour", \.network.staleNeighbour), ("unreachableAfter", \.network.unreachableAfter),
+            ])
+        flag(fields, "network", "delayedAcknowledgements", \.network.delayedAcknowledgements)
+        count(fields, "network", "linearSynTimeouts", in: 0...127, \.network.linearSynTimeouts)
+        choice(fields, "network", "backend", \.network.backend)
+        fields?.finish()
+    }
+
+    private mutating func readProcess(_ spec: Fields) {
+        let fields = spec.section("process", "the process section")
+        durations(
+            fields, "process",
+            [
+                ("wakeUp", \.process.wakeUp), ("tickCost", \.process.tickCost), ("packetCost", \.process.packetCost),
+                ("connectCost", \.process.connectCost), ("startUp", \.process.startUp),
+            ])
+        durations(
+            fields, "process",
+            [
+                ("loading", \.process.loading), ("fullCopy", \.process.fullCopy), ("emptying", \.process.emptying),
+            ],
+            byDefault: SettingsReader.noDataset)
+        number(
+            fields, "busyNeighbours", SettingPath.busyNeighbours, in: 0...1, "a fraction of a worker's CPUs",
+            \.process.busyNeighbours)
+        // If it is omitted, it is reported only if it matters (`withBusyNeighbours`).
+        environment.provenance.removeAll {
+            $0.path == SettingPath.busyNeighbours && $0.source == Environment.Provenance.defaultSource
+        }
+        fields?.finish()
+    }
+
+    private mutating func readDisk(_ spec: Fields) {
+        let fields = spec.section("disk", "the disk section")
+        durations(fields, "disk", [("save", \.disk.save), ("sync", \.disk.sync)])
+        fields?.finish()
+    }
+
+    private mutating func readNFS(_ spec: Fields) {
+        let fields = spec.section("nfs", "the nfs section")
+        durations(
+            fields, "nfs",
+            [
+                ("rtt", \.nfs.rtt), ("commit", \.nfs.commit), ("service", \.nfs.service), ("grace", \.nfs.grace),
+                ("lease", \.nfs.lease), ("thaw", \.nfs.thaw), ("fullGrace", \.nfs.fullGrace),
+                ("recall", \.nfs.recall), ("notification", \.nfs.notification), ("reclaim", \.nfs.reclaim),
+            ])
+        choice(fields, "nfs", "export", \.nfs.export)
+        choice(fields, "nfs", "version", \.nfs.version)
+        choice(fields, "nfs", "server", \.nfs.server)
+        fields?.finish()
+    }
+
+    private mutating func readKubernetes(_ spec: Fields) {
+        let section = "kubernetesTimings"
+        let fields = spec.section(section, "the kubernetesTimings section")
+        durations(
+            fields, section,
+            [
+                ("schedule", \.kubernetes.schedule), ("bindToKubelet", \.kubernetes.bindToKubelet),
+                ("podStart", \.kubernetes.podStart), ("startRetry", \.kubernetes.startRetry),
+                ("removal", \.kubernetes.removal), ("sandboxStop", \.kubernetes.sandboxStop),
+                ("controller", \.kubernetes.controller),
+                ("containerRestart", \.kubernetes.containerRestart), ("registryCheck", \.kubernetes.registryCheck),
+                ("imagePull", \.kubernetes.imagePull), ("diskMove", \.kubernetes.diskMove),
+                ("leaseRenew", \.kubernetes.leaseRenew),
+                ("nodeMonitorPeriod", \.kubernetes.nodeMonitorPeriod), ("toleration", \.kubernetes.toleration),
+                ("endpoints", \.kubernetes.endpoints), ("kubeProxy", \.kubernetes.kubeProxy),
+                ("dnsCache", \.kubernetes.dnsCache), ("reboot", \.kubernetes.reboot),
+            ])
+        readMonitorGrace(fields, section)
+        number(
+            fields, "startRetryProbability", "\(section).startRetryProbability", in: 0...1, "a probability",
+            \.kubernetes.startRetryProbability, byDefault: SettingsReader.builtIn)
+        fields?.finish()
+    }
+
+    private mutating func readDisturbances(_ spec: Fields) {
+        let section = "disturbances"
+        let fields = spec.section(section, "the disturbances section")
+        durations(
+            fields, section,
+            [
+                ("forkPause", \.disturbances.forkPause), ("copyOnWritePause", \.disturbances.copyOnWritePause),
+                ("storageStall", \.disturbances.storageStall), ("networkLoss", \.disturbances.networkLoss),
+            ])
+        let rates: [(String, WritableKeyPath<Environment, Double>)] = [
+            ("forkPausesPerMonth", \.disturbances.forkPausesPerMonth),
+            ("copyOnWritePausesPerMonth", \.disturbances.copyOnWritePausesPerMonth),
+            ("storageStallsPerMonth", \.disturbances.storageStallsPerMonth),
+            ("networkLossesPerMonth", \.disturbances.networkLossesPerMonth),
+        ]
+        for (key, setting) in rates {
+            number(fields, key, "\(section).\(key)", in: 0...100_000_000, "a number of times a month", setting)
+        }
+        fields?.finish()
+    }
+
+    private mutating func readMonitorGrace(_ fields: Fields?, _ section: String) {
+        let path = "\(section).nodeMonitorGrace"
+        guard let node = fields?.take("nodeMonitorGrace") else {
+            return note(path, "40s before 1.32, 50s since", Environment.Provenance.defaultSource)
+        }
+        guard let reading = DistributionReader(noun: path, log: log).read(node) else { return }
+        environment.kubernetes.nodeMonitorGrace = reading.distribution
+        note(path, reading.distribution.description, source(reading.source, node))
+    }
+
+    private mutating func durations(
+        _ fields: Fields?, _ section: String, _ settings: [(String, WritableKeyPath<Environment, Distribution>)],
+        byDefault origin: String = SettingsReader.builtIn
+    ) {
+        for (key, setting) in settings {
+            let path = "\(section).\(key)"
+            guard let node = fields?.take(key) else {
+                note(path, environment[keyPath: setting].description, origin)
+                continue
+            }
+            guard let reading = DistributionReader(noun: path, log: log).read(node) else { continue }
+            environment[keyPath: setting] = reading.distribution
+            note(path, reading.distribution.description, source(reading.source, node))
+        }
+    }
+
+    private mutating func flag(
+        _ fields: Fields?, _ section: String, _ key: String, _ setting: WritableKeyPath<Environment, Bool>
+    ) {
+        let path = "\(section).\(key)"
+        guard let node = fields?.take(key) else {
+            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
+        }
+        guard let (value, stated) = plain(node, path), let flag = Scalars.boolean(value, path, log) else { return }
+        environment[keyPath: setting] = flag
+        note(path, "\(flag)", decided(stated, node))
+    }
+
+    private mutating func count(
+        _ fields: Fields?, _ section: String, _ key: String, in range: ClosedRange<Int>,
+        _ setting: WritableKeyPath<Environment, Int>
+    ) {
+        let path = "\(section).\(key)"
+        guard let node = fields?.take(key) else {
+            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
+        }
+        guard let (value, stated) = plain(node, path), let count = Scalars.count(value, path, in: range, log) else {
+            return
+        }
+        environment[keyPath: setting] = count
+        note(path, "\(count)", decided(stated, node))
+    }
+
+    private mutating func choice<Value: RawRepresentable & CaseIterable>(
+        _ fields: Fields?, _ section: String, _ key: String, _ setting: WritableKeyPath<Environment, Value>
+    ) where Value.RawValue == String {
+        let path = "\(section).\(key)"
+        guard let node = fields?.take(key) else {
+            return note(path, environment[keyPath: setting].rawValue, Environment.Provenance.defaultSource)
+        }
+        guard let (value, stated) = plain(node, path), let choice = Scalars.choice(value, path, Value.self, log) else {
+            return
+        }
+        environment[keyPath: setting] = choice
+        note(path, choice.rawValue, decided(stated, node))
+    }
+
+    private mutating func number(
+        _ fields: Fields?, _ key: String, _ path: String, in range: ClosedRange<Double>, _ noun: String,
+        _ setting: WritableKeyPath<Environment, Double>, byDefault source: String = Environment.Provenance.defaultSource
+    ) {
+        guard let node = fields?.take(key) else {
+            return note(path, "\(environment[keyPath: setting])", source)
+        }
+        guard let (value, stated) = plain(node, path) else { return }
+        let text = value.text ?? ""
+        let rate = path == "load" ? UnitText.rate(text).flatMap { range.contains($0) ? $0 : nil } : nil
+        guard let number = path == "load" ? rate : self.number(text, in: range) else {
+            let unit = path == "load" ? "" : ", without a unit"
+            log.error(
+                at: value.location, "\(value.displayName) as \(path)",
+                "\(noun) from \(Int(range.lowerBound)) to \(Int(range.upperBound)) is needed\(unit)",
+                instead: "write a number in that range")
+            return
+        }
+        environment[keyPath: setting] = number
+        note(path, "\(number)", decided(stated, node))
+    }
+
+    /// A fraction may also be written as a percentage.
+    private func number(_ text: String, in range: ClosedRange<Double>) -> Double? {
+        let number = range.upperBound == 1 ? UnitText.share(text) : try? NumberText.value(text)
+        return number.flatMap { range.contains($0) ? $0 : nil }
+    }
+
+    /// Reads a value that is not a distribution: either a bare value or `{value: ..., source: ...}`.
+    private func plain(_ node: YAMLNode, _ path: String) -> (value: YAMLNode, source: String?)? {
+        guard node.entries != nil else { return (node, nil) }
+        guard let fields = Fields(node, path, log) else { return nil }
+        let source = fields.text("source")
+        let value = fields.require("value", "a value is required", instead: "add value: ...")
+        fields.finish()
+        return value.map { ($0, source) }
+    }
+
+    /// A number without a source is treated as an estimate.
+    private func source(_ stated: String?, _ node: YAMLNode) -> String {
+        if case .option = node.location { return "--set" }
+        return stated ?? QuantityReader.missingSource
+    }
+
+    /// A switch is a decision, not a measurement, so its default source is the file itself.
+    private func decided(_ stated: String?, _ node: YAMLNode) -> String {
+        if case .option = node.location { return "--set" }
+        return stated ?? node.location.fileAndLine
+    }
+
+    private mutating func note(_ path: String, _ value: String, _ source: String) {
+        environment.provenance.append(Environment.Provenance(path: path, value: value, source: source))
+    }
+}
+
+extension Environment {
+    /// Whether servers load nothing at startup because the dataset's size is not given.
+    package var isDatasetUnknown: Bool {
+        process.loadsNothing && provenance.contains { $0.source == SettingsReader.noDataset }
+    }
+}
