@@ -102,7 +102,7 @@ struct BrokenInputTests {
         try model.write("kind: List\nitems:\n\(items.joined(separator: "\n"))\n", to: file)
         #expect(items.count == 6 && items.last?.contains("<<: *common") == true)
         #expect(try model.errors() == [])
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
+        let deployment = try #require(try model.read().model.kubernetes)
         #expect(deployment.objects.persistentVolumes.map(\.capacityBytes) == Array(repeating: 200_000_000, count: 6))
     }
 

@@ -1,5 +1,6 @@
 import Kubernetes
 import ModelFile
+import ModelSources
 import Patching
 import RedisCluster
 import SavedText
@@ -118,7 +119,7 @@ struct ChangedFilesTests {
         #expect(changed.omissions.isEmpty)
         let again = try ModelReader.read(ModelInput([model.path], files: InputFiles(edited: changed.texts)))
         #expect(again.model.conf.nodeTimeout == 7000)
-        guard case .kubernetes(let deployment) = again.model.deployment else { return }
+        let deployment = try #require(again.model.kubernetes)
         let set = deployment.roster.sets[0]
         #expect(set.minReadySeconds == 10 && set.replicas == 6)
         #expect(set.template.spec.topologySpreadConstraints.map(\.topologyKey) == ["zone"])
@@ -175,8 +176,7 @@ struct ChangedFilesTests {
 
     private static func deployment(_ model: ScratchModel, _ changed: ChangedFiles) throws -> KubernetesDeployment? {
         let again = try ModelReader.read(ModelInput([model.path], files: InputFiles(edited: changed.texts)))
-        if case .kubernetes(let deployment) = again.model.deployment { return deployment }
-        return nil
+        return again.model.kubernetes
     }
 
     @Test func commentsAndStyleStay() throws {

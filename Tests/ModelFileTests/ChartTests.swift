@@ -5,6 +5,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// The start scripts of common charts, in small manifests with the same structure.

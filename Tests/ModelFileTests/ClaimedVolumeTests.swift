@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Which workers can mount the volumes of claims, as the manifests state or as inferred.

@@ -1,3 +1,4 @@
+import Manifests
 import ModelFile
 import SystemModel
 import Testing

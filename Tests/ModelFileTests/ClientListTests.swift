@@ -5,6 +5,7 @@ import SystemModel
 import Testing
 
 @testable import ModelFile
+@testable import RedisText
 
 /// The client libraries in CLIENT LIST, and their way into the model.
 struct ClientListTests {

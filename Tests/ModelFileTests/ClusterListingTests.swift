@@ -6,7 +6,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// Clusters that are described by the output of CLUSTER NODES.
 struct ClusterListingTests {

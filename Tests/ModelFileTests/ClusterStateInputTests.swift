@@ -7,7 +7,10 @@ import Survival
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import RedisText
+@testable import Settings
 
 /// Roles, placement and slots, as far as CLUSTER NODES and the manifests show them.
 struct ClusterStateInputTests {

@@ -5,7 +5,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// The commands in the manifests determine how the pods form a cluster.
 struct CreationTests {
@@ -44,7 +46,7 @@ struct CreationTests {
 
     /// Each replica with its master, and each master without one, by ordinal.
     private func pairs(_ loaded: LoadedModel) throws -> [String] {
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return [] }
+        let deployment = try #require(loaded.model.kubernetes)
         let (shape, seats) = (loaded.model.shape, deployment.roster.seats)
         return (0..<shape.nodes).compactMap { server in
             if let master = shape.master(of: server) { return "\(seats[server].ordinal)>\(seats[master].ordinal)" }

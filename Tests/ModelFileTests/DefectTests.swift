@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Configurations with which the servers never form a cluster, or replicas never get any data.

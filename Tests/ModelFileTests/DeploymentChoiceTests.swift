@@ -5,16 +5,14 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Choosing the Redis Cluster's objects among similar ones.
 struct DeploymentChoiceTests {
     private func deployment(_ model: ScratchModel) throws -> KubernetesDeployment {
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { throw NoDeployment() }
-        return deployment
+        try #require(try model.read().model.kubernetes)
     }
-
-    private struct NoDeployment: Error {}
 
     /// Names are unique within a namespace only.
     @Test func setsOfOneName() throws {
@@ -33,7 +31,7 @@ struct DeploymentChoiceTests {
             ])
         try model.replace("statefulSet: redis-app", by: "statefulSet: default/redis-app", in: "environment.yaml")
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         #expect(deployment.roster.namespace == "default" && deployment.roster.count == 6)
         #expect(loaded.understood.contains { $0.subject == "statefulset/redis-app" && $0.text.hasPrefix("6 pods") })
         #expect(loaded.findings.contains { $0.object == "statefulset/redis-app" })

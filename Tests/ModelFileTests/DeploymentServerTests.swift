@@ -5,7 +5,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// Single-pod Deployments as the servers of a cluster, beside Deployments that are merely related to Redis.
 struct DeploymentServerTests {
@@ -58,11 +60,8 @@ struct DeploymentServerTests {
     }
 
     private func deployment(_ loaded: LoadedModel) throws -> KubernetesDeployment {
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NoPods() }
-        return deployment
+        try #require(loaded.model.kubernetes)
     }
-
-    private struct NoPods: Error {}
 
     @Test func oneOfEachServer() throws {
         let loaded = try model(Self.names.flatMap { [Self.deployment($0), Self.claim($0)] }).read()

@@ -4,6 +4,7 @@ import SystemModel
 import Testing
 
 @testable import ModelFile
+@testable import RedisText
 
 /// `RedisConf.directives`, the single source of directive names and texts.
 struct DirectiveTests {

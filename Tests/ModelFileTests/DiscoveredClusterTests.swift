@@ -5,7 +5,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// Running clusters that are written to a file and read back.
 struct DiscoveredClusterTests {

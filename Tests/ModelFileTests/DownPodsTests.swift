@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Listings taken while something is broken. Forecasts start without the pods that are not running.

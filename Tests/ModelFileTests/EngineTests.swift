@@ -6,6 +6,8 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
+@testable import Manifests
 @testable import ModelFile
 
 /// The rules, defaults and directives that `engine` selects.

@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 @testable import Patching
 @testable import Scenarios

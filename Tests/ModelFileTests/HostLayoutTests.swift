@@ -9,11 +9,8 @@ import Testing
 @Suite("Servers without Kubernetes in zones and racks")
 struct HostLayoutTests {
     private func deployment(_ model: SystemModel) throws -> ProcessDeployment {
-        guard case .processes(let deployment) = model.deployment else { throw NoProcesses() }
-        return deployment
+        try #require(model.processDeployment)
     }
-
-    private struct NoProcesses: Error {}
 
     /// The servers of each fault domain of a kind.
     private func servers(_ kind: String, _ model: SystemModel) throws -> [Set<Int>] {

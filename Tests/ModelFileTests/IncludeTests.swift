@@ -1,10 +1,12 @@
 import Findings
 import Foundation
 import RedisCluster
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Files that redis.conf includes, and the sources of directives that `check` reports.

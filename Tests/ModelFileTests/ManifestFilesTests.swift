@@ -5,6 +5,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Where users keep manifests, the files next to them, and sources that are not rendered yet.
@@ -21,7 +22,7 @@ struct ManifestFilesTests {
     }
 
     private func pods(_ model: ScratchModel) throws -> [String] {
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return [] }
+        let deployment = try #require(try model.read().model.kubernetes)
         return deployment.roster.names
     }
 

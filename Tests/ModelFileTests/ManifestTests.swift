@@ -7,7 +7,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// Manifests in the forms in which kubectl prints them.
 struct ManifestTests {
@@ -46,10 +48,8 @@ struct ManifestTests {
     func listsMeanTheSame(asJSON: Bool) throws {
         let list = try listed(asJSON: asJSON).read().model
         let files = try ScratchModel(copyOf: "two-nodes-six-pods").read().model
-        guard case .kubernetes(let one) = list.deployment, case .kubernetes(let other) = files.deployment else {
-            Issue.record("not Kubernetes models")
-            return
-        }
+        let one = try #require(list.kubernetes)
+        let other = try #require(files.kubernetes)
         #expect(one.objects == other.objects)
         #expect(list.conf == files.conf)
     }
@@ -94,7 +94,7 @@ struct ManifestTests {
             spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 200M}}, volumeName: redis-nfs-pv3}
             status: {phase: Bound}
             """, to: "kubernetes/pods.yaml")
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
+        let deployment = try #require(try model.read().model.kubernetes)
         let pod = try #require(deployment.objects.pods.first)
         #expect(pod.nodeName == "node1" && pod.ready && pod.isTerminating && pod.podIP == "10.244.1.77")
         #expect(pod.spec.claimNames == ["redis-data-redis-app-0"])
@@ -113,7 +113,7 @@ struct ManifestTests {
             spec: {replicas: 3, template: {spec: {containers: [{name: mysql, image: "mysql:8"}]}}}
             """, to: "kubernetes/mysql.yaml")
         try model.replace("  redis:\n    statefulSet: redis-app\n", by: "", in: "environment.yaml")
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
+        let deployment = try #require(try model.read().model.kubernetes)
         #expect(deployment.roster.sets.map(\.name) == ["redis-app"])
         // With a second candidate, the user must choose.
         let text = try String(contentsOfFile: "\(model.path)/kubernetes/redis.yaml", encoding: .utf8)
@@ -138,7 +138,7 @@ struct ManifestTests {
         #expect(loaded.model.shape == ClusterShape(masters: 3, replicasPerMaster: 1).asCreatedByRedisCLI)
         let subjects = loaded.assumed.map(\.subject)
         #expect(subjects.starts(with: ["environment.yaml", "engine", "redis.conf", "cluster"]))
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         #expect(deployment.version == .v117)
         try FileManager.default.removeItem(atPath: "\(model.path)/redis.conf")
         let unread = try model.read()

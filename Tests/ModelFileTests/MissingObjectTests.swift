@@ -6,6 +6,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Listings by users who may not read the whole cluster. Missing objects are inferred, and this is reported.
@@ -30,11 +31,8 @@ struct MissingObjectTests {
     }
 
     private func deployment(_ loaded: LoadedModel) throws -> KubernetesDeployment {
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NoPods() }
-        return deployment
+        try #require(loaded.model.kubernetes)
     }
-
-    private struct NoPods: Error {}
 
     @Test func podsTellTheirWorkers() throws {
         let loaded = try model((0..<6).map { Self.pod($0, on: "node-\($0 % 2 + 9)") }).read()

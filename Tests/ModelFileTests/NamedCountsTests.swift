@@ -8,7 +8,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import ModelSources
 
 /// Explicitly named files take precedence, and a file is recognised by its content, wherever it is.
 struct NamedCountsTests {

@@ -1,5 +1,6 @@
 import DiscreteEvent
 import Foundation
+import InputFields
 import ModelFile
 import RedisCluster
 import SavedText

@@ -7,13 +7,13 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// RedisCluster and ValkeyCluster are read as the objects that their operators create.
 struct OperatorResourceTests {
     private typealias Resource = OperatorManifests
-
-    private struct NotKubernetes: Error {}
 
     private struct Reading {
         let loaded: LoadedModel
@@ -32,7 +32,7 @@ struct OperatorResourceTests {
     private func read(_ resource: String, objects: [String] = []) throws -> Reading {
         let model = try Resource.model(resource, objects: objects)
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NotKubernetes() }
+        let deployment = try #require(loaded.model.kubernetes)
         return Reading(loaded: loaded, deployment: deployment, warnings: loaded.warnings.map(model.relative))
     }
 

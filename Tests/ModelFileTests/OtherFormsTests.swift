@@ -6,7 +6,10 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
+@testable import Manifests
 @testable import ModelFile
+@testable import Settings
 
 /// Files of other programs are read if they describe a cluster. Otherwise the error names a command that helps.
 struct OtherFormsTests {
@@ -195,7 +198,7 @@ struct OtherFormsTests {
         let text = "apiVersion: v1\nitems:\n\(pods.joined())kind: List\n"
         #expect(UnreadFields.of(text) != nil)
         try model.write(text, to: "kubernetes/pods.yaml")
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
+        let deployment = try #require(try model.read().model.kubernetes)
         let others = deployment.objects.pods.filter { $0.name.hasPrefix("web") }
         #expect(others.count == 400 && others.allSatisfy { $0.spec.containers.first?.requests.cpuMilli == 1 })
         #expect(others[7].nodeName == "w2" && others[7].spec.containers[0].variables.isEmpty)

@@ -8,7 +8,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// `--set KEY=VALUE`.
 struct OverrideTests {
@@ -31,13 +33,13 @@ struct OverrideTests {
     @Test func clusterOfProcesses() throws {
         let larger = try model("six-processes", "cluster.masters=50", "cluster.replicas-per-master=1")
         #expect(larger.shape.nodes == 100)
-        guard case .processes(let deployment) = larger.deployment else { return }
+        let deployment = try #require(larger.processDeployment)
         #expect(deployment.placement == [Int](repeating: 0, count: 100))
     }
 
     /// Five masters on two hosts. The first three are on a, and each replica is on the other host than its master.
     @Test func placementByRule() throws {
-        guard case .processes(let deployment) = try model("two-hosts", "cluster.masters=5").deployment else { return }
+        let deployment = try #require(try model("two-hosts", "cluster.masters=5").processDeployment)
         #expect(deployment.placement == [0, 0, 0, 1, 1] + [1, 1, 1, 0, 0])
         let shape = ClusterShape(masters: 3, replicasPerMaster: 2)
         #expect(HostPlacement.byRule(shape, hosts: 3) == [0, 1, 2] + [1, 2, 0] + [2, 0, 1])
@@ -47,7 +49,7 @@ struct OverrideTests {
     @Test func clusterOfPods() throws {
         let larger = try model("two-nodes-six-pods", "cluster.masters=4")
         #expect(larger.shape == ClusterShape(masters: 4, replicasPerMaster: 1))
-        guard case .kubernetes(let deployment) = larger.deployment else { return }
+        let deployment = try #require(larger.kubernetes)
         #expect(deployment.objects.statefulSets.map(\.replicas) == [8] && deployment.roster.count == 8)
     }
 
@@ -87,9 +89,7 @@ struct OverrideTests {
     }
 
     @Test func version() throws {
-        guard case .kubernetes(let deployment) = try model("two-nodes-six-pods", "kubernetes=current").deployment else {
-            return
-        }
+        let deployment = try #require(try model("two-nodes-six-pods", "kubernetes=current").kubernetes)
         #expect(deployment.version == .current)
     }
 

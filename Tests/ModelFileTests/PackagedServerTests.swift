@@ -6,6 +6,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Pods as charts and operators write them. Their servers' configuration is found, or the unknown parts are reported.

@@ -3,7 +3,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// The pairing of replicas and masters if the manifests don't specify it.
 @Suite("Masters and their replicas")

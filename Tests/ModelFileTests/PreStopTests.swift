@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Typical preStop hooks: the parts that are simulated, and the reports about the rest.
@@ -15,7 +16,7 @@ struct PreStopTests {
             pod: "terminationGracePeriodSeconds: \(grace), volumes: [{name: s, configMap: {name: s}}]",
             objects: [SmallManifests.configMap("s", ("wait.sh", "sleep 3"))])
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw CocoaError(.featureUnsupported) }
+        let deployment = try #require(loaded.model.kubernetes)
         return (deployment.stops[0], loaded.findings.map(\.sentence))
     }
 
@@ -236,7 +237,7 @@ struct PreStopTests {
         let model = try SmallManifests.model(container: "command: \(command)")
         try model.replace("redis:7.2", by: image, in: "kubernetes/all.yaml")
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         #expect(deployment.stops[0].signalReachesServer == reaches)
         let isSaid = loaded.findings.contains { $0.sentence.hasPrefix("a shell remains PID 1 of the container") }
         #expect(isSaid != reaches)

@@ -3,6 +3,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// The checks that probes make on the server that they may stop.
@@ -16,11 +17,9 @@ struct ProbeTests {
         let model = try SmallManifests.model(
             container: "\(Self.server), \(mounts), livenessProbe: {\(probe)}", pod: pod, objects: map)
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NoPods() }
+        let deployment = try #require(loaded.model.kubernetes)
         return (loaded, try #require(deployment.containers[0].livenessProbe))
     }
-
-    private struct NoPods: Error {}
 
     @Test(arguments: [
         ("tcpSocket: {port: 6379}", LivenessProbe.Requirement.connection, false),

@@ -1,5 +1,6 @@
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Numbers with and without units are parsed correctly or rejected, and are never off by a factor.

@@ -5,7 +5,9 @@ import SystemModel
 import TestTraits
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import ModelSources
 @testable import SavedText
 
 /// Input that could be misinterpreted, or that is too large to be intended.
@@ -101,7 +103,7 @@ struct RefusedInputTests {
         // `--set` asks for a size that the list was not written for.
         let larger = try model.read(["cluster.masters=4"])
         #expect(larger.assumed.contains { $0.subject == "placement" })
-        guard case .kubernetes(let deployment) = larger.model.deployment else { return }
+        let deployment = try #require(larger.model.kubernetes)
         #expect(deployment.placement == nil)
     }
 
@@ -147,7 +149,7 @@ struct RefusedInputTests {
         try model.write(values, to: "kubernetes/a.yaml")
         try model.write(values, to: "kubernetes/b.yaml")
         #expect(try model.errors().first?.contains("more than 1000000 values") == true)
-        for index in 0...ModelDirectory.sizeLimit / SourceFile.sizeLimit {
+        for index in 0...FileTexts.sizeLimit / SourceFile.sizeLimit {
             try model.write(Data(repeating: 0x20, count: SourceFile.sizeLimit), to: "kubernetes/\(index).yaml")
         }
         #expect(try model.errors().first?.hasPrefix("kubernetes/1.yaml:1:1: more than 128 MiB up to this file") == true)

@@ -1,5 +1,7 @@
 import Kubernetes
+import Manifests
 import ModelFile
+import ModelSources
 import Patching
 import RedisCluster
 import Runbook
@@ -164,7 +166,7 @@ struct SafeEditTests {
         let (files, model) = try apply(Self.hook + Self.probe, to: text)
         #expect(files.texts.isEmpty && files.values?["redis"]?["lifecycleHooks"]?["preStop"] != nil)
         #expect(files.patches.isEmpty && files.values?["redis"]?["customReadinessProbe"]?["exec"] != nil)
-        guard case .kubernetes(let deployment) = model.deployment else { return }
+        let deployment = try #require(model.kubernetes)
         #expect(
             deployment.containers[0].readinessProbe?.waitsForLink == true && deployment.containers[0].preStop != nil)
     }
@@ -173,7 +175,7 @@ struct SafeEditTests {
         let text = Self.manifest(Self.options, metadata: ", labels: {helm.sh/chart: own-1.0.0}")
         let (files, model) = try apply(Self.probe, to: text)
         #expect(files.unsupportedByChart == ["readinessProbe"] && files.patches.count == 1)
-        guard case .kubernetes(let deployment) = model.deployment else { return }
+        let deployment = try #require(model.kubernetes)
         #expect(deployment.containers[0].readinessProbe?.waitsForLink == true)
     }
 

@@ -71,7 +71,7 @@ struct SavedFileTests {
         let loaded = try model.read()
         let conf = loaded.model.conf
         #expect(conf.nodeTimeout == 7000 && conf.directory == "/data", note, sourceLocation: sourceLocation)
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         let set = try #require(deployment.objects.statefulSets.first, sourceLocation: sourceLocation)
         #expect(set.replicas == 6 && deployment.roster.names.count == 6, note, sourceLocation: sourceLocation)
         #expect(set.template.spec.terminationGraceSeconds == 20, note, sourceLocation: sourceLocation)
@@ -264,7 +264,7 @@ struct SavedFileTests {
               "spec": {"replicas": 6, "template": {"spec": {"containers": [{"name": "redis", "image": "redis:7.2"},]}}}
             }
             """, to: "kubernetes/all.json")
-        guard case .kubernetes(let deployment) = try model.read().model.deployment else { return }
+        let deployment = try #require(try model.read().model.kubernetes)
         #expect(deployment.objects.nodes.map(\.name) == ["w1"] && deployment.roster.names.count == 6)
         try model.replace("\"replicas\": 6", by: "\"replicas\": \"x\"", in: "kubernetes/all.json")
         #expect(try model.errors().first?.hasPrefix("kubernetes/all.json:9:24: StatefulSet.spec.replicas") == true)

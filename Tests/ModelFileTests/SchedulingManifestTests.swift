@@ -5,6 +5,8 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
+@testable import Manifests
 @testable import ModelFile
 
 /// The fields that the scheduler reads, as kubectl prints them.
@@ -173,7 +175,7 @@ struct SchedulingManifestTests {
             in: "kubernetes/redis.yaml")
         let loaded = try model.read()
         #expect(loaded.assumed.contains { $0.subject == "nodes" && $0.text.contains("ephemeral-storage") })
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         #expect(deployment.placementStudy.likely().outcomes.allSatisfy { $0.assignment.allSatisfy { $0.node != nil } })
     }
 

@@ -1,14 +1,19 @@
 import ScratchModels
 import SystemModel
+import Testing
 
 @testable import ModelFile
 
 extension ScratchModel {
-    struct NoPods: Error {}
-
     /// The pods that run its servers; an error for a model without manifests.
     func deployment() throws -> KubernetesDeployment {
-        guard case .kubernetes(let deployment) = try read().model.deployment else { throw NoPods() }
-        return deployment
+        try #require(try read().model.kubernetes)
+    }
+}
+
+extension SystemModel {
+    /// Nil for a model with manifests.
+    var processDeployment: ProcessDeployment? {
+        if case .processes(let deployment) = deployment { deployment } else { nil }
     }
 }

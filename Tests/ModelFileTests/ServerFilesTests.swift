@@ -4,6 +4,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Where nodes.conf is actually stored, and on what kind of storage.

@@ -6,7 +6,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import RedisText
 
 /// How redis-server parses its arguments, validated against a real server if one is available.
 struct ServerOptionTests {

@@ -5,7 +5,9 @@ import Survival
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import RedisText
 
 /// The facts that servers report about themselves.
 struct ServerReportTests {

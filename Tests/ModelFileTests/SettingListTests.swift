@@ -6,6 +6,7 @@ import SystemModel
 import Testing
 
 @testable import ModelFile
+@testable import Settings
 
 @Suite("The list of --set keys")
 struct SettingListTests {

@@ -7,18 +7,18 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Settings
 
 /// One cluster over several StatefulSets: which belong together, which pods are masters, and whose replicas the others
 /// are.
 @Suite("Several StatefulSets")
 struct SeveralSetsTests {
     private func pods(_ loaded: LoadedModel) throws -> [String] {
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NoPods() }
+        let deployment = try #require(loaded.model.kubernetes)
         return deployment.roster.names
     }
-
-    private struct NoPods: Error {}
 
     private static let leaders = ["redis-leader-0", "redis-leader-1", "redis-leader-2"]
     private static let followers = ["redis-follower-0", "redis-follower-1", "redis-follower-2"]
@@ -209,7 +209,7 @@ struct SeveralSetsTests {
             leader, by: leader + "          lifecycle: {preStop: {exec: {command: [sleep, '5']}}}\n",
             in: "kubernetes/redis.yaml")
         let loaded = try model.read()
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { throw NoPods() }
+        let deployment = try #require(loaded.model.kubernetes)
         #expect(deployment.stops.map(\.hook) == [[.sleep(5_000_000_000, afterFailover: false)], []])
         let said = loaded.understood.filter { $0.subject.hasPrefix("stopping") }
         #expect(said.map(\.subject) == ["stopping a pod of redis-leader"])

@@ -5,6 +5,7 @@ import Scenarios
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// The shipped models are read without errors, and have their intended meaning.
@@ -60,10 +61,7 @@ struct ShippedModelTests {
 
     @Test func understandsTheReference() throws {
         let model = try ShippedModels.read("two-nodes-six-pods").model
-        guard case .kubernetes(let deployment) = model.deployment else {
-            Issue.record("not a Kubernetes model")
-            return
-        }
+        let deployment = try #require(model.kubernetes)
         #expect(deployment.version == .v117)
         #expect(deployment.roster.sets.map(\.name) == ["redis-app"])
         #expect(deployment.dataOnNFS)
@@ -91,10 +89,7 @@ struct ShippedModelTests {
     }
 
     @Test func placesTheTwoHosts() throws {
-        guard case .processes(let deployment) = try ShippedModels.read("two-hosts").model.deployment else {
-            Issue.record("not a model of processes")
-            return
-        }
+        let deployment = try #require(try ShippedModels.read("two-hosts").model.processDeployment)
         // Masters 0 and 1 and the replica of 2 on a; master 2 and the replicas of 0 and 1 on b.
         #expect(deployment.hosts == ["a", "b"])
         #expect(deployment.placement == [0, 0, 1, 1, 1, 0])

@@ -5,7 +5,9 @@ import ScratchModels
 import Survival
 import SystemModel
 
+@testable import InputFields
 @testable import ModelFile
+@testable import RedisText
 
 /// Input files for three masters (0, 1, 2) with a replica each (3, 4, 5). Server n has the address 192.0.2.n+1.
 enum SixServers {

@@ -6,6 +6,7 @@ import SystemModel
 import Testing
 
 @testable import ModelFile
+@testable import Settings
 
 /// The output of `check --starter` reads back as the model that it was printed from.
 struct StarterTests {
@@ -30,7 +31,7 @@ struct StarterTests {
         default: Issue.record("another deployment")
         }
         let relevant = { (model: SystemModel) in
-            model.environment.provenance.filter { ModelInterpretation.isRelevant($0.path, model) }
+            model.environment.provenance.filter { SettingPath.isRelevant($0.path, model) }
                 .map { "\($0.path)=\($0.value)" }
         }
         #expect(relevant(one) == relevant(other))

@@ -4,7 +4,10 @@ import SavedText
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import RedisText
+@testable import Settings
 
 /// Counts, distributions, redis.conf and suggestions.
 struct TextTests {

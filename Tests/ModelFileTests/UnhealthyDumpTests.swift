@@ -5,7 +5,9 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import Scenarios
 
 /// Dumps of unhealthy clusters. No worker may be called safe because of a server that can't take over.
 struct UnhealthyDumpTests {

@@ -6,7 +6,10 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
+@testable import ModelSources
+@testable import Settings
 
 /// Input that is valid, but may not do what the user expects.
 struct WarningTests {

@@ -5,6 +5,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// Models whose start scripts write the servers' configuration, or change it.

@@ -5,6 +5,7 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
 @testable import ModelFile
 
 /// The workers' zones and racks, as targets of faults and in the output of `check`.
