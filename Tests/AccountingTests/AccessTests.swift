@@ -1,4 +1,5 @@
 import Findings
+import Manifests
 import ModelFile
 import ScratchModels
 import Survival

@@ -3,6 +3,7 @@ import Foundation
 import ModelFile
 import OperatingSystem
 import Parallelism
+import PodAnalysis
 import ScratchModels
 import Survival
 import SystemModel

@@ -3,6 +3,8 @@ import ScratchModels
 import SystemModel
 import Testing
 
+@testable import InputFields
+@testable import Manifests
 @testable import ModelFile
 
 @Suite("Files as GitOps users keep them")

@@ -1,5 +1,7 @@
 import Assessment
+import InputFields
 import ModelFile
+import PodAnalysis
 import RedisCluster
 import SavedText
 import ScratchModels

@@ -1,5 +1,6 @@
 import Assessment
 import ModelFile
+import ModelSources
 import Survival
 import SystemModel
 import Testing

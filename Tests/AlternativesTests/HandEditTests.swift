@@ -4,6 +4,7 @@ import DiscreteEvent
 import Foundation
 import Kubernetes
 import ModelFile
+import ModelSources
 import RedisCluster
 import ScratchModels
 import SystemModel

@@ -1,7 +1,9 @@
 import Assessment
 import Availability
 import Kubernetes
+import Manifests
 import ModelFile
+import ModelSources
 import Patching
 import SavedText
 import ScratchModels

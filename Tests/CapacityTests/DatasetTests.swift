@@ -1,7 +1,10 @@
 import Dataset
 import DiscreteEvent
+import InputFields
 import ModelFile
+import Scenarios
 import ScratchModels
+import Settings
 import SystemModel
 import Testing
 

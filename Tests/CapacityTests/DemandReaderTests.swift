@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import Settings
 import SystemModel
 import Testing
 

@@ -2,6 +2,7 @@ import ModelFile
 import RedisClient
 import RedisCluster
 import SavedText
+import Settings
 import SystemModel
 import Testing
 

@@ -2,6 +2,7 @@ import ModelFile
 import RedisClient
 import RedisCluster
 import ScratchModels
+import Settings
 import SystemModel
 import Testing
 

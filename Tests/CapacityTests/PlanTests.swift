@@ -3,6 +3,7 @@ import Foundation
 import Kubernetes
 import ModelFile
 import SavedText
+import Settings
 import Statistics
 import SystemModel
 import TestTraits

@@ -1,5 +1,6 @@
 import Dataset
 import DiscreteEvent
+import InputFields
 import Kubernetes
 import ModelFile
 import SavedText

@@ -3,6 +3,7 @@ import Kubernetes
 import ModelFile
 import Randomness
 import RedisCluster
+import Settings
 import SystemModel
 import TestTraits
 import Testing

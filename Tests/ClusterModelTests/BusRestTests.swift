@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import ModelSources
 import RedisCluster
 import Scenarios
 import SystemModel

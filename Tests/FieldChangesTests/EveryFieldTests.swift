@@ -1,5 +1,6 @@
 import FieldChanges
 import Foundation
+import Manifests
 import ModelFile
 import SavedText
 import ScratchModels

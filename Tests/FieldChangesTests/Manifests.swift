@@ -1,4 +1,5 @@
 import FieldChanges
+import InputFields
 import ModelFile
 import ScratchModels
 import Testing

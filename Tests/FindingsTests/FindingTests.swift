@@ -1,4 +1,5 @@
 import Foundation
+import InputFields
 import ModelFile
 import SavedText
 import ScratchModels

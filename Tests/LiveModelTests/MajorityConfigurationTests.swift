@@ -1,6 +1,7 @@
 import ModelFile
 import RedisClient
 import RedisCluster
+import RedisText
 import SystemModel
 import Testing
 

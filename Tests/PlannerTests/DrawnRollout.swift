@@ -4,6 +4,7 @@ import Dataset
 import FieldChanges
 import Foundation
 import ModelFile
+import ModelSources
 import Randomness
 import RolloutSimulation
 import Survival

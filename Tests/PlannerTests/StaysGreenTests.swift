@@ -1,5 +1,6 @@
 import Assessment
 import Foundation
+import InputFields
 import ModelFile
 import Randomness
 import Survival

@@ -1,5 +1,6 @@
 import Assessment
 import Findings
+import InputFields
 import ModelFile
 import Planning
 import Randomness

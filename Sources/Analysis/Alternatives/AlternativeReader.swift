@@ -1,7 +1,9 @@
 import Dataset
 package import ModelFile
+package import ModelSources
 import RedisCluster
 package import SavedText
+import Settings
 
 /// Reads a model whose `--set` options may be words, near misses or relative amounts. These refer to the cluster
 /// without them, so that is read first.

@@ -1,5 +1,6 @@
 package import Capacity
 package import ModelFile
+import Settings
 package import SystemModel
 
 extension LoadedModel {

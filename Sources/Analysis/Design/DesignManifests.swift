@@ -1,5 +1,5 @@
 import Capacity
-import ModelFile
+import Manifests
 import RedisCluster
 package import SystemModel
 

@@ -1,4 +1,4 @@
-import ModelFile
+import Manifests
 package import Planning
 package import Rollouts
 package import SystemModel

@@ -1,5 +1,8 @@
+import InputFields
 import Kubernetes
+import Manifests
 import ModelFile
+import PodAnalysis
 import RedisCluster
 import SavedText
 import SystemModel

@@ -1,3 +1,5 @@
+package import InputFields
+package import Manifests
 package import ModelFile
 import SavedText
 import SystemModel

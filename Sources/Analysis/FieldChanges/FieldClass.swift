@@ -1,4 +1,6 @@
-package import ModelFile
+package import InputFields
+import Manifests
+import ModelFile
 
 /// How a difference is accounted for. The texts are clauses, and never have a password.
 package enum FieldClass: Equatable, Sendable {

@@ -1,5 +1,5 @@
 import Kubernetes
-import ModelFile
+import Manifests
 import SavedText
 
 /// The path of a field. An item of a list is written as its name in brackets.

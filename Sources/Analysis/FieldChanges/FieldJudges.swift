@@ -1,5 +1,7 @@
 import Kubernetes
+import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 import SystemModel
 
@@ -45,7 +47,7 @@ extension VersionPair {
     }
 
     func judgeVolume(_ field: FieldDifference) -> FieldClass {
-        let keys = field.path.keys.dropFirst(EditableObjects.podPath.count + 1)
+        let keys = field.path.keys.dropFirst(WorkloadPath.podSpec.count + 1)
         let modelled = [
             "name", "configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath", "persistentVolumeClaim",
         ]

@@ -1,4 +1,6 @@
+import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 
 /// The class of each field. The first matching rule applies, and a field without one is not understood.
@@ -153,7 +155,7 @@ struct FieldRule: Sendable {
 
     /// The scope of a field's rule, and the number of keys that lead to it.
     private static func scope(of field: FieldDifference, in versions: VersionPair) -> (name: String, depth: Int) {
-        let pod = EditableObjects.podPath
+        let pod = WorkloadPath.podSpec
         guard field.object.key.isWorkload, field.path.parts.starts(with: pod) else { return (field.object.key.kind, 0) }
         guard field.container != nil else { return ("pod", pod.count) }
         return (versions.isOfServer(field) ? "server" : "sidecar", pod.count + 1)

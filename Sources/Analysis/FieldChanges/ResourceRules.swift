@@ -1,3 +1,4 @@
+import InputFields
 import ModelFile
 import SavedText
 import SystemModel

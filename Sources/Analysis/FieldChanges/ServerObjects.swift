@@ -1,6 +1,8 @@
 import Foundation
 import Kubernetes
+import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 import SystemModel
 

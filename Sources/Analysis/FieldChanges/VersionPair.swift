@@ -1,4 +1,6 @@
+import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 
 /// The two versions of a cluster, with their objects in pairs.

@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 
 extension [Finding] {
     /// Sorted by severity. Within one severity, fundamental findings come first and the rest keep their order.

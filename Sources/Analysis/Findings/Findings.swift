@@ -1,3 +1,4 @@
+package import InputFields
 import Kubernetes
 package import ModelFile
 import Scenarios

@@ -1,4 +1,4 @@
-import ModelFile
+import Manifests
 import Rollouts
 import SystemModel
 

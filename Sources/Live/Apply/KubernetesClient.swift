@@ -1,6 +1,6 @@
 import Foundation
 import JSON
-import ModelFile
+import Manifests
 import Rollouts
 import SystemModel
 

@@ -1,5 +1,5 @@
 import Kubernetes
-import ModelFile
+import Manifests
 import RedisClient
 import Rollouts
 import SystemModel

@@ -1,5 +1,5 @@
 import LiveModel
-import ModelFile
+import Manifests
 import Patching
 import Rollouts
 import SystemModel

@@ -1,5 +1,5 @@
 import Foundation
-import ModelFile
+import Manifests
 import Rollouts
 import SavedText
 import SystemModel
@@ -43,7 +43,7 @@ struct ObjectEdit {
 
     var changesImages: Bool {
         func images(_ object: Fragment?) -> [String?] {
-            (object?[at: EditableObjects.podPath + ["containers"]]?.items ?? []).map { $0.text("image") }
+            (object?[at: WorkloadPath.podSpec + ["containers"]]?.items ?? []).map { $0.text("image") }
         }
         return old != nil && images(old) != images(new)
     }

@@ -1,4 +1,4 @@
-import ModelFile
+import Manifests
 import Patching
 import Rollouts
 import Runbook

@@ -1,6 +1,6 @@
 import Foundation
 import JSON
-import ModelFile
+import ModelSources
 import Patching
 import Rollouts
 import SavedText

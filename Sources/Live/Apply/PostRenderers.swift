@@ -1,5 +1,5 @@
 import Foundation
-import ModelFile
+import Manifests
 import OperatingSystem
 import Rollouts
 import Runbook

@@ -1,5 +1,5 @@
 import Kubernetes
-import ModelFile
+import Manifests
 import Rollouts
 import SystemModel
 import Wording

@@ -1,6 +1,6 @@
 import LiveModel
-import ModelFile
 import RedisCluster
+import RedisText
 import Rollouts
 import Wording
 

@@ -1,6 +1,6 @@
-import ModelFile
 import RedisClient
 import RedisCluster
+import RedisText
 import Rollouts
 
 /// A way to send commands to the servers of a plan.

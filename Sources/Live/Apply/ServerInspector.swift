@@ -1,6 +1,7 @@
 import Foundation
 import ModelFile
 import RedisCluster
+import RedisText
 import Rollouts
 
 /// Reads and compares the profiles of a plan's servers.

@@ -1,5 +1,5 @@
-import ModelFile
 import RedisCluster
+import RedisText
 import Rollouts
 
 /// Everything besides the keys that clients may rely on. It has passwords, so it is never printed or saved.

@@ -1,5 +1,5 @@
 import Foundation
-import ModelFile
+import Manifests
 import Rollouts
 import SavedText
 import SystemModel
@@ -24,7 +24,7 @@ struct SetRecreation {
             }
         }
         // Without the annotation of an earlier kubectl rollout restart, every pod would be outdated.
-        let restart = LoadedModel.restartAnnotation
+        let restart = WorkloadPath.restartAnnotation
         object[at: restart] = manifest[at: restart] ?? live[at: restart]
         var edit = ObjectEdit(from: live, to: object)
         var candidate = Self.creatable(edit.new)
@@ -83,7 +83,7 @@ struct SetRecreation {
                 input: Self.creatable(copy).json)
         }
         var patch: Fragment = [:]
-        for path in [ObjectEdit.lastApplied, LoadedModel.restartAnnotation] where live?[at: path] == nil {
+        for path in [ObjectEdit.lastApplied, WorkloadPath.restartAnnotation] where live?[at: path] == nil {
             patch[at: path] = copy[at: path]
         }
         if patch != [:] { try client.patch(name, patch.json) }

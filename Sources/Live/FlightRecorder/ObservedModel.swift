@@ -1,7 +1,7 @@
 import Kubernetes
-import ModelFile
 import Recording
 import RedisCluster
+import RedisText
 import SystemModel
 
 /// The cluster that the recorder sees now, as a model for the survival rule. It has no latencies or workload.

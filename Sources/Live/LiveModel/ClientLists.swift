@@ -1,8 +1,8 @@
 import LiveCluster
-import ModelFile
 import RESP
 import RedisClient
 import RedisCluster
+import RedisText
 import SystemModel
 
 /// The client libraries of each server, from CLIENT LIST. The rest of the reply is discarded at once.

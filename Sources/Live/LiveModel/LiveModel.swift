@@ -5,7 +5,9 @@ import LiveCluster
 import ModelFile
 package import RedisClient
 import RedisCluster
+import RedisText
 import SavedText
+import Settings
 package import SystemModel
 
 /// The options for querying a live cluster.

@@ -1,6 +1,6 @@
 import LiveCapacity
-import ModelFile
 import RedisCluster
+import RedisText
 import SystemModel
 
 /// A redis.conf with the value that most live servers have, for each directive that simulation or sizing uses.

@@ -1,7 +1,7 @@
 import DiscreteEvent
 import Foundation
+import InputFields
 import LiveCapacity
-import ModelFile
 import RedisCluster
 import SystemModel
 

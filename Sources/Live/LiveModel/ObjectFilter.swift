@@ -1,4 +1,4 @@
-import ModelFile
+import PodAnalysis
 
 /// Reduces the objects of a namespace to the ones that the model reads, and to the fields in `KeptFields`.
 struct ObjectFilter {

@@ -1,5 +1,5 @@
 import Foundation
-import ModelFile
+import PodAnalysis
 
 /// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such
 /// as `$REDIS_PASSWORD` stay, because they tell the model how to log in.

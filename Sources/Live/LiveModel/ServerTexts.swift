@@ -1,4 +1,4 @@
-import ModelFile
+import PodAnalysis
 import RedisCluster
 
 /// Cleans the free text of the servers' own objects: commands, variables, and the ConfigMaps that their pods use.

@@ -1,7 +1,9 @@
 package import Design
 import Foundation
 package import HelmCharts
+import Manifests
 package import ModelFile
+import ModelSources
 package import PatchFolders
 import Patching
 import Planning

@@ -1,10 +1,10 @@
 import Alternatives
 package import Design
-import ModelFile
 package import Patching
 import RedisCluster
 package import Requests
 import SavedText
+import Settings
 import SystemModel
 
 /// The command line's choices for a new cluster, validated.

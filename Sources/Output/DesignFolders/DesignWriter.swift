@@ -2,6 +2,7 @@ import Capacity
 package import Design
 import Kubernetes
 package import ModelFile
+import ModelSources
 package import PatchFolders
 import Patching
 import Planning

@@ -3,6 +3,7 @@ package import Kubernetes
 package import ModelFile
 package import Planning
 import RedisCluster
+import RedisText
 package import Rollouts
 import Runbook
 import Survival

@@ -1,5 +1,7 @@
 import Foundation
+import Manifests
 package import ModelFile
+package import ModelSources
 package import Patching
 import Rollouts
 import Runbook

@@ -2,7 +2,9 @@ import Foundation
 package import HelmCharts
 import Indirection
 import Kubernetes
+import Manifests
 package import ModelFile
+import ModelSources
 import OperatingSystem
 package import Patching
 package import Planning

@@ -1,5 +1,5 @@
 import Kubernetes
-import ModelFile
+import ModelSources
 import Planning
 package import Rollouts
 import Runbook

@@ -3,6 +3,7 @@ import Indirection
 import Kubernetes
 package import ModelFile
 import Patching
+import PodAnalysis
 import RedisCluster
 package import Rollouts
 package import SystemModel

@@ -2,6 +2,7 @@ package import Alternatives
 import Dataset
 package import HelmCharts
 package import ModelFile
+package import ModelSources
 import Parallelism
 package import SavedText
 import Scenarios

@@ -1,8 +1,11 @@
 import Alternatives
 import Capacity
 import Findings
+import InputFields
 package import ModelFile
+import ModelSources
 package import SavedText
+import Scenarios
 import Survival
 
 /// Reads models, and reports their warnings: each one once, however many alternatives share it.

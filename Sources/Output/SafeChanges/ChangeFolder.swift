@@ -2,7 +2,9 @@ import FieldChanges
 import Foundation
 package import HelmCharts
 import Kubernetes
+import Manifests
 package import ModelFile
+import ModelSources
 import PatchFolders
 import Patching
 package import Requests
@@ -114,7 +116,7 @@ package struct ChangeFolder {
         var patch: Fragment = [:]
         let settings = study.after.writtenDirectives.map { "\($0) \($1)" }.sorted()
         let digest = ObjectChange.Fingerprint.digest(of: (settings + files.map(\.text)).joined())
-        patch[at: LoadedModel.restartAnnotation] = .string("rehearse-\(digest)")
+        patch[at: WorkloadPath.restartAnnotation] = .string("rehearse-\(digest)")
         files.append(.init(path: Self.restartName, text: patch.json + "\n"))
         change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
     }

@@ -3,8 +3,10 @@ import ClusterModel
 package import FieldChanges
 package import Indirection
 import Kubernetes
+import Manifests
 package import ModelFile
 import PatchFolders
+import PodAnalysis
 package import Results
 import RolloutSimulation
 import Rollouts

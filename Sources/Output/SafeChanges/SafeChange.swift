@@ -2,6 +2,7 @@ package import Assessment
 import ClusterModel
 import Dataset
 import FieldChanges
+import InputFields
 import Kubernetes
 package import ModelFile
 import PatchFolders

@@ -1,3 +1,4 @@
+import Manifests
 package import ModelFile
 import RedisCluster
 import Results

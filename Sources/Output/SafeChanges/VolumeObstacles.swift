@@ -2,6 +2,7 @@ import Capacity
 import Kubernetes
 import ModelFile
 import PatchFolders
+import PodAnalysis
 import SavedText
 import SystemModel
 

@@ -1,4 +1,5 @@
 import Kubernetes
+import Manifests
 package import ModelFile
 import Patching
 import RedisCluster

@@ -1,4 +1,5 @@
 import Kubernetes
+import Manifests
 import ModelFile
 import SystemModel
 

@@ -1,5 +1,7 @@
 import Kubernetes
+import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 package import SystemModel
 

@@ -1,6 +1,7 @@
 import Capacity
 import DiscreteEvent
 import ModelFile
+import Settings
 import SystemModel
 import Wording
 

@@ -1,6 +1,6 @@
-import ModelFile
 import RedisCluster
 import SavedText
+import Settings
 
 /// Compares names as people type them.
 package enum Names {

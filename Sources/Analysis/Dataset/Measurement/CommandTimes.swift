@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import SystemModel
 
 /// The time that requests take on the masters' threads, from INFO commandstats. Slow commands are kept apart, because a

@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import SystemModel
 
 /// A workload whose numbers are replaced one by one, except for those that the user has set.

@@ -1,5 +1,5 @@
-import ModelFile
 import RedisCluster
+import RedisText
 import SystemModel
 
 extension WorkloadMeasurement {

@@ -1,5 +1,5 @@
 import Capacity
-import ModelFile
+import InputFields
 import RedisCluster
 import SystemModel
 

@@ -1,5 +1,5 @@
 import Capacity
-import ModelFile
+import InputFields
 package import RedisCluster
 package import SystemModel
 

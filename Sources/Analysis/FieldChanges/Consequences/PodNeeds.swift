@@ -1,4 +1,6 @@
+import InputFields
 import Kubernetes
+import Manifests
 import ModelFile
 import SavedText
 import SystemModel

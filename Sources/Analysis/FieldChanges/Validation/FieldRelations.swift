@@ -1,5 +1,6 @@
 import Kubernetes
-import ModelFile
+import Manifests
+import PodAnalysis
 import SavedText
 
 /// The API server's rules that concern several fields of one value.

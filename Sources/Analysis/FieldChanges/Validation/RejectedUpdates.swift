@@ -1,3 +1,5 @@
+import InputFields
+import Manifests
 import ModelFile
 import SavedText
 

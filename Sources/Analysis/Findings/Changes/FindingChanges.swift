@@ -1,3 +1,4 @@
+package import InputFields
 package import ModelFile
 package import SystemModel
 

@@ -1,3 +1,4 @@
+package import InputFields
 package import Kubernetes
 package import ModelFile
 import Randomness

@@ -1,5 +1,6 @@
+import InputFields
 import Kubernetes
-import ModelFile
+import Manifests
 import SystemModel
 
 /// The rules that keep a workload's pods on different workers or in different zones.

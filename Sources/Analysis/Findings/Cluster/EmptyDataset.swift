@@ -1,4 +1,5 @@
-import ModelFile
+import InputFields
+import Settings
 import SystemModel
 
 extension ConfiguredCluster {

@@ -1,4 +1,5 @@
-import ModelFile
+import InputFields
+import PodAnalysis
 import RedisCluster
 import SystemModel
 

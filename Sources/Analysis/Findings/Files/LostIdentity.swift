@@ -1,4 +1,5 @@
-import ModelFile
+import InputFields
+import PodAnalysis
 import SystemModel
 
 extension ServerSet {

@@ -1,5 +1,6 @@
+import InputFields
 import Kubernetes
-import ModelFile
+import PodAnalysis
 
 extension ServerSet {
     var unknownStorage: [Finding] {

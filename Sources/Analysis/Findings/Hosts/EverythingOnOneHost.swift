@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import Survival
 
 extension ClusterState {

@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 
 extension PossiblePlacements {
     /// The first unschedulable pod.

@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 import SystemModel
 
 extension PossiblePlacements {

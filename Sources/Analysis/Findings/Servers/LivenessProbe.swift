@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 import SavedText
 import SystemModel
 

@@ -1,6 +1,7 @@
 import DiscreteEvent
+import InputFields
 import Kubernetes
-import ModelFile
+import Settings
 import SystemModel
 
 extension ServerSet {

@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import SystemModel
 
 extension ServerSet {

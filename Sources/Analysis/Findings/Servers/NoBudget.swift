@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 
 extension ServerSet {
     var noBudget: [Finding] {

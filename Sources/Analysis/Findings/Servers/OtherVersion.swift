@@ -1,5 +1,6 @@
+import InputFields
 import Kubernetes
-import ModelFile
+import Manifests
 import RedisCluster
 import SystemModel
 

@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 
 extension ServerSet {
     /// A liveness probe must not check a condition that a restart can't fix.

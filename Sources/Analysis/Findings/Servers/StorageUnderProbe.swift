@@ -1,6 +1,6 @@
 import DiscreteEvent
+import InputFields
 import Kubernetes
-import ModelFile
 import SystemModel
 
 extension ServerSet {

@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 
 extension ServerSet {
     /// A thread that uses up the limit's share of a 100 ms period is throttled for the rest of it (kernel/sched/fair.c,

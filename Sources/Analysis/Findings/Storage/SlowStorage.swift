@@ -1,5 +1,5 @@
 import DiscreteEvent
-import ModelFile
+import InputFields
 import RedisCluster
 import SavedText
 import SystemModel

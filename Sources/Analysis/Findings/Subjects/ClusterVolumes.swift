@@ -1,5 +1,5 @@
 import Kubernetes
-import ModelFile
+import PodAnalysis
 import SystemModel
 
 /// The claims and volumes of a cluster's pods.

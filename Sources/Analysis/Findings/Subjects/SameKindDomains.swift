@@ -1,4 +1,4 @@
-import ModelFile
+import InputFields
 import SystemModel
 
 /// The zones of a cluster's workers, or their racks, and what the scheduler may put into one of them.

@@ -1,5 +1,7 @@
+import InputFields
 import Kubernetes
-import ModelFile
+import Manifests
+import PodAnalysis
 import SystemModel
 
 /// The pods of one StatefulSet or Deployment: where their files are, and how they are run, stopped and reached.

@@ -1,5 +1,5 @@
+import InputFields
 import Kubernetes
-import ModelFile
 
 extension ClusterVolumes {
     /// Claims without a matching volume, checked one by one as the controller would bind them.

@@ -1,4 +1,6 @@
-import ModelFile
+import InputFields
+import Manifests
+import PodAnalysis
 import SystemModel
 
 extension ClusterVolumes {

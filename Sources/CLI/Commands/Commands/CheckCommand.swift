@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Kubernetes
 import ModelFile
+import RedisText
 import Reports
 import Requests
 import Results

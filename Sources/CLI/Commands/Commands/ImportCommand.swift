@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import InputFields
 import LiveCluster
 import LiveModel
 import ModelFile

@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Experiments
 import Foundation
+import InputFields
 import ModelFile
 import Requests
 import Results

@@ -1,6 +1,7 @@
 import Assessment
 import Capacity
 import Dataset
+import InputFields
 import ModelFile
 import Planning
 import Results

@@ -4,9 +4,12 @@ import Capacity
 import Dataset
 import Findings
 import ModelFile
+import ModelSources
 package import Requests
 package import Results
 import SavedText
+import Scenarios
+import Settings
 import Studies
 import Survival
 package import SystemModel

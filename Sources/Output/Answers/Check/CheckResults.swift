@@ -1,10 +1,11 @@
+import InputFields
 import ModelFile
 import Results
 import SavedText
 
 extension CheckResult {
     init(_ report: CheckReport, roles: RoleNotice, command: String) {
-        func lines(_ lines: [CheckReport.Line]) -> [Line] {
+        func lines(_ lines: [ModelStatement]) -> [Line] {
             lines.map { Line(subject: $0.subject, text: $0.text, place: $0.location?.description) }
         }
         self.init(

@@ -1,3 +1,4 @@
+import InputFields
 import JSON
 import ModelFile
 import Results

@@ -9,6 +9,7 @@ import Patching
 import Requests
 import Results
 import Runbook
+import Scenarios
 import Survival
 import SystemModel
 import Wording

@@ -3,6 +3,7 @@ import Design
 import DesignFolders
 import HelmCharts
 import ModelFile
+import ModelSources
 import PatchFolders
 import Planning
 import Requests

@@ -3,6 +3,7 @@ import Availability
 import Capacity
 import FieldChanges
 import Findings
+import InputFields
 import ModelFile
 import Requests
 import Results

@@ -6,7 +6,9 @@ import Foundation
 package import HelmCharts
 import JSON
 import Kubernetes
+import Manifests
 import ModelFile
+import ModelSources
 package import Requests
 package import Results
 import Rollouts

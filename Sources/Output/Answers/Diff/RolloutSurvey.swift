@@ -2,6 +2,7 @@ import Dataset
 import FieldChanges
 import Findings
 import Kubernetes
+import Manifests
 import ModelFile
 import Requests
 import Results

@@ -1,4 +1,5 @@
 package import Experiments
+import InputFields
 import ModelFile
 import Patching
 package import Requests

@@ -1,5 +1,6 @@
 import Assessment
 package import Experiments
+import InputFields
 import ModelFile
 import Quantities
 package import Requests

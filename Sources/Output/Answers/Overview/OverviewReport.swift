@@ -3,6 +3,7 @@ import Availability
 import Capacity
 import Dataset
 import Indirection
+import InputFields
 import ModelFile
 import Requests
 import Results

@@ -1,6 +1,7 @@
 import Assessment
 import Availability
 import Findings
+import InputFields
 import ModelFile
 import Planning
 import Requests

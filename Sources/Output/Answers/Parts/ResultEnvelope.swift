@@ -1,6 +1,8 @@
+import InputFields
 import ModelFile
 import Requests
 import Results
+import Scenarios
 import SystemModel
 
 /// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations

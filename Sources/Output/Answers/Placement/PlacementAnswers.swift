@@ -1,4 +1,5 @@
 package import Kubernetes
+import Manifests
 import ModelFile
 import Randomness
 package import Requests

@@ -3,7 +3,9 @@ import Capacity
 import Dataset
 import Findings
 import HelmCharts
+import InputFields
 import ModelFile
+import ModelSources
 import Parallelism
 import PatchFolders
 import Patching
@@ -14,6 +16,7 @@ import RolloutSimulation
 import Rollouts
 import Runbook
 import SafeChanges
+import Scenarios
 import SystemModel
 
 /// Applies fixes as the owner of the files would, and reads the cluster back.

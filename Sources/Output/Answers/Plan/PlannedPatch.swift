@@ -1,11 +1,13 @@
 import Alternatives
 import ModelFile
+import ModelSources
 import PatchFolders
 import Patching
 import Planning
 import Requests
 import Rollouts
 import SavedText
+import Settings
 import SystemModel
 import Wording
 

@@ -1,6 +1,8 @@
+import InputFields
 package import ModelFile
 package import Recording
 import RedisCluster
+import Scenarios
 package import SystemModel
 
 /// The files that a replay's arguments name.

@@ -2,7 +2,9 @@ import Alternatives
 import Dataset
 import FieldChanges
 import HelmCharts
+import Manifests
 import ModelFile
+import ModelSources
 import Patching
 import Requests
 import Results
