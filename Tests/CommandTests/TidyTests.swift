@@ -148,6 +148,15 @@ struct TidyTests {
         }
     }
 
+    @Test("The program imports only the essentials of Foundation, because the rest adds 45 MB")
+    func foundation() {
+        for file in TidyTests.files where file.isSource && !file.path.hasPrefix("Sources/Tools/") {
+            for line in file.lines.prefix(60) where line.contains("import ") && line.contains(" Foundation") {
+                #expect(line.contains(" FoundationEssentials"), "\(file.path): \(line)")
+            }
+        }
+    }
+
     @Test("No to-do markers are left")
     func leftovers() {
         // The strings are split, so that this file does not match them.

@@ -1,4 +1,3 @@
-import Foundation
 package import Statistics
 
 /// A proportion over observations that are correlated within groups, such as the transitions of one recording.

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// How unlikely one recording is, compared with runs that are each treated as a recording.
 ///

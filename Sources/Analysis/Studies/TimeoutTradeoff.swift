@@ -1,6 +1,6 @@
 package import Assessment
 import ClusterModel
-import Foundation
+import Glibc
 import RedisCluster
 package import Statistics
 package import SystemModel

@@ -1,7 +1,8 @@
 import ArgumentParser
 import Assessment
 import Experiments
-import Foundation
+import FoundationEssentials
+import Glibc
 import HelmCharts
 import Lab
 import LiveCapacity

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import Synchronization
 
 /// The files that a reader sees: those on disk, pipes, and texts that exist only in memory.

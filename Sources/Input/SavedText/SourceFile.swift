@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import YAML
 
 /// The text of one input file, and the mapping from an offset to a line.

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 package import RedisClient
 import Rollouts
 import Wording

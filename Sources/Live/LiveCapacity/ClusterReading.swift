@@ -1,5 +1,4 @@
 import Dataset
-import Foundation
 package import LiveCluster
 package import RedisClient
 package import RedisCluster

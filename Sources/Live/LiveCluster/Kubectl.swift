@@ -1,4 +1,4 @@
-package import Foundation
+package import FoundationEssentials
 import OperatingSystem
 
 /// One run of kubectl to its end.

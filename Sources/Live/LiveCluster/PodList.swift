@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The recorded subset of `kubectl get pods -o json`.
 struct PodList: Decodable {

@@ -1,5 +1,6 @@
 import Dataset
-import Foundation
+import FoundationEssentials
+import Glibc
 import LiveCapacity
 import LiveCluster
 import ModelFile

@@ -1,5 +1,5 @@
 import DiscreteEvent
-import Foundation
+import Glibc
 import InputFields
 import LiveCapacity
 import RedisCluster

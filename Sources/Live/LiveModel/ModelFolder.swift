@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 import OperatingSystem
 
 /// The directory that an imported model is written to. It is created atomically with all its files.

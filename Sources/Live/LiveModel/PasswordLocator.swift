@@ -1,5 +1,3 @@
-import Foundation
-
 /// Finds the places in one line of a script or a configuration file where a password may be written.
 struct PasswordLocator {
     private let line: QuotedLine

@@ -1,4 +1,3 @@
-import Foundation
 import PodAnalysis
 
 /// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such

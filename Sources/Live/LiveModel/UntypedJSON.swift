@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// Reads and writes JSON of any shape as dictionaries, arrays, strings, numbers and Booleans.
 struct UntypedJSON: Codable {

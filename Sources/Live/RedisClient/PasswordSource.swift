@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import OperatingSystem
 
 /// The source of a password. It is never a flag's value, which every process on the machine could read.

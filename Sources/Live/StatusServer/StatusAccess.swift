@@ -1,6 +1,7 @@
 import CEvent
 import COpenSSL
-import Foundation
+import FoundationEssentials
+import Glibc
 
 /// Access control: TLS, client certificates, passwords.
 package struct StatusAccess: Sendable, Equatable {

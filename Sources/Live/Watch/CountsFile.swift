@@ -1,6 +1,6 @@
 import Answers
 import FlightRecorder
-import Foundation
+import FoundationEssentials
 import OperatingSystem
 import Results
 

@@ -1,5 +1,6 @@
 import FlightRecorder
-import Foundation
+import FoundationEssentials
+import Glibc
 import JSON
 import Results
 

@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 
 /// A recording that grows while its incident lasts. It is valid at any moment: a write that a full disk cuts short is
 /// rolled back.

@@ -1,5 +1,7 @@
+import Dispatch
 import FlightRecorder
-import Foundation
+import FoundationEssentials
+import Glibc
 import OperatingSystem
 import Recording
 import Synchronization

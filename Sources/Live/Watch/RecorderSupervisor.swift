@@ -1,4 +1,3 @@
-import Foundation
 import LiveCluster
 import RedisClient
 import Synchronization

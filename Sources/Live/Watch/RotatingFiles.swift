@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import Synchronization
 
 /// Certificate and password files, which may be rotated while the recorder runs.

@@ -1,5 +1,5 @@
 import FlightRecorder
-import Foundation
+import FoundationEssentials
 import Recording
 import Reports
 import Wording

@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 
 /// Writes metrics to a file for node_exporter's textfile collector, which must never see a partial file.
 package struct Textfile: Sendable {

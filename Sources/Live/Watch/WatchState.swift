@@ -1,5 +1,6 @@
 import FlightRecorder
-import Foundation
+import FoundationEssentials
+import Glibc
 import LiveCluster
 import Recording
 import RedisClient

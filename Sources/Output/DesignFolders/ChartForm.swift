@@ -1,5 +1,5 @@
 package import Design
-import Foundation
+import FoundationEssentials
 package import HelmCharts
 import Manifests
 package import ModelFile

@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 import OperatingSystem
 
 /// Writes the files of a patch: all of them, or none.

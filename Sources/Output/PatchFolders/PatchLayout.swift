@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import Manifests
 package import ModelFile
 package import ModelSources

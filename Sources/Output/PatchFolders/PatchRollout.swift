@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 package import HelmCharts
 import Indirection
 import Kubernetes

@@ -1,5 +1,4 @@
 package import Assessment
-import Foundation
 package import SavedText
 import Studies
 package import Survival

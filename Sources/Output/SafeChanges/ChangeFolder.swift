@@ -1,5 +1,5 @@
 import FieldChanges
-import Foundation
+import FoundationEssentials
 package import HelmCharts
 import Kubernetes
 import Manifests

@@ -1,4 +1,3 @@
-import Foundation
 package import Recording
 import RedisCluster
 package import Replay

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// A logarithmic scale of loads to try, from `highest` / 2048 to `highest`. Neighbouring loads differ by under 1 %.
 struct LoadScale {

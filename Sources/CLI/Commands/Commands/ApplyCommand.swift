@@ -1,6 +1,7 @@
 import Apply
 import ArgumentParser
-import Foundation
+import FoundationEssentials
+import Glibc
 import SavedText
 
 struct ApplyCommand: ParsableCommand {

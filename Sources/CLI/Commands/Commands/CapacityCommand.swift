@@ -1,7 +1,6 @@
 import Answers
 import ArgumentParser
 import Assessment
-import Foundation
 import LiveCapacity
 import RedisClient
 import Reports

@@ -1,6 +1,6 @@
 import Answers
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import LiveCluster
 import ModelFile
 import Recording

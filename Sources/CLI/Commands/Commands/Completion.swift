@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 
 /// The parser's own completion scripts, patched so that no space follows a key's equals sign. Fish needs no patch.
 enum Completion {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import Experiments
-import Foundation
+import FoundationEssentials
 import SavedText
 
 /// Merges the parts that several machines computed into one result.

@@ -1,7 +1,6 @@
 import Answers
 import ArgumentParser
 import Experiments
-import Foundation
 import InputFields
 import ModelFile
 import Requests

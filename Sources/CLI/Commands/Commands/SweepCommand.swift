@@ -1,7 +1,7 @@
 import Answers
 import ArgumentParser
 import Experiments
-import Foundation
+import FoundationEssentials
 import Reports
 import Requests
 import SavedText

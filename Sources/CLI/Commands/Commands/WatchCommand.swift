@@ -1,6 +1,6 @@
 import ArgumentParser
 import FlightRecorder
-import Foundation
+import Glibc
 import LiveCluster
 import RedisClient
 import StatusServer

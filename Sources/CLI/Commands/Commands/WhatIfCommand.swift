@@ -2,7 +2,7 @@ import Alternatives
 import Answers
 import ArgumentParser
 import Assessment
-import Foundation
+import FoundationEssentials
 import Planning
 import RedisCluster
 import Reports

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import Wording
 
 /// The `--help` of a command as a manual page.

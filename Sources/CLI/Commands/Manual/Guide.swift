@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {

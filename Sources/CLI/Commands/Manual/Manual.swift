@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import SystemModel
 
 /// The manual's pages: one for all commands, one for each command, and the user guides under docs/.

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import Wording
 
 /// Widths for a terminal of 80 columns, in which man keeps a left margin of 7.

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// Replaces this process with man.
 enum Pager {

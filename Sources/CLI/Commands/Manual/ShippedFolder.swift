@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// Finds the files shipped with the program: under PREFIX/share for an installation in PREFIX/bin, or beside .build in
 /// a checkout.

@@ -1,6 +1,6 @@
 import Alternatives
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import ModelFile
 import Requests
 import Scenarios

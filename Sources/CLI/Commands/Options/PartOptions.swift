@@ -1,7 +1,7 @@
 import Answers
 import ArgumentParser
 import Experiments
-import Foundation
+import FoundationEssentials
 import HelmCharts
 
 /// Options that distribute a sweep or a rare event over several machines: run one part here, or print a job file that

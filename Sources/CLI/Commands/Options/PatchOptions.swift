@@ -1,6 +1,6 @@
 import Answers
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import Wording
 
 /// `--patch`, for every command that proposes a change.

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import HelmCharts
 
 /// The positional arguments of a command: a model's files and a scenario, as in `rehearse run MODEL drain` or `rehearse

@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 
 /// The random seed of a command.
 struct RandomOptions: ParsableArguments {

@@ -1,6 +1,6 @@
 import Answers
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import OperatingSystem
 import Requests
 import SavedText

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The models that ship with the program.
 enum ShippedModels {

@@ -1,4 +1,5 @@
-import Foundation
+import Dispatch
+import Glibc
 import Synchronization
 
 /// Runs asynchronous work for a command whose `run` is synchronous.

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import Synchronization
 
 /// Handles Ctrl-C and SIGTERM. The first signal requests the results so far, and the second ends the program.

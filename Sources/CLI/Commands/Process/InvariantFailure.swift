@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// A broken invariant is a bug in Rehearse. This reports it with instructions to reproduce it, and exits with a
 /// dedicated status.

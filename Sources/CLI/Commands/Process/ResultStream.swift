@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import Reports
 
 /// Buffered standard output, for results only. Incomplete output is an error.

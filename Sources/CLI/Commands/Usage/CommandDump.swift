@@ -1,5 +1,5 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 
 /// The declarations of a command, from ArgumentParser's dump (`--experimental-dump-help`).
 struct CommandDump: Decodable {

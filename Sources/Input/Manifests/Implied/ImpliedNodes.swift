@@ -1,4 +1,3 @@
-import Foundation
 package import InputFields
 package import Kubernetes
 package import SavedText

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import SavedText
 
 /// Objects that are converted to equivalent objects before they are read.

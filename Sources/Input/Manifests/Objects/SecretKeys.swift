@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 package import SavedText
 
 /// The Secrets among the manifests: their keys, and whether each value is empty. A value is read only if a server uses

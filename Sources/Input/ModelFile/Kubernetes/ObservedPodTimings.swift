@@ -1,5 +1,5 @@
 import DiscreteEvent
-import Foundation
+import Glibc
 import Kubernetes
 import Manifests
 import SavedText

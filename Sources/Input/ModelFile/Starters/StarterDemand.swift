@@ -1,5 +1,4 @@
 import DiscreteEvent
-import Foundation
 import InputFields
 import Settings
 package import SystemModel

@@ -1,5 +1,5 @@
 import ContainerScripts
-import Foundation
+import FoundationEssentials
 import InputFields
 import RedisText
 import SavedText

@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 import SavedText
 
 /// The files of a directory and its subfolders, within limits. Hidden files are skipped, links are followed, and

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 package import SavedText
 
 /// A format that describes a deployment, and that only its own tool can turn into manifests.

@@ -1,4 +1,3 @@
-import Foundation
 import InputFields
 import Manifests
 import Rollouts

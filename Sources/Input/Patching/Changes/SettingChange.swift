@@ -1,4 +1,3 @@
-import Foundation
 import Kubernetes
 import Manifests
 import ModelFile

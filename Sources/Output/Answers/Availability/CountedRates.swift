@@ -1,5 +1,5 @@
 import Availability
-import Foundation
+import FoundationEssentials
 import OperatingSystem
 import Results
 package import SavedText

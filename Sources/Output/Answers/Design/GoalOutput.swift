@@ -1,5 +1,4 @@
 import Design
-import Foundation
 import PatchFolders
 import Requests
 package import Results

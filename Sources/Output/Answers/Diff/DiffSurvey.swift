@@ -2,7 +2,7 @@ import Alternatives
 import Assessment
 import Dataset
 import FieldChanges
-import Foundation
+import FoundationEssentials
 package import HelmCharts
 import JSON
 import Kubernetes

@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 import Results
 
 /// The data of a chart: axes and marks. `ChartScript` determines its appearance.

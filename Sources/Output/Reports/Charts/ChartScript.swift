@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// A chart as gnuplot commands, including its data.
 ///

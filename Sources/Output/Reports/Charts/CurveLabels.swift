@@ -1,4 +1,4 @@
-import Foundation
+import Glibc
 
 /// Places labels above or below the points of a falling curve, wherever the neighbouring labels leave room.
 struct CurveLabels {

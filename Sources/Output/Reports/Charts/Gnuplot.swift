@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import OperatingSystem
 
 /// Draws charts with gnuplot, by writing commands to its standard input and reading SVG from its standard output.

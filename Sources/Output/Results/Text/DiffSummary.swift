@@ -1,4 +1,3 @@
-import Foundation
 import Wording
 
 /// The headline and the gate of `rehearse.diff/v1`.

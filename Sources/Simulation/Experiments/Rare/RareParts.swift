@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The result of the search for a tilt. The runs that follow give the estimate. Several computers can share them, since
 /// each has made the same search.

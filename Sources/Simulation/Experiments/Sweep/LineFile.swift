@@ -1,4 +1,5 @@
-import Foundation
+import FoundationEssentials
+import Glibc
 import OperatingSystem
 
 /// An append-only file of JSON lines, from which an interrupted process can resume.

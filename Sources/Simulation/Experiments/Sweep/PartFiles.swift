@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The first line of a part's file, which identifies the job and the part.
 protocol PartHeading: Codable, Equatable, Sendable {

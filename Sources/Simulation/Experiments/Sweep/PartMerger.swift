@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// Merges the parts of a sweep into the journal that a single computer would have written, byte for byte.
 package struct PartMerger {

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import Quantities
 
 /// The results of a sweep, one JSON object per line, written while it runs so that an interrupted sweep can resume.

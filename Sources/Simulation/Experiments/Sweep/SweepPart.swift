@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// One of several parts of a sweep, one per computer. Parts have equal numbers of runs, in the order of the
 /// alternatives, regardless of their cost.
