@@ -1,4 +1,5 @@
 import Findings
+import InputFields
 import Manifests
 import ModelFile
 import ScratchModels

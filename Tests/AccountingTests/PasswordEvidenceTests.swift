@@ -1,4 +1,5 @@
 import Findings
+import InputFields
 import ModelFile
 import SystemModel
 import Testing

@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 import Findings
+import InputFields
 import Kubernetes
 import ModelFile
 import Patching

@@ -1,5 +1,6 @@
 import ClusterModel
 import Findings
+import InputFields
 import ModelFile
 import Scenarios
 import ScratchModels
