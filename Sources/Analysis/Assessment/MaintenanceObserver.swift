@@ -45,17 +45,22 @@ package struct MaintenanceObserver: WorldObserver {
 
     package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         lastPoll = time
-        let views = (0..<world.processCount).map { p in
+        func view(of p: Int) -> PodView {
             PodView(
                 life: world.life(of: p), worker: world.worker(of: p), isReady: world.isEndpoint(p),
                 removals: world.removals(of: p))
         }
         guard !latest.isEmpty else {
-            (before, latest) = (views, views)
+            before = (0..<world.processCount).map(view)
+            latest = before
             pods = goal.pods(world)
             return max(time + 1, 0)
         }
-        if views != latest || world.isMovingData && !world.isInResyncLoop { (latest, changedAt) = (views, time) }
+        for p in latest.indices where latest[p] != view(of: p) {
+            latest[p] = view(of: p)
+            changedAt = time
+        }
+        if world.isMovingData, !world.isInResyncLoop { changedAt = time }
         if doneAt == nil, goal.isUpgrade ? time > 0 && !world.isUpgradingWorkers : pods.allSatisfy(isReplaced) {
             doneAt = time
         }

@@ -44,9 +44,23 @@ package struct PodFit: Sendable, Equatable {
         let present = roster.count
         for number in present..<max(present, min(most, admitted + 1)) { roster.grow(like: number % present) }
         let asTheyAre = count(roster, present: present, objects, deployment.version, seed)
+        guard asTheyAre.reason != nil, roster.sets.contains(where: { !$0.volumeClaimTemplates.isEmpty }) else {
+            return PodFit(lost: lost, pods: asTheyAre, podsWithVolumes: asTheyAre)
+        }
         roster.changeSets { $0.volumeClaimTemplates = [] }
         let withVolumes = count(roster, present: present, objects, deployment.version, seed)
         return PodFit(lost: lost, pods: asTheyAre, podsWithVolumes: withVolumes)
+    }
+
+    /// Equal pods that compete only for the nodes' resources fill every node, in whichever order.
+    private static func dependsOnTies(_ roster: PodRoster, _ objects: ClusterObjects) -> Bool {
+        let spec = roster.sets[0].template.spec
+        let hasLocalVolumes =
+            objects.persistentVolumes.contains { $0.nodeAffinity != nil }
+            || objects.storageClasses.contains { $0.reach != .everywhere }
+        return roster.sets.count > 1 || !spec.affinity.pod.required.isEmpty || !spec.affinity.podAnti.required.isEmpty
+            || spec.topologySpreadConstraints.contains { $0.whenUnsatisfiable == .doNotSchedule }
+            || hasLocalVolumes && !roster.sets[0].volumeClaimTemplates.isEmpty
     }
 
     /// - Parameter present: how many of the roster's first pods are the cluster's own; the others are added ones.
@@ -63,7 +77,7 @@ package struct PodFit: Sendable, Equatable {
         let study = PlacementStudy(objects: objects, roster: serial, version: version)
         var counts: [Int] = []
         var reason: String?
-        for draw in study.run(trials: trials, seed: seed) {
+        for draw in study.run(trials: dependsOnTies(roster, objects) ? trials : 1, seed: seed) {
             // Added pods of other sets don't make up for one of the cluster's own that stays pending.
             let own = draw.assignment.prefix(present).count { $0.node != nil }
             counts.append(own < present ? own : draw.assignment.count { $0.node != nil })

@@ -27,7 +27,7 @@ struct ClusterSnapshot {
         nodes = objects.nodes.map { node in
             var here = added.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
             if var earlier = placedTotals.byNode[node.name] {
-                earlier.add(here)
+                if !here.pods.isEmpty { earlier.add(here) }
                 here = earlier
             }
             return NodeSnapshot(
@@ -56,11 +56,13 @@ struct PlacedPodTotals: Sendable {
         }
     }
 
-    let count: Int
+    private(set) var count: Int = 0
     private(set) var byNode: [String: NodeTotals] = [:]
 
-    init(_ pods: some Collection<Pod>, _ version: KubernetesVersion) {
-        count = pods.count
+    init(_ pods: some Collection<Pod>, _ version: KubernetesVersion) { append(pods, version) }
+
+    mutating func append(_ pods: some Collection<Pod>, _ version: KubernetesVersion) {
+        count += pods.count
         var (requested, nonZero) = (Resources(), Resources())
         var previous: Pod?
         for pod in pods where !pod.isFinished {

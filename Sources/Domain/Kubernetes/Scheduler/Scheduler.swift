@@ -34,6 +34,12 @@ package struct Scheduler: Sendable {
         return scheduler
     }
 
+    /// Adds a pod to the cached ones. It must follow them in the objects of later evaluations.
+    mutating func cache(_ pod: Pod) {
+        placedTotals?.append([pod], version)
+        if pod.spec.refersToLabels { placedPodsReferToLabels = true }
+    }
+
     /// Evaluates every node for `pod`. Pods in `objects` count if they are bound and not finished.
     ///
     /// With `explainingAll`, nodes that fail a filter have scores too: those that they would have if every node passed.
@@ -87,7 +93,7 @@ package struct Scheduler: Sendable {
         Self.choose(among: decision.tied, random: &random)
     }
 
-    static func choose(among tied: [String], random: inout RandomStream) -> String? {
+    package static func choose(among tied: [String], random: inout RandomStream) -> String? {
         guard var chosen = tied.first else { return nil }
         for (index, node) in tied.enumerated().dropFirst() where random.below(index + 1) == 0 { chosen = node }
         return chosen

@@ -25,6 +25,7 @@ package struct PlacementSampler {
     package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Draw {
         var volumes = study.start
         var sample = PlacementStudy.Draw(assignment: [], volumes: [])
+        var placed = PlacedPods(study)
         for pod in study.created {
             if study.awaitsPredecessor(sample.assignment) {
                 sample.assignment.append(.notCreated)
@@ -35,7 +36,7 @@ package struct PlacementSampler {
                 _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &volumes, random: &binding)
             }
             let verdict = memory.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
-                study.scheduler.evaluate(pod: pod, in: study.populated(volumes, study.created, sample.assignment))
+                placed.evaluate(pod, after: sample.assignment, in: volumes)
             }
             let node = Scheduler.choose(among: verdict.tied, random: &choice)
             if let node {
@@ -62,6 +63,34 @@ package struct PlacementSampler {
 
     private static func claims(of pod: Pod, in objects: ClusterObjects) -> [PersistentVolumeClaim?] {
         pod.spec.claimNames.map { VolumeFilter.claim($0, of: pod, in: objects) }
+    }
+}
+
+/// The pods of one draw so far. Each is added to the scheduler's totals once, when a decision first needs it.
+private struct PlacedPods {
+    private let created: [Pod]
+    private var scheduler: Scheduler
+    private var pods: [Pod]
+    /// The number of placements that `pods` reflects.
+    private var known: Int = 0
+
+    init(_ study: PlacementStudy) {
+        created = study.created
+        scheduler = study.scheduler
+        pods = study.start.pods
+    }
+
+    mutating func evaluate(_ pod: Pod, after placements: [Placement], in volumes: ClusterObjects) -> Decision {
+        for turn in known..<placements.count {
+            guard let node = placements[turn].node else { continue }
+            let running = created[turn].running(on: node)
+            pods.append(running)
+            scheduler.cache(running)
+        }
+        known = placements.count
+        var objects = volumes
+        objects.pods = pods
+        return scheduler.evaluate(pod: pod, in: objects)
     }
 }
 

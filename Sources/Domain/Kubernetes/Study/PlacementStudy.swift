@@ -223,11 +223,7 @@ package struct PlacementStudy: Sendable {
         populated.pods.reserveCapacity(objects.pods.count + placements.count)
         for (pod, placement) in zip(pods, placements) {
             guard let node = placement.node else { continue }
-            var placed = pod
-            placed.nodeName = node
-            placed.phase = .running
-            placed.ready = true
-            populated.pods.append(placed)
+            populated.pods.append(pod.running(on: node))
         }
         return populated
     }
@@ -247,6 +243,14 @@ package struct PlacementStudy: Sendable {
 }
 
 extension Pod {
+    func running(on node: String) -> Pod {
+        var placed = self
+        placed.nodeName = node
+        placed.phase = .running
+        placed.ready = true
+        return placed
+    }
+
     /// A copy without the fields that only the kubelet reads.
     fileprivate var withoutRunTimeSettings: Pod {
         func stripped(_ container: Container) -> Container {

@@ -7,13 +7,13 @@ import SystemModel
 package enum FailbackScript {
     /// - Parameter preamble: lines to run first, after the comment at the top.
     package static func lines(preamble: [String]) -> [String] {
-        let lines = split(PackageResources.failback_sh)
-        let comment = lines.prefix { $0.hasPrefix("#") }
-        return comment + preamble + lines.dropFirst(comment.count)
+        let comment = failback.prefix { $0.hasPrefix("#") }
+        return comment + preamble + failback.dropFirst(comment.count)
     }
 
     /// The init container's script, which asks the API server for each pod's worker and zone.
-    static var places: [String] { split(PackageResources.places_sh) }
+    static let places: [String] = split(PackageResources.places_sh)
+    private static let failback: [String] = split(PackageResources.failback_sh)
 
     /// The file that FAILBACK_PLACES names, for servers without Kubernetes.
     package static func places(ofHosts state: ClusterState) -> [String] {

@@ -17,7 +17,12 @@ struct BusyPeriods {
     /// When `service` ns of work that arrives at `arrival` is done. No request may arrive before `now`.
     mutating func serve(arrival: Int64, service: Int64, now: Int64) -> Int64 {
         guard service > 0 else { return arrival }
-        periods.removeAll { $0.end <= now }
+        // Usually the server is idle, and one finished period is left to reuse.
+        if periods.count == 1, periods[0].end <= now {
+            periods[0] = Period(start: arrival, end: arrival + service)
+            return arrival + service
+        }
+        if let oldest = periods.first, oldest.end <= now { periods.removeAll { $0.end <= now } }
         var start = arrival
         var position = 0
         while position < periods.count, periods[position].start < start + service {
@@ -27,6 +32,8 @@ struct BusyPeriods {
         let end = start + service
         if position > 0, periods[position - 1].end == start {
             periods[position - 1].end = end
+        } else if position == periods.count {
+            periods.append(Period(start: start, end: end))
         } else {
             periods.insert(Period(start: start, end: end), at: position)
         }
