@@ -18,7 +18,7 @@ package struct Effort: Sendable {
 
     /// - Parameters:
     ///   - runCount: the runs per scenario, at least 1.
-    ///   - shouldStop: asked before each run.
+    ///   - shouldStop: asked before and during each run.
     ///   - onProgress: called about ten times a second with the number of runs that the pool has finished.
     package init(
         runCount: Int, isFixed: Bool = true, seed: UInt64, pool: SimulationPool,
@@ -156,18 +156,21 @@ package struct Effort: Sendable {
         let results = pool.threads.map(
             0..<jobs.count, shouldStop: shouldStop, onProgress: { _ in onProgress(pool.work.runs) },
             context: { LastSimulation() },
-            body: { [seed, pool] last, index in
+            body: { [seed, pool, shouldStop] last, index -> Result? in
                 let job = jobs[order[index]]
                 let simulation = last.simulation(of: job.scenario) {
                     ClusterSimulation(
                         model: model, scenario: scenarios[job.scenario], seed: seed, warmUps: pool.warmUps)
                 }
                 simulation.skipsIdleGossip = pool.skipsIdleGossip
+                simulation.shouldStop = shouldStop
                 let eventsBefore = simulation.eventsDispatched
                 let result = body(simulation, job.run)
+                if simulation.isAbandoned { return nil }
                 pool.countRun(events: simulation.eventsDispatched - eventsBefore)
                 return result
-            })
+            }
+        ).compactMap(\.self)
         onProgress(pool.work.runs)
         guard results.count == jobs.count else { return nil }
         return zip(order, results).sorted { $0.0 < $1.0 }.map(\.1)

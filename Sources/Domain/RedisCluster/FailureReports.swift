@@ -30,6 +30,8 @@ package struct FailureReports: ~Copyable, Sendable {
         @inline(__always)
         init(_ time: Milliseconds) { bits = UInt32(truncatingIfNeeded: time) << 1 | 1 }
 
+        mutating func postpone(by time: Milliseconds) { if isReport { bits &+= UInt32(truncatingIfNeeded: time) << 1 } }
+
         var isReport: Bool { @inline(__always) get { bits != 0 } }
 
         /// The difference from another stamp, ms. Negative if this one is earlier, by at most a day.
@@ -77,6 +79,12 @@ package struct FailureReports: ~Copyable, Sendable {
         reportBlocks[Int(reportBlock)].count -= 1
         returnIfEmpty(&reportBlock)
         return true
+    }
+
+    /// Makes every report younger, as if its reporter had kept repeating it.
+    mutating func postpone(by time: Milliseconds) {
+        for index in stamps.indices { stamps[index].postpone(by: time) }
+        for index in reportBlocks.indices { reportBlocks[index].oldest.postpone(by: time) }
     }
 
     /// Drops all reports about a removed peer.

@@ -3,7 +3,9 @@
 extension ClusterNode {
     /// Its ticks have nothing to decide: no election, manual failover or migration is due or under way, and no
     /// CLUSTER FORGET has yet to expire.
-    package var isAtRest: Bool { stateIsOk && manualFailover.end == 0 && !needsReplicaAttention && forgotten.isEmpty }
+    package var hasNothingToDecide: Bool { manualFailover.end == 0 && !needsReplicaAttention && forgotten.isEmpty }
+
+    package var isAtRest: Bool { stateIsOk && hasNothingToDecide }
 
     /// A ping that has gone unanswered for longer may end in PFAIL, ms.
     package static let longestPong: Milliseconds = 200
@@ -50,7 +52,7 @@ extension ClusterNode {
     package mutating func resume(after pause: Milliseconds, at now: Milliseconds, offset: (NodeID) -> Int64?) {
         for index in 1..<table.peers.count where table.peers[index].inUse {
             let peer = table.peers[index]
-            if peer.flags.has(.fail) {
+            if peer.flags.has(.failing) {
                 // Such links are dropped and opened again once per node timeout.
                 table.linksCreated[index] = min(now, table.linksCreated[index] + pause)
             } else if peer.pingSent == 0 {
@@ -58,6 +60,8 @@ extension ClusterNode {
                 table.peers[index].replicationOffset = offset(peer.id) ?? peer.replicationOffset
             }
         }
+        // Reports about a peer that is only PFAIL count again once a majority is back.
+        if gossipedPfailCount > 0 { reports.postpone(by: pause) }
         wakeCron()
     }
 }

@@ -57,6 +57,8 @@ package final class ClusterSimulation {
 
     // Rest
     var sleep = BusSleep()
+    /// A buffer that `unparkServers` reuses.
+    var lastRounds: [(time: Int64, process: Int)] = []
     let warmUps: SharedWarmUps
     /// If false, the bus never sleeps and each run has its own warm-up. That is slower, and a test shows that the
     /// outcomes have the same distribution.
@@ -78,6 +80,11 @@ package final class ClusterSimulation {
     package var recorder = Recorder()
     package internal(set) var watch = Watch()
     var outcome = Outcome(runNumber: 0)
+
+    /// Asked now and then during a run, because one run of a large cluster takes minutes.
+    package var shouldStop: @Sendable () -> Bool = { false }
+    /// `shouldStop` has ended a run early. Its outcome, and that of any later run, is meaningless.
+    package internal(set) var isAbandoned: Bool = false
 
     /// - Parameter warmUps: pass the same to simulations of similar clusters, to save time.
     package init(model: SystemModel, scenario: Scenario?, seed: UInt64, warmUps: SharedWarmUps = SharedWarmUps()) {
@@ -139,7 +146,7 @@ package final class ClusterSimulation {
     package func replicate(_ index: Int) -> Outcome {
         prepare(index)
         runToHorizon()
-        finish(at: horizon)
+        if !isAbandoned { finish(at: horizon) }
         return outcome
     }
 
@@ -149,14 +156,25 @@ package final class ClusterSimulation {
         var time = max(events.now, faultTime)
         while restarts == true, time + ServerRestarts.pollInterval < horizon {
             time += ServerRestarts.pollInterval
-            run(until: time)
+            runUnlessStopped(until: time)
         }
-        run(until: horizon)
+        runUnlessStopped(until: horizon)
     }
 
     /// Runs all events and ticks up to and including `horizon`. At equal times, events come before ticks.
-    package func run(until horizon: Int64) {
-        while true {
+    package func run(until horizon: Int64) { _ = run(until: horizon, steps: .max) }
+
+    /// Like `run(until:)`, but abandons the run if `shouldStop` becomes true.
+    func runUnlessStopped(until horizon: Int64) {
+        while !isAbandoned, !run(until: horizon, steps: Self.stepsBetweenStopChecks) { isAbandoned = shouldStop() }
+    }
+
+    /// These take less than 0.1 s in the largest cluster.
+    private static let stepsBetweenStopChecks: Int = 500
+
+    /// Returns false if the horizon is not reached within this many events and ticks.
+    private func run(until horizon: Int64, steps: Int) -> Bool {
+        for _ in 0..<steps {
             let alarm = alarms.earliest
             if let event = events.next(notAfter: min(alarm, horizon)) {
                 eventCount &+= 1
@@ -165,10 +183,11 @@ package final class ClusterSimulation {
             } else if alarm <= horizon {
                 tickDue(alarms.owner)
             } else {
-                break
+                for p in 0..<count { passQuietTicks(p, until: horizon) }
+                return true
             }
         }
-        for p in 0..<count { passQuietTicks(p, until: horizon) }
+        return false
     }
 
     @inline(__always)

@@ -1,5 +1,6 @@
 package import ClusterModel
 import Parallelism
+import Synchronization
 package import SystemModel
 
 /// Runs of one scenario on several threads.
@@ -26,13 +27,13 @@ package struct Runner: Sendable {
         self.onEnd = onEnd
     }
 
-    /// Simulates `count` runs from the first on. If `shouldStop` becomes true, each thread finishes its current run, so
-    /// the table holds the first runs without a gap.
+    /// Simulates `count` runs from the first on. If `shouldStop` becomes true, the table holds the runs
+    /// before the first unfinished one.
     ///
     /// - Parameters:
     ///   - count: at least 1.
     ///   - threads: threads, at least 1; no more than `count` are started.
-    ///   - shouldStop: checked by every thread before each run.
+    ///   - shouldStop: checked by every thread before and during each run.
     ///   - onProgress: called on the calling thread about ten times a second with the number of finished runs.
     package func run(
         runCount count: Int, threads: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
@@ -50,19 +51,25 @@ package struct Runner: Sendable {
     ) {
         guard count > table.count else { return }
         let (known, offset) = (table.count, first)
+        let firstAbandoned = Atomic(count)
         let done = ThreadPool(size: threads).forEach(
             known..<count, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
             context: {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
                 simulation.recorder.keepsServing = onEnd != nil
+                simulation.shouldStop = shouldStop
                 return simulation
             },
             body: { simulation, index in
                 let outcome = simulation.replicate(offset + index)
+                guard !simulation.isAbandoned else {
+                    firstAbandoned.min(index, ordering: .relaxed)
+                    return
+                }
                 table.set(index, outcome)
                 table.set(index, simulation.shardCounts)
                 onEnd?(simulation, outcome)
             })
-        table.close(count: known + done)
+        table.close(count: min(known + done, firstAbandoned.load(ordering: .relaxed)))
     }
 }

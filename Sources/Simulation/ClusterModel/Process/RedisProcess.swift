@@ -40,6 +40,8 @@ struct RedisProcess: BitwiseCopyable {
     var untilClusterCron: Int32 = 0
     /// The ticks before the next one that a sleeping bus skips.
     var skippedTicks: Int32 = 0
+    /// While the server is parked: when its next replicationCron was due.
+    var parkedTimer: Int64?
     /// The number of replicationCron runs so far.
     var secondsRun: Int64 = 0
     /// SIGTERM was delivered: the next serverCron begins the shutdown.

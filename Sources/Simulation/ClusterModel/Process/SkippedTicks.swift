@@ -10,6 +10,7 @@ extension ClusterSimulation {
         processes[p].untilReplicationCron = 0
         processes[p].timerDue = time + Int64(skipped + 1) * costs.meanTickInterval
         processes[p].wakeUp = 0
+        if sleep.parksServers { park(p) }
     }
 
     /// Schedules the ticks again that were skipped, but whose time has not come yet.

@@ -59,17 +59,16 @@ extension ClusterSimulation {
         case .ended: loseSilentSource(p, at: time)
         case .off, .loading: break
         }
-        pingReplicas(p, at: time)
+        let pingPeriod = nodes[p].conf.replicationPingPeriodSeconds
+        if pingPeriod > 0, processes[p].secondsRun % pingPeriod == 0 { pingReplicas(p, times: 1, at: time) }
         if links[p].flow.isSource { checkResyncs(from: p, at: time) }
         serveWaitingReplicas(of: p, at: time)
     }
 
-    private func pingReplicas(_ p: Int, at time: Int64) {
-        let period = nodes[p].conf.replicationPingPeriodSeconds
-        guard period > 0, processes[p].secondsRun % period == 0, nodes[p].isMaster,
-            processes[p].writesPausedUntil <= time, hasReplicas(p)
-        else { return }
-        advanceOffset(p, by: ClusterSimulation.replicationPing, at: time)
+    /// - Parameter time: the time of the last of these pings.
+    func pingReplicas(_ p: Int, times: Int64, at time: Int64) {
+        guard nodes[p].isMaster, processes[p].writesPausedUntil <= time, hasReplicas(p) else { return }
+        advanceOffset(p, by: times * ClusterSimulation.replicationPing, at: time)
         for r in 0..<count where follows(r, p) { receiveStream(r, from: p, at: time) }
     }
 

@@ -2,7 +2,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// The state of the cluster bus: awake, or asleep because every server's view is current.
+/// The state of the cluster bus: awake, or asleep because no server can learn anything from it.
 ///
 /// Most of a long run is spent waiting for Kubernetes or for a resync, while the servers exchange pings that change
 /// nothing. While the bus sleeps, each server only runs replicationCron. Anything that a server could notice wakes the
@@ -15,6 +15,8 @@ struct BusSleep {
     /// A check for rest is among the events.
     fileprivate var isCheckScheduled = false
 
+    /// Servers stop their timers after their next replicationCron; see `ParkedServers`.
+    var parksServers: Bool = false
     /// Without `skipsIdleGossip`: the bus would be asleep.
     fileprivate var wouldSleep = false
     /// Without `skipsIdleGossip`: how often a server learned something while the bus would have slept. Tests require 0.
@@ -61,7 +63,9 @@ extension ClusterSimulation {
         sleep.isCheckScheduled = false
         let quietAt = sleep.lastChange + BusSleep.quietTime
         guard now >= quietAt else { return scheduleRestCheck(at: quietAt) }
-        guard isBusAtRest else { return scheduleRestCheck(at: now + BusSleep.checkInterval) }
+        guard isBusAtRest || isInStalemate(quietTime: now - sleep.lastChange) else {
+            return scheduleRestCheck(at: now + BusSleep.checkInterval)
+        }
         if skipsIdleGossip { fallAsleep(asOf: now) } else { pretendToSleep() }
     }
 
@@ -71,7 +75,7 @@ extension ClusterSimulation {
         var running = 0
         for p in 0..<count where processes[p].state == .running {
             passQuietTicks(p, until: now)
-            guard isAtRest(p) else { return false }
+            guard nodes[p].isAtRest, isIdle(p) else { return false }
             running += 1
         }
         let time = wall(now)
@@ -85,8 +89,8 @@ extension ClusterSimulation {
     }
 
     /// A server that loads an RDB leaves its pending work until it has finished.
-    private func isAtRest(_ p: Int) -> Bool {
-        nodes[p].isAtRest && (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
+    func isIdle(_ p: Int) -> Bool {
+        (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
             && max(processes[p].busyUntil, processes[p].stalledUntil) <= now + Self.longWait
             && !storage.mayDelayAppend(p, at: now)
     }
@@ -94,6 +98,7 @@ extension ClusterSimulation {
     /// - Parameter time: the instant to which the servers' pong times refer.
     func fallAsleep(asOf time: Int64) {
         sleep.since = time
+        sleep.parksServers = isReplicationSteady
         for p in 0..<count where processes[p].state == .running { ensureTick(p) }
     }
 
@@ -106,6 +111,7 @@ extension ClusterSimulation {
         sleep.wouldSleep = false
         guard let since = sleep.since else { return }
         sleep.since = nil
+        unparkServers()
         let pause = (now - since + 500_000_000) / 1_000_000_000 * 1000
         for p in 0..<count where processes[p].state == .running {
             nodes[p].resume(after: pause, at: wall(now)) { node in

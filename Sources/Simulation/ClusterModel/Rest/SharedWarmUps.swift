@@ -54,13 +54,17 @@ package final class SharedWarmUps: Sendable {
     /// The events of the idle clusters so far.
     package var eventCount: Int { cache.withLock { $0.eventCounts.values.reduce(0, +) } }
 
-    func state(ofRun run: Int, _ model: SystemModel, seed: UInt64) -> State {
+    private struct Stopped: Error {}
+
+    /// Nil if `shouldStop` became true.
+    func state(ofRun run: Int, _ model: SystemModel, seed: UInt64, shouldStop: @escaping @Sendable () -> Bool) -> State?
+    {
         let (turn, conf) = (run / Self.interleaved, model.conf)
         let key = Key(
             servers: model.shape.nodes, engine: model.engine, nodeTimeout: conf.nodeTimeout,
             pingInterval: conf.pingInterval, gossipPercentage: conf.gossipPercentage, hz: conf.hz, seed: seed,
             number: turn / Self.statesEach * Self.interleaved + run % Self.interleaved)
-        return entry(for: key).value { simulate(key) }[turn % Self.statesEach]
+        return try? entry(for: key).value { try simulate(key, shouldStop) }[turn % Self.statesEach]
     }
 
     private func entry(for key: Key) -> Once<[State]> {
@@ -76,17 +80,19 @@ package final class SharedWarmUps: Sendable {
         }
     }
 
-    private func simulate(_ key: Key) -> [State] {
+    private func simulate(_ key: Key, _ shouldStop: @escaping @Sendable () -> Bool) throws -> [State] {
         var random = RandomStream(seed: key.seed, runNumber: UInt64(key.number), purpose: .warmUp, entity: 0)
         let idle = ClusterSimulation(model: key.idleModel, scenario: nil, seed: random.next())
         idle.skipsIdleGossip = false
+        idle.shouldStop = shouldStop
         idle.prepare(0)
         var second = idle.clock.second(at: idle.faultTime) + 1
         let states = (0..<Self.statesEach).map { _ in
-            idle.run(until: idle.clock.start(ofSecond: second))
+            idle.runUnlessStopped(until: idle.clock.start(ofSecond: second))
             second += 2 + Int64(random.below(3))
             return State(pongAges: idle.pongAges, traffic: idle.network.traffic.rest)
         }
+        if idle.isAbandoned { throw Stopped() }
         cache.withLock { [events = idle.eventsDispatched] in $0.eventCounts[key] = events }
         return states
     }
@@ -129,7 +135,10 @@ extension ClusterSimulation {
             traits.allSatisfy({ $0.engine == model.engine }), isBusAtRest
         else { return }
         guard skipsIdleGossip else { return pretendToSleep() }
-        let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed)
+        guard let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed, shouldStop: shouldStop) else {
+            isAbandoned = true
+            return
+        }
         var random = stream(.warmUp, 1)
         let positions = random.shuffled(Array(0..<count))
         let start = clock.start(ofSecond: clock.second(at: 0))

@@ -66,6 +66,17 @@ extension Storage {
     @inline(__always)
     func isWritePostponed(_ p: Int) -> Bool { logs[p].postponedUntil != 0 }
 
+    /// Continues at `time` after seconds that were not simulated, as if each of them had had its fsync. No outage is
+    /// under way then, so the main thread does not wait.
+    mutating func resumeFsyncs(_ p: Int, at time: Int64) {
+        guard appendFsync == .everysec, logs[p].fsyncEnds <= time else { return }
+        let shift = max(0, (time - logs[p].fsyncBegan) / Self.second - 1) * Self.second
+        logs[p].fsyncBefore += shift
+        logs[p].fsyncBegan += shift
+        logs[p].dirtySince += shift
+        _ = flushEverySecond(p, true, at: time, now: time)
+    }
+
     /// An outage or its backlog may hold up the next flush.
     func mayDelayAppend(_ p: Int, at time: Int64) -> Bool {
         appends

@@ -28,9 +28,13 @@ extension ClusterSimulation {
         return length + slotsLength(peer.slots)
     }
 
+    private static let flagLengths: [(flag: NodeFlags, length: Int)] = NodeFlags.printed.map {
+        ($0.flag, $0.word.utf8.count)
+    }
+
     private func flagsLength(_ flags: NodeFlags) -> Int {
         var length = 0
-        for printed in NodeFlags.printed where flags.has(printed.flag) { length += printed.word.utf8.count + 1 }
+        for printed in Self.flagLengths where flags.has(printed.flag) { length += printed.length + 1 }
         return length == 0 ? "noflags".utf8.count : length - 1
     }
 

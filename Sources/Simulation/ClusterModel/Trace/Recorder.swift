@@ -208,6 +208,7 @@ extension ClusterSimulation {
 
     /// Completes the outcome at the horizon.
     func finish(at horizon: Int64) {
+        unparkServers()
         for p in 0..<count {
             if processes[p].isAlive { updateOffset(p, at: horizon) }
             countLoss(of: p)

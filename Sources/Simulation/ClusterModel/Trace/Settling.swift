@@ -74,7 +74,7 @@ extension ClusterSimulation {
             let peer = nodes[p].table.peers[Int(index)]
             guard processes[q].state == .running else { return peer.flags.has(.fail) && !peer.ownsSlots }
             let awaitsPong = peer.pingSent != 0 && wall(now) - peer.pingSent > ClusterNode.longestPong
-            return !peer.flags.has([.fail, .pfail]) && !awaitsPong && peer.isMaster == nodes[q].isMaster
+            return !peer.flags.has(.failing) && !awaitsPong && peer.isMaster == nodes[q].isMaster
                 && peer.address == network.addresses[q]
         }
     }

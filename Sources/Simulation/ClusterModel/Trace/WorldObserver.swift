@@ -23,12 +23,13 @@ extension ClusterSimulation {
         horizon = faultTime + (scenario?.horizon ?? 0)
         var next: Int64? = start
         while let time = next, faultTime + time <= horizon {
-            run(until: faultTime + time)
+            runUnlessStopped(until: faultTime + time)
+            if isAbandoned { return outcome }
             next = observer.observe(at: time, self).map { max($0, time + 1) }
             if observer.canStop { (horizon, next) = (faultTime + time, nil) }
         }
         runToHorizon()
-        finish(at: horizon)
+        if !isAbandoned { finish(at: horizon) }
         return outcome
     }
 
