@@ -78,8 +78,9 @@ func module(_ name: String, _ dependencies: [Target.Dependency] = [], resources:
     .target(name: name, dependencies: dependencies, path: path(name), resources: resources, swiftSettings: settings())
 }
 
-/// Code that runs for each event or run of a simulation, or for each message of a live cluster. It is optimised in
-/// every configuration, because one answer takes millions of events. Use `precondition` there: `assert` does nothing.
+/// Code that runs for each event or run of a simulation, for each message of a live cluster, or for each character of
+/// the input. It is optimised in every configuration, because one answer takes millions of events. Use `precondition`
+/// there: `assert` does nothing.
 func optimised(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings(optimised: true))
 }
@@ -161,13 +162,14 @@ let package = Package(
         optimised(
             "Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
-        module("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
+        optimised("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
         // Traces a container's commands to the servers that they start and the files that they write.
-        module("ContainerScripts", ["Kubernetes", "SavedText"]),
+        optimised("ContainerScripts", ["Kubernetes", "SavedText"]),
         // The parts that all readers share: fields, units, notes and findings.
         module("InputFields", ["SavedText", "SystemModel"]),
         // Reads the texts of Redis: redis.conf, CLUSTER NODES, INFO and CONFIG GET.
-        module("RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel", "YAML"]),
+        optimised(
+            "RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel", "YAML"]),
         // Decodes Kubernetes objects, expands operators' resources, and lays manifests over a dump.
         module(
             "Manifests", ["InputFields", "Kubernetes", "RedisCluster", "SavedText", "SystemModel", "Wording", "YAML"]),

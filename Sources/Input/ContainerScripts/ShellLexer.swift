@@ -22,8 +22,7 @@ struct ShellLexer {
     private var here: Unicode.Scalar? { index < text.count ? text[index] : nil }
 
     private func isAhead(_ mark: String) -> Bool {
-        let mark = Array(mark.unicodeScalars)
-        return index + mark.count <= text.count && text[index..<(index + mark.count)].elementsEqual(mark)
+        index <= text.count && text[index...].starts(with: mark.unicodeScalars)
     }
 
     mutating func next() -> Token? {

@@ -11,7 +11,8 @@ extension Fragment {
         case .sequence(let elements): self = .list(elements.map(Fragment.init))
         case .scalar where node.isNull: self = .null
         case .scalar(let text, let style):
-            let isBoolean = ["true", "false", "yes", "no", "on", "off"].contains(text.lowercased())
+            let isBoolean =
+                text.utf8.count <= 5 && ["true", "false", "yes", "no", "on", "off"].contains(text.lowercased())
             let isNumber = text.last?.isNumber == true && Double(text) != nil
             self = style == .plain && (isBoolean || isNumber) ? .plain(text) : .string(text)
         }

@@ -1,3 +1,5 @@
+import YAML
+
 /// Recognises the managed and highly available NFS services, which outlive the failure of a host.
 package enum NFSProduct {
     /// Parts of the names of their drivers, provisioners and servers.
@@ -22,7 +24,7 @@ package enum NFSProduct {
     /// - Parameter source: a driver, a provisioner or a server's address.
     static func name(of source: String) -> String? {
         let lowercased: String = source.lowercased()
-        return known.first { product in product.parts.contains { lowercased.contains($0) } }?.name
+        return known.first { product in product.parts.contains { TextBytes.has($0, in: lowercased) } }?.name
     }
 
     /// The product of several volumes; nil if any of them is on a plain NFS server.

@@ -7,8 +7,12 @@ extension ManifestSet {
     /// The addresses of each pod that has not terminated, by name, in canonical form. A dual-stack pod has two.
     package func podAddresses(in namespace: String) -> [String: [String]] {
         var found: [String: [String]] = [:]
+        var documents: [String: YAMLNode] = [:]
+        for source in sources.reversed() where source.kind == "Pod" && source.namespace == namespace {
+            documents[source.name] = source.node
+        }
         for pod in objects.pods where pod.namespace == namespace && !pod.isFinished {
-            let listed = source("Pod", namespace, pod.name)?.node["status"]?["podIPs"]?.elements ?? []
+            let listed = documents[pod.name]?["status"]?["podIPs"]?.elements ?? []
             let addresses = ([pod.podIP] + listed.map { $0["ip"]?.text }).compactMap(\.self).filter { !$0.isEmpty }
             if !addresses.isEmpty { found[pod.name] = addresses.map(IPAddress.canonical) }
         }

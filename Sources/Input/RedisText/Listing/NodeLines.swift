@@ -18,6 +18,8 @@ struct NodeLines {
             nodes[number] = node
             taken.insert(number)
         }
+        // A wrapped node would leave a line that is no node.
+        if lines.indices.allSatisfy({ taken.contains($0) || lines[$0].isEmpty }) { return }
         if let wrapped = Self.wrapped(lines, known: nodes) { (nodes, taken) = wrapped }
     }
 
@@ -38,7 +40,7 @@ struct NodeLines {
 
     /// Whether a line is as CLUSTER NODES prints it.
     static func isPlain(_ line: Substring) -> Bool {
-        let words = line.split(whereSeparator: \.isWhitespace)
+        let words = line.split { $0.isWhitespace }
         guard words.count > 7, words[0].count == 40, words[0].allSatisfy({ $0.isHexDigit && !$0.isUppercase }) else {
             return false
         }
@@ -48,7 +50,7 @@ struct NodeLines {
 
     /// A node's fields, with any separators; nil if the text is not a node.
     static func node(_ text: Substring) -> String? {
-        let words = text.split { $0.isWhitespace || "|│┃║;,\"'`".contains($0) }.map(String.init)
+        let words = text.split(whereSeparator: isSeparator).map(String.init)
         guard words.count > 6, words[1].contains(":") else { return nil }
         var index = 2
         // The hostname and the other fields that 7.0 prints after the address.
@@ -69,6 +71,12 @@ struct NodeLines {
             ["connected", "disconnected"].contains(rest[index + 3]), rest.dropFirst(4).allSatisfy(isSlots)
         else { return nil }
         return ([words[0].lowercased(), address, flags, master] + rest).joined(separator: " ")
+    }
+
+    private static func isSeparator(_ character: Character) -> Bool {
+        // Most of a line is hexadecimal digits, and Unicode properties are slow to look up.
+        if let byte = character.asciiValue, isHex(byte) { return false }
+        return character.isWhitespace || "|│┃║;,\"'`".contains(character)
     }
 
     private static func isSlots(_ word: String) -> Bool {
