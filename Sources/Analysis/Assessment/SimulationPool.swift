@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Parallelism
 import Synchronization
 
@@ -12,7 +12,7 @@ package final class SimulationPool: Sendable {
     }
 
     let threads: ThreadPool
-    let warmUps = SharedWarmUps()
+    package let warmUps = SharedWarmUps()
     let skipsIdleGossip: Bool
     private let runs = Atomic(0)
     private let events = Atomic(0)
@@ -27,7 +27,7 @@ package final class SimulationPool: Sendable {
         Work(runs: runs.load(ordering: .relaxed), events: events.load(ordering: .relaxed) + warmUps.eventCount)
     }
 
-    func countRun(events count: Int) {
+    package func countRun(events count: Int) {
         events.add(count, ordering: .relaxed)
         runs.add(1, ordering: .relaxed)
     }

@@ -14,7 +14,9 @@ package struct Runner: Sendable {
     /// The number of the run in a table's first row.
     private let first: Int
     private let onEnd: OnEnd?
-    private let warmUps = SharedWarmUps()
+    package var warmUps = SharedWarmUps()
+    /// Called with the number of events of each finished run, on the simulation threads.
+    package var countRun: @Sendable (Int) -> Void = { _ in }
 
     /// Inspects a run that has just ended, without changing anything. Called on the simulation threads.
     package typealias OnEnd = @Sendable (_ simulation: ClusterSimulation, _ outcome: Outcome) -> Void
@@ -61,11 +63,13 @@ package struct Runner: Sendable {
                 return simulation
             },
             body: { simulation, index in
+                let eventsBefore = simulation.eventsDispatched
                 let outcome = simulation.replicate(offset + index)
                 guard !simulation.isAbandoned else {
                     firstAbandoned.min(index, ordering: .relaxed)
                     return
                 }
+                countRun(simulation.eventsDispatched - eventsBefore)
                 table.set(index, outcome)
                 table.set(index, simulation.shardCounts)
                 onEnd?(simulation, outcome)

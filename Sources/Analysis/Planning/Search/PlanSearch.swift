@@ -60,6 +60,17 @@ struct PlanSearch {
         return try bestCompromise(among: tried)
     }
 
+    /// Today's layout with the settings that help with the goal's events; nil if it has any deficit.
+    func cureBySettings() throws(Interrupted) -> Candidate? {
+        let recipe = withSettings(baseline.recipe).filter { kind in
+            baseline.recipe.kinds.contains(kind) || kind.traits.cures.contains(where: goal.events.contains)
+        }
+        let candidate = pool[recipe]
+        let wanted = FaultKind.quickestFirst.filter(goal.events.contains).map(Check.event)
+        let stages = [wanted, examiner.checks.filter { !wanted.contains($0) }]
+        return try firstDeficit(of: candidate, in: stages, worseThan: nil) == nil ? candidate : nil
+    }
+
     /// Tries other settings against each deficit in turn. It gives up at a regression, and, unless `keepsLayout`, at a
     /// deficit that another layout could remove.
     private func improve(_ start: Candidate, keepsLayout: Bool, _ tried: inout [Candidate]) throws(Interrupted)

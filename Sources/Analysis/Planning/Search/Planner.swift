@@ -39,14 +39,28 @@ package final class Planner: Sendable {
 
     /// The steps of the plan that some events need.
     package func plan(for events: Set<FaultKind>) throws(Interrupted) -> Plan {
-        let choice = try choose()
-        let (whole, result) = (choice.search, choice.result)
         var narrow = goal
-        (narrow.events, narrow.availability) = (goal.events.intersection(events), nil)
+        narrow.events = goal.events.intersection(events)
+        narrow.availability = nil
+        if let plan = try planWithSettingsAlone(for: narrow) { return plan }
+        let choice = try choose()
+        let whole = choice.search
+        let result = choice.result
         let (search, pruned) = try confirmed(narrow, from: whole.examiner.baseline, thorough: whole.examiner.thorough) {
             search throws(Interrupted) in try search.pruned(result.candidate)
         }
         return try plan(of: pruned, search, offer: choice.offer, helpsClients: false)
+    }
+
+    /// Every plan starts with the settings. If those cure a single event without harm, the search for a layout, which
+    /// takes most of the time, can add nothing for that event.
+    private func planWithSettingsAlone(for narrow: PlanGoal) throws(Interrupted) -> Plan? {
+        guard narrow.events.count == 1, goal.forced.isEmpty else { return nil }
+        let baseline = pool[try baseRecipe(goal)]
+        let examiner = Examiner(narrow, baseline: baseline, thorough: Set(FaultKind.allCases))
+        let search = PlanSearch(pool: pool, examiner: examiner)
+        guard let cure = try search.cureBySettings() else { return nil }
+        return try plan(of: search.pruned(cure), search, offer: nil, helpsClients: false)
     }
 
     /// Today's cluster with only these fixes; nil if one of them does not apply to it.

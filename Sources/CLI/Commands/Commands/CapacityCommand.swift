@@ -114,7 +114,6 @@ struct CapacityCommand: ParsableCommand {
         if !accepted.allSatisfy({ $0.hasPrefix(AcceptedRisk.lostKeys) }) {
             throw ValidationError("capacity can accept only lost keys: write --accept \(AcceptedRisk.lostKeys)")
         }
-        if goal == nil, work.verbose { throw ValidationError("--verbose counts the runs of a search: add --goal") }
         if goal != nil, failOn != nil { throw ValidationError("--goal is already a gate: remove --fail-on") }
         if goal != nil, !from.isEmpty {
             throw ValidationError(
@@ -148,6 +147,7 @@ struct CapacityCommand: ParsableCommand {
         var result = answer.result
         result.patch = patch.folder
         try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
+        work.report(options)
         try patch.write(answer.patch)
         if Interruption.isRequested {
             Console.error("interrupted: the results under load and for the largest load are incomplete")

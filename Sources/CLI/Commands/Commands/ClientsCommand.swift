@@ -36,9 +36,13 @@ struct ClientsCommand: ParsableCommand {
 
     @OptionGroup var libraries: ClientOptions
 
+    @OptionGroup var work: WorkOption
+
     func run() throws {
         let values = try options.values(for: options.system.inputBesideScenario(isQuiet: options.progress.isQuiet))
-        try options.finish(
-            ClientsResult.answer(values, scenario: options.system.named(scenario), clients: libraries.presets))
+        let answer = try ClientsResult.answer(
+            values, scenario: options.system.named(scenario), clients: libraries.presets)
+        work.report(values)
+        try options.finish(answer)
     }
 }

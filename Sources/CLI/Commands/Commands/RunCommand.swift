@@ -48,6 +48,8 @@ struct RunCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
+    @OptionGroup var work: WorkOption
+
     func validate() throws {
         if samples, output.format.isText || output.format == .junit {
             throw ValidationError("--samples needs -o json, yaml or csv")
@@ -64,6 +66,7 @@ struct RunCommand: ParsableCommand {
         // CSV has no place for the detailed analysis.
         request.isDetailed = !output.format.isSpecial || writer != nil
         let report = try request.answer()
+        work.report(options)
         try patch.write(report.patch)
         if output.format == .junit {
             ResultStream.print(JUnit.text([("\(report.model.name) \(report.scenario.name)", report.outcomes)]))

@@ -78,7 +78,8 @@ package struct RunRequest {
         report.maintenanceDuration = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        guard let median = report.exampleRuns.first?.replication else { return }
+        // The picture needs one more run, which takes long in a large cluster.
+        guard !effort.isInterrupted, let median = report.exampleRuns.first?.replication else { return }
         let typical = report.typicalRun(median: median)
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
         if typical != median {
@@ -149,7 +150,9 @@ package struct RunRequest {
         let table = OutcomeTable(capacity: runCounts.maximum, counted: Self.maxExaminedRuns)
         var onEnd: Runner.OnEnd?
         if let details { onEnd = { details.note($0, $1) } }
-        let runner = Runner(model: model, scenario: scenario, seed: UInt64(seed), onEnd: onEnd)
+        var runner = Runner(model: model, scenario: scenario, seed: UInt64(seed), onEnd: onEnd)
+        runner.warmUps = options.pool.warmUps
+        runner.countRun = options.pool.countRun
         let isComplete = runner.run(
             runCounts, into: table, threads: options.threads, shouldStop: options.shouldStop,
             onProgress: { bar?.show($0) })
