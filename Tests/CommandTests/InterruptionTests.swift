@@ -15,17 +15,22 @@ struct InterruptionTests {
         #expect(try #require(json["answers"] as? [Any]).isEmpty)
     }
 
-    @Test("A slow run of a large cluster explains the delay")
-    func largeCluster() throws {
-        let result = try Tool.interrupt(
-            after: 2,
-            [
-                "run", Tool.sixProcesses, "kill-master", "--set", "cluster.masters=180", "--jobs", "1", "-o", "csv",
-                "--quiet",
-            ])
-        #expect(result.status == 130)
-        #expect(result.errors.contains("finishing the current runs"), "\(result.errors)")
-        #expect(result.errors.contains("interrupted after "), "\(result.errors)")
+    /// One run of this cluster takes longer than `Tool` waits.
+    @Test("A huge cluster gets its first verdicts and an estimate, and its runs are abandoned")
+    func hugeCluster() throws {
+        let scratch = try Scratch()
+        let model = Tool.package.appending(path: "models/incidents/thousand-masters").path
+        let result = try Tool.shell(
+            """
+            "$REHEARSE" '\(model)' --set cluster.masters=1000 --jobs 1 2>log &
+            until grep -qs 'take roughly' log || ! kill -0 $!; do sleep 0.2; done
+            sleep 3; kill -TERM $!; wait $!; status=$?
+            cat log >&2; exit $status
+            """, in: scratch.url)
+        #expect(result.status == 143, "\(result.errors)")
+        for text in ["first verdicts", "take roughly", "interrupted"] {
+            #expect(result.errors.contains(text), "\(result.errors)")
+        }
     }
 
     @Test("A search for a rare event says that nothing is known yet")

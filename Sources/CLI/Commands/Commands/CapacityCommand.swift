@@ -191,6 +191,7 @@ struct CapacityCommand: ParsableCommand {
     private func show(_ answer: GoalOutput) throws {
         var result = answer.result
         if let folder = patch.folder, answer.hasFiles {
+            ExitDeadline.lift()
             try answer.write(to: folder)
             result.patch = folder
         }

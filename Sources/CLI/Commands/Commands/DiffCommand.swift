@@ -122,6 +122,7 @@ struct DiffCommand: ParsableCommand {
         let refusal = result.clusters.compactMap(\.noPlan).first
         if let path = patch.folder {
             let reason = refusal ?? (result.gone.isEmpty ? "no server changes" : "the change deletes the cluster")
+            ExitDeadline.lift()
             Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
         }
         for condition in result.gate?.conditions ?? []

@@ -148,6 +148,7 @@ struct WhatIfCommand: ParsableCommand {
         let (result, folder) = try answer()
         try options.output.emit(comparison: result)
         if let path = patch.folder {
+            ExitDeadline.lift()
             for line in try folder?.write(to: path) ?? ["--patch: nothing was written"] { Console.error(line) }
         }
         try ExpectationStatus.check(result.gate?.conditions ?? [])

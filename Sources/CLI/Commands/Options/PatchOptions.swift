@@ -23,6 +23,7 @@ struct PatchOptions: ParsableArguments {
     func write(_ patch: PlannedPatch?) throws {
         guard let folder, let patch else { return }
         guard !patch.isEmpty else { return Console.error("--patch: the plan has no steps, so nothing was written") }
+        ExitDeadline.lift()
         for line in try patch.write(to: folder) { Console.error(line) }
     }
 }

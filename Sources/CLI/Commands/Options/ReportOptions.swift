@@ -110,6 +110,7 @@ struct ReportWriter {
 
     /// Replaces the file atomically, so that a reader never sees half a report.
     static func replace(_ path: String, by text: String) throws {
+        ExitDeadline.lift()
         let partial = "\(path).\(getpid()).partial"
         do {
             guard let file = fopen(partial, "wx") else { throw unwritable(path) }

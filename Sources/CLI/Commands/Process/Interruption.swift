@@ -13,12 +13,6 @@ enum Interruption {
 
     static var isRequested: Bool { firstInterruption.load(ordering: .relaxed) != never }
 
-    /// Seconds since the first interrupt; 0 if there was none.
-    static var age: Double {
-        let first = firstInterruption.load(ordering: .relaxed)
-        return first == never ? 0 : Double(milliseconds - first) / 1000
-    }
-
     fileprivate static let never: Int64 = -1
 
     /// Signals within this many milliseconds count as one: timeout(1) signals its child and then the child's group.
@@ -30,8 +24,9 @@ enum Interruption {
         return Int64(now.tv_sec) * 1000 + Int64(now.tv_nsec) / 1_000_000
     }
 
-    /// For simulations.
+    /// For simulations, which end within 2 s of the first signal.
     static func install() {
+        if !StandardStream.areCaptured { ExitDeadline.prepare() }
         install(signals: [SIGINT, SIGTERM])
         isSimulating.store(true, ordering: .relaxed)
     }
@@ -52,6 +47,7 @@ enum Interruption {
                 if first == Interruption.never {
                     firstSignal.store(number, ordering: .relaxed)
                     firstInterruption.store(now, ordering: .relaxed)
+                    if Interruption.isSimulating.load(ordering: .relaxed) { ExitDeadline.start(status: 128 + number) }
                 } else if now - first > Interruption.together {
                     signal(number, SIG_DFL)
                     raise(number)

@@ -15,10 +15,8 @@ struct ProgressBar: ProgressDisplay {
     /// The current part of the work, and the count before it.
     private var part = (index: 0, start: 0)
     private var isShown = false
-    private var hasExplainedDelay = false
 
     private static let barWidth = 20
-    private static let interrupted = "interrupted: finishing the current runs; press Ctrl-C again to stop at once"
 
     init(total: Int?, unit: String = "run", isWanted: Bool) {
         (self.total, self.unit) = (total, unit)
@@ -27,8 +25,6 @@ struct ProgressBar: ProgressDisplay {
 
     mutating func show(_ count: Int) {
         done = max(done, count)
-        // One run of a large cluster takes minutes.
-        if Interruption.age > 1 { return explainDelay() }
         let elapsed = start.duration(to: .now) / .seconds(1)
         guard isWanted, elapsed > 1 else { return }
         draw((label.isEmpty ? "" : "\(label)  ") + figures(after: elapsed))
@@ -60,13 +56,6 @@ struct ProgressBar: ProgressDisplay {
         guard fraction >= 0.1 && elapsed >= 2 || fraction > 0 && elapsed >= 10 else { return count }
         let left = (elapsed / fraction - elapsed).rounded(.up)
         return "\(count)  about \(Phrase.workingTime(left * 1e9)) left"
-    }
-
-    private mutating func explainDelay() {
-        guard !hasExplainedDelay else { return }
-        hasExplainedDelay = true
-        // On a terminal a new line would move the text that the final answer replaces.
-        if Console.isInteractive { draw(Self.interrupted) } else { Console.error(Self.interrupted) }
     }
 
     /// A line that wraps could not be redrawn, so it is cut to the terminal's width.

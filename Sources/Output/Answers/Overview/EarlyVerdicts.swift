@@ -4,7 +4,8 @@ import Survival
 
 /// The survival verdicts, which need no simulation, shown while the durations are simulated.
 enum EarlyVerdicts {
-    static func lines(_ state: ClusterState, name: String) -> [String] {
+    /// - Parameter estimate: nil if the wait is short, or depends on the results.
+    static func lines(_ state: ClusterState, name: String, estimate: TimeEstimate?) -> [String] {
         let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
             let (faults, phrase) = (state.faults(of: kind), kind.phrase(in: state))
             switch state.verdict(of: kind) {
@@ -19,6 +20,8 @@ enum EarlyVerdicts {
                 return "  \(phrase): DOWN, \(harm.phrase)" + (fatal.isEmpty ? "" : " (\(names))")
             }
         }
-        return ["\(name): first verdicts, from the placement and the quorum"] + verdicts + ["Simulating downtimes ..."]
+        return ["\(name): first verdicts, from the placement and the quorum"] + verdicts + [
+            estimate?.sentence ?? "Simulating downtimes ..."
+        ]
     }
 }

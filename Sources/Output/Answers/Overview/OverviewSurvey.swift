@@ -101,12 +101,18 @@ package struct OverviewSurvey: Sendable {
         -> OverviewReport
     {
         let overrides = overrides(choosing: sets)
-        let limits = loaded.capacityLimits
         let state = ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
-        options.host.show(
-            .firstVerdicts(lines: { EarlyVerdicts.lines(state, name: loaded.model.name) }, isSlow: size.isHuge))
+        var estimate: TimeEstimate?
+        if size.isHuge, scope != .gate {
+            let study = OverviewStudy(Assessment(state, options.effort()))
+            let kinds = (onlyEvents ?? FaultKind.allCases).filter(study.hasEvents)
+            estimate = TimeEstimate(kinds, of: loaded.model, runs: options.runCount)
+        }
+        let lines = { EarlyVerdicts.lines(state, name: loaded.model.name, estimate: estimate) }
+        options.host.show(.firstVerdicts(lines: lines, isSlow: size.isHuge))
+        let limits = loaded.capacityLimits
         let envelope = ResultEnvelope(
             "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: nil) { effort in
