@@ -90,7 +90,8 @@ private struct BreakingPointSearch {
         guard factor > 1 else { return 0 }
         guard today.grows else { return nil }
         // The search needs positive numbers, so today is 1 and each year adds 1.
-        let (years, months) = (1.0...11, { (position: Double) in 12 * (position - 1) })
+        let years = 1.0...11
+        let months = { (position: Double) in 12 * (position - 1) }
         let growsAlike = [today.newKeys, today.reads, today.writes].allSatisfy {
             $0.value == 0 || $0.growth == today.keys.growth
         }
@@ -137,7 +138,8 @@ private struct BreakingPointSearch {
     private func simulate(
         _ path: (Double) -> Demand, in range: ClosedRange<Double>, within ratio: Double, passesAtStart: Bool = false
     ) throws(Interrupted) -> Point? {
-        var (passed, cause): (Double, BreakingPoint.Cause?) = (range.lowerBound, nil)
+        var passed: Double = range.lowerBound
+        var cause: BreakingPoint.Cause? = nil
         _ = try Bisection.first(in: range, within: size.isLarge ? 1.25 : ratio) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
             let store = RunStore(model(at: path(position)), effort, endsAtResyncLoop: true)

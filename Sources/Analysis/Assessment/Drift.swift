@@ -58,7 +58,10 @@ package struct Drift: Sendable {
         guard let commonest, let share = Share(drifted.count, of: runs.count),
             let lastingFraction = Share(lasting, of: runs.count)
         else { return nil }
-        (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingFraction)
+        self.kind = kind
+        reason = commonest
+        self.share = share
+        self.lasting = lastingFraction
         domain = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.domainName : nil
     }
 }

@@ -143,7 +143,10 @@ package struct Effort: Sendable {
         package let scenario: Int
         package let run: Int
 
-        package init(scenario: Int, run: Int) { (self.scenario, self.run) = (scenario, run) }
+        package init(scenario: Int, run: Int) {
+            self.scenario = scenario
+            self.run = run
+        }
     }
 
     /// The result of `body` for runs of several scenarios, in the order of the jobs; nil if interrupted.

@@ -28,7 +28,8 @@ extension ClusterState {
     }
 
     private func grouped<Element, Key: Hashable>(_ elements: [Element], by key: (Element) -> Key) -> [[Element]] {
-        var (groups, indices): ([[Element]], [Key: Int]) = ([], [:])
+        var groups: [[Element]] = []
+        var indices: [Key: Int] = [:]
         for element in elements {
             let index = indices[key(element), default: groups.count]
             if index == groups.count {

@@ -23,8 +23,11 @@ package struct FaultResult: Sendable {
             let aftermath = Aftermath(
                 runs.map(\.outcome), hasRecovered: runs.map(\.isRecovered), isFinal: runs.map(\.isFinal))
         else { return nil }
-        (self.faults, self.verdict, self.runs) = (faults, verdict, runs)
-        (self.downtime, self.aftermath) = (downtime, aftermath)
+        self.faults = faults
+        self.verdict = verdict
+        self.runs = runs
+        self.downtime = downtime
+        self.aftermath = aftermath
     }
 
     package var kind: FaultKind { faults[0].kind }

@@ -35,9 +35,12 @@ package struct FaultRun: Sendable {
     }
 
     init(_ fault: Fault, _ outcome: Outcome, _ simulation: ClusterSimulation, _ model: SystemModel, length: Int64) {
-        (self.fault, self.outcome, self.length) = (fault, outcome, length)
+        self.fault = fault
+        self.outcome = outcome
+        self.length = length
         situations = (simulation.firstSituation, simulation.lastSituation)
-        (resyncFailure, acceptsLostKeys) = (model.resyncFailure(after: outcome), model.evidence.acceptsLostKeys)
+        resyncFailure = model.resyncFailure(after: outcome)
+        acceptsLostKeys = model.evidence.acceptsLostKeys
     }
 
     /// The time in which some slot had no master that accepts writes, ns; infinite if that did not end.

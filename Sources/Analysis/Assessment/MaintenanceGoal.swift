@@ -48,7 +48,8 @@ package struct MaintenanceGoal: Sendable {
     package let deployment: KubernetesDeployment
 
     package init(work: Maintenance, deployment: KubernetesDeployment) {
-        (self.work, self.deployment) = (work, deployment)
+        self.work = work
+        self.deployment = deployment
     }
 
     package var isDrain: Bool { if case .drain = work { true } else { false } }

@@ -30,7 +30,10 @@ package struct MaintenanceObserver: WorldObserver {
     }
 
     /// Watches until the work is done.
-    package init(_ goal: MaintenanceGoal) { (self.goal, stallTimeouts) = (goal, nil) }
+    package init(_ goal: MaintenanceGoal) {
+        self.goal = goal
+        stallTimeouts = nil
+    }
 
     /// Watches until the cluster has settled after the work, or nothing changes any more.
     ///

@@ -41,7 +41,8 @@ extension Assessment {
             judgedRuns.withLock {
                 $0[kind, default: [:]].merge([faults.simulated: faultRuns.count], uniquingKeysWith: max)
             }
-            let (test, runs) = (LoadTest(faultRuns, gateLimit: limit), SampleSize(model).runsWithFix)
+            let test = LoadTest(faultRuns, gateLimit: limit)
+            let runs = SampleSize(model).runsWithFix
             let failure = withData == .passed && overload == nil ? try failureIfFull(faults, test, runs: runs) : nil
             let simulated = failure == nil ? withData : .failsIfFull
             let members = withData == .passed ? faults.members : separate(faults, faultRuns).worst?.faults

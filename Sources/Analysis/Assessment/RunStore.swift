@@ -21,7 +21,9 @@ final class RunStore: Sendable {
     private static let replacementTime: Int64 = 900_000_000_000
 
     init(_ model: SystemModel, _ effort: Effort, endsAtResyncLoop: Bool = false) {
-        (self.model, self.effort, self.endsAtResyncLoop) = (model, effort, endsAtResyncLoop)
+        self.model = model
+        self.effort = effort
+        self.endsAtResyncLoop = endsAtResyncLoop
     }
 
     /// The runs with as much data as fits; nil if the size is known or has no bound.
@@ -100,7 +102,8 @@ final class RunStore: Sendable {
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
             var result = FaultRun(faults[member], outcome, simulation, model, length: watch.lastPoll)
             result.isFinal = waits || !simulation.mayRestartServers
-            (result.restoredAt, result.changedLate) = (watch.restoredAt, watch.hasChangedLate(outcome))
+            result.restoredAt = watch.restoredAt
+            result.changedLate = watch.hasChangedLate(outcome)
             return result
         }
         guard let faultRuns else { throw Interrupted() }

@@ -25,7 +25,8 @@ package struct SettlingObserver: WorldObserver {
     ///   - waitsForKubernetes: the run goes on while Kubernetes may still restart a server.
     package init(_ scenario: Scenario, stallTimeout: Int64, waitsForKubernetes: Bool) {
         begins = (scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0) + Self.interval
-        (stuckAt, self.stallTimeout) = (begins + stallTimeout, stallTimeout)
+        stuckAt = begins + stallTimeout
+        self.stallTimeout = stallTimeout
         self.waitsForKubernetes = waitsForKubernetes
     }
 

@@ -19,7 +19,8 @@ package final class SimulationPool: Sendable {
 
     /// - Parameter skipsIdleGossip: false only in the test that compares the runs with and without that shortcut.
     package init(threads: Int, skipsIdleGossip: Bool = true) {
-        (self.threads, self.skipsIdleGossip) = (ThreadPool(size: threads), skipsIdleGossip)
+        self.threads = ThreadPool(size: threads)
+        self.skipsIdleGossip = skipsIdleGossip
     }
 
     /// The work so far.

@@ -13,7 +13,9 @@ struct WorkloadCeiling: Sendable {
     init?(_ limits: [LimitForecast]) {
         let hard = limits.filter { $0.limit.kind == .hard }
         guard let first = hard.min(by: { $0.factor < $1.factor }), first.factor.isFinite else { return nil }
-        (limit, factor, months) = (first.limit, first.factor, hard.compactMap(\.months).min())
+        limit = first.limit
+        factor = first.factor
+        months = hard.compactMap(\.months).min()
     }
 }
 

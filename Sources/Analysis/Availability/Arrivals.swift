@@ -29,7 +29,8 @@ struct Arrivals {
     private static let primes: [Int] = [2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73]
 
     init(rates: [(cause: EventRate.Cause, perYear: Double)], seed: UInt64) {
-        (self.rates, self.seed) = (rates, seed)
+        self.rates = rates
+        self.seed = seed
         var stream = RandomStream(seed: seed, runNumber: 0, purpose: .fault, entity: .max)
         offset = stream.uniform()
     }
@@ -56,7 +57,9 @@ struct Arrivals {
     /// The quantile function of a Poisson distribution.
     static func poisson(mean: Double, at probability: Double) -> Int {
         // Terms are kept as logarithms, because exp(-mean) is zero for a large mean.
-        var (count, term, sum) = (0, -mean, exp(-mean))
+        var count = 0
+        var term = -mean
+        var sum = exp(-mean)
         while sum < probability, Double(count) < mean + 10 * mean.squareRoot() + 10 {
             count += 1
             term += log(mean / Double(count))

@@ -24,10 +24,12 @@ package struct AvailabilityStudy: Sendable {
 
     /// - Parameter years: nil simulates up to 5,000, and fewer for a large cluster.
     package init(_ assessment: Assessment, years: Int?) throws(Interrupted) {
-        let (state, forecaster) = (assessment.state, Self.forecaster(assessment))
+        let state = assessment.state
+        let forecaster = Self.forecaster(assessment)
         let extent = Self.extent(for: state.model, years: years)
         runs = Self.runs(assessment).today
-        (self.state, isOverloaded) = (state, assessment.overload != nil)
+        self.state = state
+        isOverloaded = assessment.overload != nil
         fullest = FullestYear(assessment)
         expected = try forecaster.forecast(extent)
         typicalYear = try forecaster.story(of: expected)
@@ -50,7 +52,8 @@ package struct AvailabilityStudy: Sendable {
     }
 
     private static func runs(_ assessment: Assessment) -> (today: Int, drains: Int) {
-        let (size, effort) = (SampleSize(assessment.model), assessment.effort)
+        let size = SampleSize(assessment.model)
+        let effort = assessment.effort
         return effort.isFixed ? (effort.runCount, effort.runCount) : (size.runsWithFix, size.comparisons)
     }
 
@@ -190,7 +193,8 @@ extension ClusterState {
     /// and never fewer than five.
     package var layoutSafeUnderAllRoles: (domains: Int, serversEach: Int)? {
         let shards = situations.likeliest.shards
-        let (tolerated, count) = (Quorum(of: shards.count).tolerated, shards.reduce(0) { $0 + $1.count })
+        let tolerated = Quorum(of: shards.count).tolerated
+        let count = shards.reduce(0) { $0 + $1.count }
         guard tolerated > 0, shards.allSatisfy({ $0.count > 1 }) else { return nil }
         return ((count + tolerated - 1) / tolerated, tolerated)
     }

@@ -18,7 +18,10 @@ package struct EventCost: Sendable {
     /// The drain or the restart does not finish by itself.
     package var hangs = false
 
-    package init(downtimes: [Double], promotion: Double) { (self.downtimes, self.promotion) = (downtimes, promotion) }
+    package init(downtimes: [Double], promotion: Double) {
+        self.downtimes = downtimes
+        self.promotion = promotion
+    }
 }
 
 /// The events whose costs a year needs.

@@ -48,9 +48,11 @@ final class FixedTopology {
 
     init(_ state: ClusterState) {
         self.state = state
-        let (model, servers) = (state.model, state.servers)
+        let model = state.model
+        let servers = state.servers
         operations = model.environment.operations
-        (isKubernetes, allowsFailback) = (state.kubernetes != nil, state.allowsFailback)
+        isKubernetes = state.kubernetes != nil
+        allowsFailback = state.allowsFailback
         let names = state.kubernetes?.objects.nodes.map(\.name) ?? state.workers
         let indexOfName = Dictionary(zip(names, names.indices)) { first, _ in first }
         func indices(_ workers: [String]) -> [Int] { workers.compactMap { indexOfName[$0] } }

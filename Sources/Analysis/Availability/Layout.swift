@@ -18,7 +18,9 @@ struct Layout {
     private(set) var shardOfServer: [Int] = []
 
     init(workerOfServer: [Int], masters: [Int], isAway: [Bool], shards: [[Int]]) {
-        (self.workerOfServer, self.masters, self.isAway) = (workerOfServer, masters, isAway)
+        self.workerOfServer = workerOfServer
+        self.masters = masters
+        self.isAway = isAway
         isStopped = workerOfServer.map { _ in false }
         assign(shards)
     }
@@ -30,7 +32,8 @@ struct Layout {
 
     /// Exchanges replicas as the failback job does, and returns whether any has moved. Every server must have a worker.
     mutating func separateShards(_ site: FixedTopology) -> Bool {
-        let (workers, hasZones) = (workerOfServer, site.state.zones.count > 1)
+        let workers = workerOfServer
+        let hasZones = site.state.zones.count > 1
         func location(_ server: Int) -> Int { hasZones ? site.zoneOfWorker[workers[server]] : workers[server] }
         guard shards.contains(where: { shard in shard.allSatisfy { location($0) == location(shard[0]) } }),
             let apart = Rearrangement(separating: situation(site), domains: site.state.zones)

@@ -16,7 +16,8 @@ extension EventRate {
         let mean = min(shape / (years + 1 / value), 8766)
         // Distributions are in nanoseconds, so this one has a mean of one second and is scaled afterwards.
         let posterior = Distribution.gamma(mean: 1e9, cv: 1 / shape.squareRoot())
-        let (low, high) = (mean * posterior.quantile(0.05) / 1e9, mean * posterior.quantile(0.95) / 1e9)
+        let low = mean * posterior.quantile(0.05) / 1e9
+        let high = mean * posterior.quantile(0.95) / 1e9
         guard years * value < 5 else { return EventRate(mean, low: low, high: high, .observed, source: source) }
         return EventRate(mean, low: min(low, self.low), high: max(high, self.high), .observed, source: source)
     }

@@ -27,7 +27,8 @@ final class PodPlacer {
     var evaluations: Int { scheduler?.evaluations ?? 0 }
 
     init(_ site: FixedTopology) {
-        let (state, kubernetes) = (site.state, site.state.kubernetes)
+        let state = site.state
+        let kubernetes = site.state.kubernetes
         upgrade = UpgradeProcedure(state.model)
         isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
         isClosed = isCordonedToday
@@ -47,7 +48,8 @@ final class PodPlacer {
     /// Situations at evenly spaced quantiles, if the scheduler places the pods.
     private static func sample(_ situations: Situations, count: Int) -> [Situation] {
         guard situations.all.count > 1 else { return [situations.likeliest] }
-        var (sample, reached): ([Situation], Double) = ([], 0)
+        var sample: [Situation] = []
+        var reached: Double = 0
         for weighted in situations.all {
             reached += weighted.probability
             while sample.count < count, (Double(sample.count) + 0.5) / Double(count) <= reached {
@@ -58,7 +60,8 @@ final class PodPlacer {
     }
 
     func begin(year: Int) -> Layout {
-        (current, isClosed) = (year % starts.count, isCordonedToday)
+        current = year % starts.count
+        isClosed = isCordonedToday
         return starts[current].layout
     }
 

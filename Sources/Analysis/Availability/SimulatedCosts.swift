@@ -24,8 +24,10 @@ package final class SimulatedCosts: EventCosts {
     private var replacementTimes: [Double]?
 
     package init(_ assessment: Assessment, runs: Runs, inheriting inherited: Inheritance? = nil) {
-        (self.assessment, self.runs) = (assessment, runs)
-        (known, replacingWorkers) = (inherited?.drains ?? [:], inherited?.assessment ?? assessment)
+        self.assessment = assessment
+        self.runs = runs
+        known = inherited?.drains ?? [:]
+        replacingWorkers = inherited?.assessment ?? assessment
     }
 
     private var model: SystemModel { assessment.model }
@@ -135,7 +137,8 @@ package final class SimulatedCosts: EventCosts {
 
     /// The fraction of a worker's masters that another server replaced.
     private static func promotions(in runs: [FaultRun], from worker: String, alongside: Bool) -> Double {
-        var (stopped, replaced) = (0, 0)
+        var stopped = 0
+        var replaced = 0
         for (first, last) in runs.map(\.situations) {
             for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
                 guard shard.allSatisfy({ first.workers[$0] ?? worker == worker }) == alongside else { continue }

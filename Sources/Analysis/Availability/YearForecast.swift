@@ -46,8 +46,11 @@ package struct YearForecast: Sendable {
         func mean(_ value: (YearRecord) -> Double) -> Double {
             records.reduce(0) { $0 + value($1) } / Double(records.count)
         }
-        let (year, totals) = (Self.secondsPerYear, records.map(\.totalDowntime))
-        (years, byYear, byMonth) = (records.count, totals, records.flatMap(\.downtimeByMonth))
+        let year = Self.secondsPerYear
+        let totals = records.map(\.totalDowntime)
+        years = records.count
+        byYear = totals
+        byMonth = records.flatMap(\.downtimeByMonth)
         workerExposure = estimate(records.map { $0.workerExposure / year }, atMost: 1)
         zoneExposure = knowsZones ? estimate(records.map { $0.zoneExposure / year }, atMost: 1) : nil
         let downtime = estimate(totals, atMost: year)
@@ -87,7 +90,10 @@ package final class YearForecaster {
         /// The work limit. One unit is about a microsecond of CPU time.
         package var work: Int
 
-        package init(years: Int, work: Int = .max) { (self.years, self.work) = (years, work) }
+        package init(years: Int, work: Int = .max) {
+            self.years = years
+            self.work = work
+        }
 
         /// For the less important forecasts of a study.
         var shorter: YearLimit { YearLimit(years: max(YearForecaster.minYears, years / 4), work: work / 3) }
@@ -142,7 +148,8 @@ package final class YearForecaster {
     }
 
     private var work: Int {
-        let (servers, workers) = (site.isAlive.count, site.workerNames.count)
+        let servers = site.isAlive.count
+        let workers = site.workerNames.count
         let perStep = site.hasPlainRules ? 1 + (servers + workers) / 20 : servers * site.workers.count / 2
         return simulation.steps * perStep + simulation.placer.placements * (20 + servers + workers) / 100
             + simulation.placer.evaluations * 10 * (servers + workers)

@@ -28,9 +28,8 @@ extension YearSimulation {
                 if layout.workerOfServer.contains(worker) || worker == site.storageWorker { try upgrade(worker) }
             } else if let (total, earlier) = maintenance.upgrade {
                 maintenance.upgrade = nil
-                let (brief, lasting) = (
-                    downtimeOfUpgrades.brief - earlier.brief, downtimeOfUpgrades.lasting - earlier.lasting
-                )
+                let brief = downtimeOfUpgrades.brief - earlier.brief
+                let lasting = downtimeOfUpgrades.lasting - earlier.lasting
                 // If the upgrade needs an operator, one of its drains may have shown that already.
                 guard lasting == 0 || total.downtimes.allSatisfy(\.isFinite) else { continue }
                 charge(total, to: .brief(.workerUpgrade), counted: brief + lasting)

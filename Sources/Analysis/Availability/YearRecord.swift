@@ -64,7 +64,8 @@ struct YearRecord {
     var totalDowntime: Double { downtimeByMonth.reduce(0, +) }
 
     mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
-        let (end, month) = (min(start + length, Arrivals.secondsPerYear), Arrivals.secondsPerYear / 12)
+        let end = min(start + length, Arrivals.secondsPerYear)
+        let month = Arrivals.secondsPerYear / 12
         guard end > start else { return }
         downtime[cause.index] += end - start
         interruptions[cause.index] += 1

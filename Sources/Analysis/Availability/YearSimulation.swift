@@ -49,7 +49,9 @@ final class YearSimulation {
     private(set) var steps = 0
 
     init(_ site: FixedTopology, costs: any EventCosts, seed: UInt64) {
-        (self.site, self.costs, self.seed) = (site, costs, seed)
+        self.site = site
+        self.costs = costs
+        self.seed = seed
         placer = PodPlacer(site)
         layout = placer.begin(year: 0)
     }
@@ -71,9 +73,13 @@ final class YearSimulation {
         layout = placer.begin(year: year)
         random = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .election, entity: 0)
         awayUntil = layout.isAway.map { _ in 0 }
-        (now, timers, outage, isStuck) = (0, [], nil, false)
+        now = 0
+        timers = []
+        outage = nil
+        isStuck = false
         waitsForNFS = false
-        (maintenance, record) = (MaintenanceQueue(), YearRecord())
+        maintenance = MaintenanceQueue()
+        record = YearRecord()
         changed(blaming: .lasting(.serverCrash))
     }
 
@@ -84,7 +90,8 @@ final class YearSimulation {
     private func run(until end: Double) throws(Interrupted) {
         while true {
             let next = timers.indices.min { timers[$0].time < timers[$1].time }
-            let (timerAt, operatorAt) = (next.map { timers[$0].time } ?? .infinity, outage?.operatorActsAt ?? .infinity)
+            let timerAt = next.map { timers[$0].time } ?? .infinity
+            let operatorAt = outage?.operatorActsAt ?? .infinity
             let time = min(timerAt, operatorAt > now ? operatorAt : .infinity, failbackAt)
             guard time <= end else { return advance(to: end) }
             advance(to: time)
@@ -224,7 +231,8 @@ final class YearSimulation {
     /// Makes a random running replica the master of a shard; false if there is none.
     @discardableResult
     func promoteReplica(of shard: Int, where isEligible: (Int) -> Bool) -> Bool {
-        var (chosen, found) = (-1, 0)
+        var chosen = -1
+        var found = 0
         for server in layout.shards[shard]
         where server != layout.masters[shard] && layout.isRunning(server, site) && isEligible(server) {
             found += 1

@@ -10,9 +10,12 @@ package struct ClusterDesign: Sendable, Equatable {
     package let zoneSafety: RoleRules.Safety
 
     package init(_ layout: ClusterLayout, sizes: ServerSizes, nodeTimeout: Int64) {
-        (self.layout, self.sizes, self.nodeTimeout) = (layout, sizes, nodeTimeout)
+        self.layout = layout
+        self.sizes = sizes
+        self.nodeTimeout = nodeTimeout
         let rules = RoleRules(layout)
-        (workerSafety, zoneSafety) = (rules.safety(losing: .worker), rules.safety(losing: .zone))
+        workerSafety = rules.safety(losing: .worker)
+        zoneSafety = rules.safety(losing: .zone)
     }
 
     package var hasFailback: Bool { workerSafety == .withFailback || zoneSafety == .withFailback }

@@ -15,7 +15,10 @@ package struct ClusterLayout: Sendable, Hashable {
 
     /// There must be no more zones than workers.
     package init(shards: Int, replicas: Int, workers: Int, zones: Int) {
-        (self.shards, self.replicas, self.workers, self.zones) = (shards, replicas, workers, zones)
+        self.shards = shards
+        self.replicas = replicas
+        self.workers = workers
+        self.zones = zones
     }
 
     package var servers: Int { shards * (replicas + 1) }

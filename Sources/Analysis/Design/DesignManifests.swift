@@ -19,7 +19,9 @@ package struct DesignManifests {
     }
 
     package init(name: String, namespace: String, engine: Engine) {
-        (self.name, self.namespace, self.engine) = (name, namespace, engine)
+        self.name = name
+        self.namespace = namespace
+        self.engine = engine
     }
 
     /// - Parameters:

@@ -41,7 +41,11 @@ package struct DesignSearch {
     private static let maxWork = 100
     private static let maxSaferDesigns = 2
 
-    package init(_ menu: DesignSpace, goal: Goal) { (self.menu, self.goal, rejections) = (menu, goal, menu.tooSmall) }
+    package init(_ menu: DesignSpace, goal: Goal) {
+        self.menu = menu
+        self.goal = goal
+        rejections = menu.tooSmall
+    }
 
     /// If the evaluator throws, the search keeps what it has found so far.
     package mutating func run(judge: inout some DesignEvaluator) throws {

@@ -24,9 +24,11 @@ package struct Goal: Sendable {
         for (kind, domain, safety) in losses(of: design) where !safety.isSurvived {
             let (subject, reason): (String, String)
             if domain == .zone, layout.zones == 1 {
-                (subject, reason) = ("in 1 zone", "losing that zone loses all servers")
+                subject = "in 1 zone"
+                reason = "losing that zone loses all servers"
             } else if layout.replicas == 0 {
-                (subject, reason) = ("without replicas", "losing a \(domain) loses its shards")
+                subject = "without replicas"
+                reason = "losing a \(domain) loses its shards"
             } else {
                 let domainText = domain == .zone ? "in \(layout.zones) zones" : "on \(layout.workers) workers"
                 subject = "\(layout.shards) shards \(domainText)"
@@ -71,7 +73,10 @@ package struct Rejection: Sendable, Equatable {
     package internal(set) var similar = 0
 
     package init(_ subject: String, _ reason: String, condition: String? = nil, isUndecided: Bool = false) {
-        (self.subject, self.reason, self.condition, self.isUndecided) = (subject, reason, condition, isUndecided)
+        self.subject = subject
+        self.reason = reason
+        self.condition = condition
+        self.isUndecided = isUndecided
     }
 
     package init(_ subject: String, _ shortfall: Shortfall) {
@@ -99,6 +104,9 @@ package struct Shortfall: Sendable {
     package let isUndecided: Bool
 
     package init(condition: String, finding: String, cause: Cause, isUndecided: Bool) {
-        (self.condition, self.finding, self.cause, self.isUndecided) = (condition, finding, cause, isUndecided)
+        self.condition = condition
+        self.finding = finding
+        self.cause = cause
+        self.isUndecided = isUndecided
     }
 }

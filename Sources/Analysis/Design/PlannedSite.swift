@@ -12,7 +12,10 @@ package struct PlannedSite {
     /// The label of the workers that run the servers. Its value is the cluster's name.
     package static let poolKey = "redis-pool"
 
-    package init(_ design: ClusterDesign, name: String) { (self.design, self.name) = (design, name) }
+    package init(_ design: ClusterDesign, name: String) {
+        self.design = design
+        self.name = name
+    }
 
     package func safeguards(for model: SystemModel) -> Safeguards {
         Safeguards(

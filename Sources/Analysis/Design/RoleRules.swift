@@ -24,7 +24,11 @@ package struct RoleRules {
     /// With more assignments than this, the failback job is tried only on the worst one for each place.
     private static let maxAssignments = 1024.0
 
-    package init(_ layout: ClusterLayout) { (self.layout, planned, seats) = (layout, layout.situation, layout.seats) }
+    package init(_ layout: ClusterLayout) {
+        self.layout = layout
+        planned = layout.situation
+        seats = layout.seats
+    }
 
     package func safety(losing domain: DomainKind) -> Safety {
         let domainOfSeat = domain == .worker ? seats : seats.map(layout.zone(ofWorker:))

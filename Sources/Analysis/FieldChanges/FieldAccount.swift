@@ -81,7 +81,8 @@ package struct FieldAccount: Sendable {
             }
         }
         for consequence in consequences {
-            let (object, result) = (consequence.object.reference, consequence.fieldClass)
+            let object = consequence.object.reference
+            let result = consequence.fieldClass
             addFinding(result, of: object)
             let id = Self.policyID(consequence.id, of: result)
             if !entries.contains(where: { $0.id == id && $0.fieldClass == result }) {

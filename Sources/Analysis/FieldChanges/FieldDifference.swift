@@ -58,7 +58,8 @@ extension ObjectPair {
     private func differences(ofEntries old: YAMLNode?, _ new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
         let values = [old, new].map { Dictionary(($0?.entries ?? []).map { ($0.key, $0.value) }) { _, last in last } }
         return Set(values[0].keys).union(values[1].keys).sorted().flatMap { key -> [FieldDifference] in
-            let (before, after) = (values[0][key]?.unlessNull, values[1][key]?.unlessNull)
+            let before = values[0][key]?.unlessNull
+            let after = values[1][key]?.unlessNull
             let inner = path.appending(key)
             if isOverDump, after == nil, !Self.isAlwaysWritten(inner) { return [] }
             var found = differences(from: before, to: after, at: inner)
@@ -83,7 +84,8 @@ extension ObjectPair {
         }
         let whole = FieldDifference(object: self, path: path, old: old, new: new)
         guard var before = Self.namedItems(of: old), let after = Self.namedItems(of: new) else { return [whole] }
-        let (oldNames, newNames) = (Set(before.map(\.name)), Set(after.map(\.name)))
+        let oldNames = Set(before.map(\.name))
+        let newNames = Set(after.map(\.name))
         let isReordered = before.map(\.name).filter(newNames.contains) != after.map(\.name).filter(oldNames.contains)
         // A renamed container is compared with itself.
         if path.parts.last == "containers", before.count == after.count, oldNames.subtracting(newNames).count == 1,

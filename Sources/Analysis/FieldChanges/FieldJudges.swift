@@ -185,7 +185,8 @@ extension VersionPair {
             // Until now, something else has provided the Secret.
             return field.object.old == nil && old.uses(field.object.key) ? .passwordChange : .simulated
         }
-        let (before, after) = (field.object.old?.secretValues[key], field.object.new?.secretValues[key])
+        let before = field.object.old?.secretValues[key]
+        let after = field.object.new?.secretValues[key]
         guard before != after else { return .harmless("the value stays") }
         guard let before, let after, !key.hasSuffix(".conf"), !key.hasSuffix(".acl") else { return .simulated }
         if generated.isSuperset(of: [before, after]) {

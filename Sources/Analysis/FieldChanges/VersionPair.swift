@@ -63,7 +63,8 @@ final class VersionPair {
             one.count == other.count, [10, 16].contains(one.count), zip(one, other).count(where: ==) < 4
         else { return false }
         let both: String = one + other
-        let (upper, lower) = (both.count(where: \.isUppercase), both.count(where: \.isLowercase))
+        let upper = both.count(where: \.isUppercase)
+        let lower = both.count(where: \.isLowercase)
         return min(upper, lower) > 2 && upper + lower + both.count(where: \.isNumber) == both.utf8.count
     }
 }

@@ -32,7 +32,8 @@ extension LoadedModel {
     private static func ofPlacement(_ odds: PossiblePlacements) -> [[Finding]] {
         // It is unknown which server runs in which pod, and none of them serves.
         if odds.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(odds) }
-        let (possible, rules) = (FindingList.ofPossiblePlacement(odds), FindingList.ofPlacementRules(odds))
+        let possible = FindingList.ofPossiblePlacement(odds)
+        let rules = FindingList.ofPlacementRules(odds)
         guard let present = odds.present else { return possible + rules }
         return FindingList.ofPresentPlacement(present) + [possible.joined().prefix(1).map(\.ifRecreated)] + rules
     }

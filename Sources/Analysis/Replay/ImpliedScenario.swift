@@ -76,8 +76,10 @@ package struct ImpliedScenario: Sendable {
             if seen.before >= from, seen.after <= to + spreading { margin = max(margin, (to - from) / 2) }
         }
         var widened = seen
-        (widened.after, widened.before) = (seen.after - margin, seen.before + margin)
-        (widened.shownAfter, widened.shownBefore) = (seen.shownAfter - margin, seen.shownBefore + margin)
+        widened.after = seen.after - margin
+        widened.before = seen.before + margin
+        widened.shownAfter = seen.shownAfter - margin
+        widened.shownBefore = seen.shownBefore + margin
         return widened
     }
 

@@ -29,7 +29,8 @@ package struct Prediction: Sendable, Equatable {
 
     /// How many happened no later than `time`.
     func count(atMost time: Int64) -> Int {
-        var (low, high) = (0, times.count)
+        var low = 0
+        var high = times.count
         while low < high {
             let middle = (low + high) / 2
             if times[middle] <= time { low = middle + 1 } else { high = middle }
@@ -62,7 +63,8 @@ package struct Prediction: Sendable, Equatable {
         guard runCount > 0 else { return 0 }
         let y = Double(min(observed ?? horizon, horizon))
         let n = Double(runCount)
-        var (distance, spread) = (0.0, 0.0)
+        var distance = 0.0
+        var spread = 0.0
         for rank in 0..<runCount {
             let x = rank < times.count ? Double(min(times[rank], horizon)) : Double(horizon)
             distance += (x - y).magnitude

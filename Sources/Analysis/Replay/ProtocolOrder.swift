@@ -87,7 +87,10 @@ struct ProtocolOrder {
     }
 
     private mutating func check(_ one: ObservedLine) {
-        let (line, s, o, interval) = (one.line, one.subject, one.observer, one.interval)
+        let line = one.line
+        let s = one.subject
+        let o = one.observer
+        let interval = one.interval
         if let earlier = lines[o][s] {
             checkEpoch(line, earlier, s, o, interval)
             if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(s) { checkMajority(s, o, interval) }

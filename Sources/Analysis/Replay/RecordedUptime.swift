@@ -54,7 +54,8 @@ struct RecordedUptime {
         let pongs = FirstPongs(recording, numbers: numbers)
         for index in silences.indices {
             guard let end = silences[index].ends else { continue }
-            let (node, start) = (silences[index].node, silences[index].begins.after)
+            let node = silences[index].node
+            let start = silences[index].begins.after
             if let told = elsewhere.first(of: node, from: start, to: end.before) {
                 silences[index].ends = told
             } else if silences[index].died, let heard = pongs.first(of: node, answering: end) {
@@ -107,7 +108,10 @@ struct RecordedUptime {
         let isThere =
             silence.died && isKnownToBeSame(silence)
             || nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false
-        if isThere { (judged.died, judged.isRecorderFault) = (false, true) }
+        if isThere {
+            judged.died = false
+            judged.isRecorderFault = true
+        }
         return judged
     }
 

@@ -9,7 +9,9 @@ package struct StageForecast: Sendable {
     private let predictions: [Prediction]
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
-        let (seed, timeline, warmUps) = (options.seed, scenario.timeline, SharedWarmUps())
+        let seed = options.seed
+        let timeline = scenario.timeline
+        let warmUps = SharedWarmUps()
         let runs = ThreadPool(size: options.jobs).map(0..<options.runCount, shouldStop: options.shouldStop) {
             ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
         } body: { simulation, index -> [Int64?] in

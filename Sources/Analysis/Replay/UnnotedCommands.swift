@@ -61,7 +61,8 @@ struct UnnotedCommands {
     /// A node that was unknown at the start. A node that lost its files has a new id but keeps its address.
     private static func unknownNode(_ recording: Recording, _ names: [NodeName]) -> NodeName? {
         let known = Set(names)
-        var (begun, addresses): (Set<NodeName>, Set<String>) = ([], [])
+        var begun: Set<NodeName> = []
+        var addresses: Set<String> = []
         for case .view(let seen) in recording.entries where begun.insert(seen.observer).inserted {
             for line in seen.view.nodes where known.contains(line.id) {
                 addresses.insert("\(line.address.ip):\(line.address.port)")

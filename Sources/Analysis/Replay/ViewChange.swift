@@ -76,7 +76,8 @@ enum Aspect: CaseIterable {
     func kind(from earlier: ClusterView.Node, to later: ClusterView.Node) -> ViewChange.Kind? {
         switch self {
         case .failure:
-            let (was, is_) = (earlier.flags.intersection(.failing), later.flags.intersection(.failing))
+            let was = earlier.flags.intersection(.failing)
+            let is_ = later.flags.intersection(.failing)
             if was == is_ { return nil }
             if is_.has(.fail) { return was.has(.fail) ? nil : .failed }
             if is_.has(.pfail) { return was.isEmpty ? .suspected : nil }
@@ -178,6 +179,7 @@ extension ClusterView.Node {
     fileprivate mutating func keepRole(of earlier: ClusterView.Node) {
         flags.remove(.master)
         flags.insert(.replica)
-        (master, configEpoch) = (earlier.master, earlier.configEpoch)
+        master = earlier.master
+        configEpoch = earlier.configEpoch
     }
 }

@@ -25,9 +25,11 @@ package struct BestChange: Sendable {
         package let outage: Double
 
         package init(model: SystemModel, scenario: Scenario, names: [String]?, runNumber: Int, outage: Double) {
-            (self.model, self.scenario, self.names, self.runNumber, self.outage) = (
-                model, scenario, names, runNumber, outage
-            )
+            self.model = model
+            self.scenario = scenario
+            self.names = names
+            self.runNumber = runNumber
+            self.outage = outage
         }
     }
 

@@ -58,7 +58,8 @@ struct EndStateReader: Sendable {
         self.model = model
         horizon = scenario.horizon
         faults = StandardFaults(model)
-        var (lost, drained): ([String], [String]) = ([], [])
+        var lost: [String] = []
+        var drained: [String] = []
         for step in scenario.timeline {
             if step.action.kind == .workerFault {
                 let isBack = step.action.duration.map { step.at + $0 < scenario.horizon } ?? false
@@ -67,7 +68,8 @@ struct EndStateReader: Sendable {
             drained += step.action.drainedWorkers
             if case .uncordon = step.action { drained.removeAll(where: step.action.workers.contains) }
         }
-        (self.lost, self.drained) = (lost, drained)
+        self.lost = lost
+        self.drained = drained
     }
 
     /// Nil if the cluster has recovered and no server is missing. Permanent data loss is reported first.
@@ -129,7 +131,8 @@ struct EndStateReader: Sendable {
                 simulation.intermediateSource(of: server).map { (replica: server, source: $0) }
             }
             if let chain = chains.first {
-                let (replica, source) = (faults.name(of: chain.replica), faults.name(of: chain.source))
+                let replica = faults.name(of: chain.replica)
+                let source = faults.name(of: chain.source)
                 return "\(replica) replicates from \(source), which is now a replica itself, so it can't be promoted. "
                     + "To fix this, run CLUSTER REPLICATE on \(replica) with the node ID of \(source)'s master."
             }
@@ -335,7 +338,9 @@ struct EndStateReader: Sendable {
         _ alive: Set<Int>
     ) -> [String] {
         let decision = decision(for: pod, deployment, simulation, alive)
-        var (tied, taken, full): ([String], [String], [String]) = ([], [], [])
+        var tied: [String] = []
+        var taken: [String] = []
+        var full: [String] = []
         for verdict in decision.nodes where !verdict.feasible && !(lost + drained).contains(verdict.node) {
             let failed = verdict.filters.filter { !$0.passes }.map { $0.name.lowercased() }
             func fails(_ words: String...) -> Bool { failed.contains { name in words.contains(where: name.contains) } }

@@ -220,7 +220,9 @@ package struct FalseFailovers: Sendable {
     /// Weights the strata by the disturbance's distribution of lengths. Their intervals combine as independent errors.
     private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64, scale: Double) -> Estimate
     {
-        var (value, below, above) = (0.0, 0.0, 0.0)
+        var value = 0.0
+        var below = 0.0
+        var above = 0.0
         for (index, share) in strata.enumerated() {
             let (low, high) = bounds(index)
             let isLast = index + 1 == edges.count
@@ -238,7 +240,8 @@ package struct FalseFailovers: Sendable {
 extension Distribution {
     /// The fraction of durations below `length` ns, by bisection of the quantiles.
     package func probability(below length: Double) -> Double {
-        var (low, high) = (0.0, 1.0)
+        var low = 0.0
+        var high = 1.0
         if quantile(0) >= length { return 0 }
         if quantile(1) < length { return 1 }
         // 60 halvings exceed the precision of a Double.

@@ -107,7 +107,8 @@ package struct FinalStates: Sendable {
             // The first one wins a tie.
             let most = counts.max { ($0.value, $1.key[0], $1.key[1]) < ($1.value, $0.key[0], $0.key[1]) }
             guard let most, let share = Share(most.value, of: seen.count) else { return nil }
-            let (server, index) = (most.key[0], most.key[1])
+            let server = most.key[0]
+            let index = most.key[1]
             let worker = names.indices.contains(index) ? names[index] : nil
             return SlotOwner(
                 slots: ranges[piece], server: server < 0 ? nil : server, worker: worker, share: share)

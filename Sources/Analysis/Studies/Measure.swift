@@ -28,8 +28,12 @@ package struct Measure: Sendable {
         name: String, unit: Unit, isBetterWhenSmaller: Bool = true, dependsOn: String? = nil, before: Estimate,
         after: Estimate
     ) {
-        (self.name, self.unit, self.isBetterWhenSmaller) = (name, unit, isBetterWhenSmaller)
-        (self.dependsOn, self.before, self.after) = (dependsOn, before, after)
+        self.name = name
+        self.unit = unit
+        self.isBetterWhenSmaller = isBetterWhenSmaller
+        self.dependsOn = dependsOn
+        self.before = before
+        self.after = after
     }
 
     package var effect: Effect {

@@ -92,7 +92,8 @@ package struct RestartRace: Sendable {
     /// whose own interval contains 50 %.
     static func crossing(_ points: [(away: Int64, promoted: Share)]) -> Estimate? {
         guard let above = points.firstIndex(where: { $0.promoted.value >= 0.5 }), above > 0 else { return nil }
-        let (one, other) = (points[above - 1], points[above])
+        let one = points[above - 1]
+        let other = points[above]
         let rise = other.promoted.value - one.promoted.value
         let fraction = rise > 0 ? (0.5 - one.promoted.value) / rise : 1
         let value = Double(one.away) + fraction * Double(other.away - one.away)

@@ -44,7 +44,9 @@ package struct ShardRecovery: Sendable {
         else {
             return nil
         }
-        (self.unwritable, self.masterless, runCount) = (allUnwritable, allMasterless, courses.count)
+        self.unwritable = allUnwritable
+        self.masterless = allMasterless
+        runCount = courses.count
     }
 
     /// A round step size that needs at most 60 steps, ns.

@@ -91,8 +91,10 @@ package struct TimeoutTradeoff: Sendable {
     package static func knee(_ curve: [(outage: Double, falseFailovers: Double)], now: Int? = nil) -> Int? {
         let points = curve.map { (x: $0.outage, y: log10(max($0.falseFailovers, negligible))) }
         guard points.count >= 3, points.allSatisfy({ $0.x.isFinite }) else { return nil }
-        let (lowX, highX) = (points.map(\.x).min() ?? 0, points.map(\.x).max() ?? 0)
-        let (lowY, highY) = (points.map(\.y).min() ?? 0, points.map(\.y).max() ?? 0)
+        let lowX = points.map(\.x).min() ?? 0
+        let highX = points.map(\.x).max() ?? 0
+        let lowY = points.map(\.y).min() ?? 0
+        let highY = points.map(\.y).max() ?? 0
         guard highX > lowX, highY > lowY else { return nil }
         let below = points.map { 1 - ($0.x - lowX) / (highX - lowX) - ($0.y - lowY) / (highY - lowY) }
         guard let best = below.indices.max(by: { below[$0] < below[$1] }), below[best] > 0.05 else { return nil }

@@ -38,7 +38,8 @@ extension SavedConfig {
         var nodes: [ClusterView.Node] = []
         for number in lines {
             let line = bus.savedLines[number]
-            let (flags, address) = (line.flags, line.contact.address)
+            let flags = line.flags
+            let address = line.contact.address
             let own = NodeAddress(ip: "", port: port, busPort: port + NodeAddress.busPortOffset)
             let unknown = flags.has(.myself) ? own : .none
             nodes.append(

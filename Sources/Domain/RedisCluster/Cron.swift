@@ -170,7 +170,8 @@ extension ClusterNode {
         deadlinesAreStale = false
         var flagged = false
         // `examine` changes entries, but not their number or order.
-        let (order, deadlines) = (table.order.start, table.deadlines.start)
+        let order = table.order.start
+        let deadlines = table.deadlines.start
         for position in table.order.indices {
             let index = order[position]
             guard everybody || deadlines[Int(index)] < now else { continue }

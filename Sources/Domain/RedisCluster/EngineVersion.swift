@@ -194,7 +194,10 @@ package struct EngineVersion: Sendable {
             _ version: ServerVersion, after former: ServerVersion? = nil, read release: String,
             _ change: @escaping (inout EngineVersion) -> Void = { _ in }
         ) {
-            (self.version, self.former, self.release, self.change) = (version, former, release, change)
+            self.version = version
+            self.former = former
+            self.release = release
+            self.change = change
         }
     }
 
@@ -206,7 +209,9 @@ package struct EngineVersion: Sendable {
                     preconditionFailure(
                         "\(entry.version.name) comes after \(former.name), which must be listed above it")
                 }
-                (new.rules, new.defaults, new.allocator) = (known.rules, known.defaults, known.allocator)
+                new.rules = known.rules
+                new.defaults = known.defaults
+                new.allocator = known.allocator
             }
             entry.change(&new)
             all.append(new)

@@ -42,9 +42,9 @@ extension ClusterNode {
     ) -> Int {
         let latest = UInt32(truncatingIfNeeded: (now &+ 500) / 1000)
         table.peers.makeRoom(forSecond: latest)
-        let (gossipStates, count, first) = (
-            table.peers.gossipStates, table.peers.gossipStateCount, table.peers.firstSecond
-        )
+        let gossipStates = table.peers.gossipStates
+        let count = table.peers.gossipStateCount
+        let first = table.peers.firstSecond
         let slowPath = rules.gossipsAboutReceiver ? NodeFlags.slowPath : NodeFlags.slowPath.union(.myself)
         var position = start
         while position < end {

@@ -6,19 +6,25 @@ package struct InfoReply: Sendable {
 
     package init(_ text: String) { self.init(bytes: Array(text.utf8)) }
 
-    package init(fields: [String: String]) { (values, length) = (fields, 0) }
+    package init(fields: [String: String]) {
+        values = fields
+        length = 0
+    }
 
     /// - Parameter wanted: the fields to keep; nil keeps all.
     package init(bytes: [UInt8], keeping wanted: Set<String>? = nil) {
         length = bytes.count
-        let (newline, carriageReturn) = (UInt8(ascii: "\n"), UInt8(ascii: "\r"))
-        let (hash, separator) = (UInt8(ascii: "#"), UInt8(ascii: ":"))
+        let newline = UInt8(ascii: "\n")
+        let carriageReturn = UInt8(ascii: "\r")
+        let hash = UInt8(ascii: "#")
+        let separator = UInt8(ascii: ":")
         values = bytes.withUnsafeBufferPointer { bytes in
             func text(_ range: Range<Int>) -> String {
                 String(decoding: UnsafeBufferPointer(rebasing: bytes[range]), as: UTF8.self)
             }
             var values: [String: String] = [:]
-            var (start, index) = (0, 0)
+            var start = 0
+            var index = 0
             var colon: Int?
             while index <= bytes.count {
                 let byte = index < bytes.count ? bytes[index] : newline
@@ -27,7 +33,8 @@ package struct InfoReply: Sendable {
                         let name = text(start..<colon)
                         if wanted?.contains(name) ?? true { values[name] = text(colon + 1..<index) }
                     }
-                    (start, colon) = (index + 1, nil)
+                    start = index + 1
+                    colon = nil
                 } else if byte == separator, colon == nil {
                     colon = index
                 }

@@ -336,7 +336,8 @@ struct RandomPicks {
     private func index(_ rng: inout RandomStream) -> Int {
         let bits = rng.next()
         let chain = chains + Int(truncatingIfNeeded: ((bits >> 32) &* count) >> 32)
-        let (start, end) = (UInt64(chain[0]), UInt64(chain[1]))
+        let start = UInt64(chain[0])
+        let end = UInt64(chain[1])
         let index = ((bits & 0xFFFF_FFFF) &* (end &- start)) >> 32
         return Int(truncatingIfNeeded: start &+ index)
     }

@@ -15,7 +15,8 @@ extension ClusterNode {
     {
         let index = table.index(of: other.id)
         guard index != noPeer, currentEpoch == other.currentEpoch else { return false }
-        let (known, actual) = (table.peers[Int(index)], other.table.peers[0])
+        let known = table.peers[Int(index)]
+        let actual = other.table.peers[0]
         let announced: NodeFlags = [.master, .replica, .noFailover]
         guard known.link == .connected, known.address == address, known.slots == actual.slots,
             known.flags.intersection([announced, .failing, .handshake, .meet, .noAddress])

@@ -131,8 +131,10 @@ extension ClusterNode {
         _ rng: inout RandomStream
     ) -> Int {
         let excluded = rules.gossipsAboutReceiver ? ClusterNode.myself : receiver
-        let (drawn, stamp) = (selection.drawn, selection.stamp)
-        let (gossipStates, first) = (table.peers.gossipStates, table.peers.firstSecond)
+        let drawn = selection.drawn
+        let stamp = selection.stamp
+        let gossipStates = table.peers.gossipStates
+        let first = table.peers.firstSecond
         let picks = table.picks
         let ahead = table.gossipWanted
         var stream = rng
@@ -141,7 +143,8 @@ extension ClusterNode {
         // written, but only counted if its node is new.
         drawn[Int(table.peers[0].contact.number)] = stamp
         if excluded != noPeer { drawn[Int(table.peers[Int(excluded)].contact.number)] = stamp }
-        var (position, carried) = (0, 0)
+        var position = 0
+        var carried = 0
         while position < ahead {
             let contact = entries[position].contact
             let gossipState = gossipStates[Int(contact)]

@@ -15,7 +15,8 @@ package struct SlotLayout: Sendable, Equatable {
 
     /// Splits off the first `count` slots of a part as a new last part. `count` must be less than the part's size.
     fileprivate mutating func cut(_ part: Int, first count: Int) {
-        let (first, last) = (parts[part].lowerBound, parts[part].upperBound)
+        let first = parts[part].lowerBound
+        let last = parts[part].upperBound
         parts[part] = first + count...last
         parts.append(first...first + count - 1)
         order = parts.indices.sorted { parts[$0].lowerBound < parts[$1].lowerBound }
@@ -62,7 +63,8 @@ package struct SlotSets: Sendable {
 
     /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
     package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
-        let (owned, order) = (members[Int(set)], layout.order)
+        let owned = members[Int(set)]
+        let order = layout.order
         var sum = 0
         for index in order.indices where owned[order[index]] {
             let part = layout.parts[order[index]]

@@ -13,7 +13,8 @@ package enum PostRenderer {
     /// - Parameter id: marks the patched objects, so that the script of a later patch keeps this post-renderer.
     package static func kustomization(of patches: [(file: String, patch: Fragment)], id: String) -> Fragment {
         let entries = patches.flatMap { file, patch -> [Fragment] in
-            let (kind, name) = (patch["kind"] ?? "", patch["metadata"]?["name"] ?? "")
+            let kind = patch["kind"] ?? ""
+            let name = patch["metadata"]?["name"] ?? ""
             // Without a target kustomize matches the namespace too, which many charts leave out of their objects.
             let target: Fragment = ["kind": kind, "name": name]
             let mark: Fragment = [

@@ -17,7 +17,9 @@ package struct Step: Sendable, Equatable {
     package var role: Role
 
     package init(shown: [String] = [], planned: [RolloutStep] = [], role: Role = .ordinary) {
-        (self.shown, self.planned, self.role) = (shown, planned, role)
+        self.shown = shown
+        self.planned = planned
+        self.role = role
     }
 
     init(_ step: RolloutStep, shown: String...) { self.init(shown: shown, planned: [step]) }

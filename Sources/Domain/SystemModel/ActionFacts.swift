@@ -48,7 +48,11 @@ package struct ActionFacts: Sendable, Equatable {
     private init(
         _ kind: Kind, _ noun: String, _ targets: Target..., with partner: Target? = nil, for duration: Int64? = nil
     ) {
-        (self.kind, self.noun, self.targets, self.partner, self.duration) = (kind, noun, targets, partner, duration)
+        self.kind = kind
+        self.noun = noun
+        self.targets = targets
+        self.partner = partner
+        self.duration = duration
     }
 
     /// One line for each action.
@@ -96,7 +100,10 @@ package struct ActionFacts: Sendable, Equatable {
     }
 
     private init(_ kind: Kind, _ noun: String, _ targets: [Target], for duration: Int64?) {
-        (self.kind, self.noun, self.targets, self.duration) = (kind, noun, targets, duration)
+        self.kind = kind
+        self.noun = noun
+        self.targets = targets
+        self.duration = duration
     }
 
     private func causing(_ impact: Impact) -> Self {

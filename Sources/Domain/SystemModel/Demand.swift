@@ -81,7 +81,10 @@ package struct Demand: Sendable {
         package var reads: Double
 
         package init(memory: Double, snapshot: Double, writes: Double, reads: Double) {
-            (self.memory, self.snapshot, self.writes, self.reads) = (memory, snapshot, writes, reads)
+            self.memory = memory
+            self.snapshot = snapshot
+            self.writes = writes
+            self.reads = reads
         }
     }
 
@@ -93,7 +96,9 @@ package struct Demand: Sendable {
         package var time: Double
 
         package init(name: String, share: Double, time: Double) {
-            (self.name, self.share, self.time) = (name, share, time)
+            self.name = name
+            self.share = share
+            self.time = time
         }
     }
 
@@ -188,7 +193,8 @@ package struct Demand: Sendable {
     /// The same traffic on exactly this many keys.
     package func holding(keys count: Double) -> Demand {
         var other = self
-        (other.keys.value, other.newKeys.value) = (count, 0)
+        other.keys.value = count
+        other.newKeys.value = 0
         return other
     }
 
@@ -264,7 +270,8 @@ package struct ByteSizes: Sendable {
 extension [Double] {
     /// The mean of `value` over the elements. It is evaluated once for each series of equal elements.
     package func mean(of value: (Double) -> Double) -> Double {
-        var (sum, last): (Double, (element: Double, value: Double)) = (0, (.nan, 0))
+        var sum: Double = 0
+        var last: (element: Double, value: Double) = (.nan, 0)
         for element in self {
             if element != last.element { last = (element, value(element)) }
             sum += last.value

@@ -41,7 +41,11 @@ package struct EventRate: Sendable, Equatable {
     package var source: String
 
     package init(_ value: Double, low: Double, high: Double, _ basis: Basis, source: String) {
-        (self.value, self.low, self.high, self.basis, self.source) = (value, low, high, basis, source)
+        self.value = value
+        self.low = low
+        self.high = high
+        self.basis = basis
+        self.source = source
     }
 }
 

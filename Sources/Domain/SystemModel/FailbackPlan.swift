@@ -26,8 +26,10 @@ package struct FailbackPlan {
     ///   - workerOfServer: no entry may be negative for a server in `shards`.
     ///   - zoneOfWorker: -1 for a worker without a zone.
     package init(shards: [[Int]], masters: [Int], workerOfServer: [Int], zoneOfWorker: [Int]) {
-        (self.shards, self.masters) = (shards, masters)
-        (self.workerOfServer, self.zoneOfWorker) = (workerOfServer, zoneOfWorker)
+        self.shards = shards
+        self.masters = masters
+        self.workerOfServer = workerOfServer
+        self.zoneOfWorker = zoneOfWorker
         tolerated = Quorum(of: shards.count).tolerated
         onWorker = Array(repeating: 0, count: zoneOfWorker.count)
         inZone = Array(repeating: 0, count: (zoneOfWorker.max() ?? -1) + 1)
@@ -52,7 +54,8 @@ package struct FailbackPlan {
         func part(_ masters: Int, excess: Int, squares: Int) -> Int {
             max(0, masters - tolerated) * excess + masters * masters * squares
         }
-        let (worker, weights) = (workerOfServer[master], Self.weights)
+        let worker = workerOfServer[master]
+        let weights = Self.weights
         cost -= part(onWorker[worker], excess: weights.workerExcess, squares: 1)
         onWorker[worker] += change
         cost += part(onWorker[worker], excess: weights.workerExcess, squares: 1)
@@ -92,12 +95,14 @@ package struct FailbackPlan {
     }
 
     private mutating func bestPair() -> [Move]? {
-        var (pair, least): ((Move, Move)?, Int) = (nil, cost)
+        var pair: (Move, Move)? = nil
+        var least: Int = cost
         for shard in shards.indices {
             for server in shards[shard] where server != masters[shard] {
                 let undo = promote((shard, server))
                 if let second = bestMove(from: shard + 1, below: least) {
-                    (pair, least) = (((shard, server), second.move), second.cost)
+                    pair = ((shard, server), second.move)
+                    least = second.cost
                 }
                 promote(undo)
             }

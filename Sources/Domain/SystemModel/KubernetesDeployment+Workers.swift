@@ -27,7 +27,8 @@ extension KubernetesDeployment {
 
     /// The workers that are easiest to give up: those of the largest zones, and among them those with the fewest pods.
     package func spareWorkers(count: Int) -> [String] {
-        var (left, spare): ([KubernetesNode], [String]) = (usableNodes.reversed(), [])
+        var left: [KubernetesNode] = usableNodes.reversed()
+        var spare: [String] = []
         let pods = Dictionary(grouping: placement ?? [], by: \.self).mapValues(\.count)
         for _ in 0..<count {
             let zones = Dictionary(grouping: left, by: \.zone).mapValues(\.count)
@@ -40,7 +41,8 @@ extension KubernetesDeployment {
 
     /// The scheduler places the servers of these workers again. Other pods on them are left out.
     package mutating func remove(workers: [String]) {
-        let (gone, before) = (Set(workers), placement ?? [])
+        let gone = Set(workers)
+        let before = placement ?? []
         // Volumes that the input does not list are where their pods are, so the workers are first only cordoned.
         var cordoned = self
         for index in objects.nodes.indices where gone.contains(objects.nodes[index].name) {

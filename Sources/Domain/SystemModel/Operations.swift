@@ -45,7 +45,10 @@ package struct FailbackJob: Sendable, Equatable {
     /// It also exchanges replicas between shards, if a shard is confined to one worker or zone.
     package var reassignsReplicas: Bool = false
 
-    package init(quietTime: Int64, interval: Int64) { (self.quietTime, self.interval) = (quietTime, interval) }
+    package init(quietTime: Int64, interval: Int64) {
+        self.quietTime = quietTime
+        self.interval = interval
+    }
 
     /// The settings of the job that Rehearse advises.
     package static let advised = FailbackJob(quietTime: 1_800_000_000_000, interval: 600_000_000_000)

@@ -12,7 +12,8 @@ package struct PeerLookup: Sendable, Equatable {
     package var needsReadiness: Bool
 
     package init(unlistedPods: Set<String> = [], needsReadiness: Bool = false) {
-        (self.unlistedPods, self.needsReadiness) = (unlistedPods, needsReadiness)
+        self.unlistedPods = unlistedPods
+        self.needsReadiness = needsReadiness
     }
 }
 

@@ -25,12 +25,14 @@ package struct Rearrangement: Sendable, Equatable {
             isBetter = false
             for (index, one) in seats.enumerated() {
                 for other in seats[(index + 1)...] where other.0 != one.0 {
-                    var (left, right) = (shards[one.0], shards[other.0])
+                    var left = shards[one.0]
+                    var right = shards[other.0]
                     let before = together(left) + together(right)
                     guard before > 0 else { continue }
                     (left[one.1], right[other.1]) = (right[other.1], left[one.1])
                     guard together(left) + together(right) < before else { continue }
-                    (shards[one.0], shards[other.0]) = (left, right)
+                    shards[one.0] = left
+                    shards[other.0] = right
                     isBetter = true
                 }
             }

@@ -22,7 +22,8 @@ extension SystemModel {
 
     /// Of the scheduler's likeliest placements, the one that is worst once it has the safest roles.
     package var worstPlacementWithSafeRoles: Situation {
-        let (situations, domains) = (Situations(self), faultDomains)
+        let situations = Situations(self)
+        let domains = faultDomains
         let secured = situations.all.prefix(Self.checkedPlacements).map {
             $0.situation.withSafeRoles(domains: domains, keepsShards: hasFixedShards)
         }

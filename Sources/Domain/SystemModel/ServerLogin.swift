@@ -22,8 +22,10 @@ package struct ServerLogin: Sendable, Equatable {
         package var carriesBus: Bool
 
         package init(port: Int, options: [String], carriesReplication: Bool, carriesBus: Bool) {
-            (self.port, self.options) = (port, options)
-            (self.carriesReplication, self.carriesBus) = (carriesReplication, carriesBus)
+            self.port = port
+            self.options = options
+            self.carriesReplication = carriesReplication
+            self.carriesBus = carriesBus
         }
     }
 

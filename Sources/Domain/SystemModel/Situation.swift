@@ -140,7 +140,8 @@ package struct Situations: Sendable {
 
     private init(_ model: SystemModel, scheduling deployment: KubernetesDeployment) {
         let distribution = deployment.likelyPlacements
-        let (impaired, down) = (model.impairedReplicas, model.servers.down)
+        let impaired = model.impairedReplicas
+        let down = model.servers.down
         all = distribution.outcomes.flatMap { outcome in
             let ways = Situation(workers: outcome.assignment.map(\.node), shape: model.shape)
                 .counting(model.initialState, impaired).afterFailovers(down: down)

@@ -21,7 +21,10 @@ package struct Workload: Sendable {
         demand: Demand, directives: SizingDirectives, volumeBytes: Int?, isSizeKnown: Bool, derived: Set<Setting>
     ) {
         self.volumeBytes = volumeBytes
-        (self.demand, self.directives, self.isSizeKnown, self.derived) = (demand, directives, isSizeKnown, derived)
+        self.demand = demand
+        self.directives = directives
+        self.isSizeKnown = isSizeKnown
+        self.derived = derived
     }
 }
 

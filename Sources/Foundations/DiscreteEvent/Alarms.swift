@@ -47,7 +47,8 @@ public struct Alarms: ~Copyable {
         let end = min(index &+ 1 &<< groupBits, count)
         // Another alarm of the group was earliest and still is: nothing else changes.
         if earliestInGroup[group] != owner, times[earliestInGroup[group]] < time { return }
-        var (first, earliest) = (index, times[index])
+        var first = index
+        var earliest = times[index]
         index &+= 1
         while index < end {
             let candidate = times[index]
@@ -59,12 +60,14 @@ public struct Alarms: ~Copyable {
         if groups > 1 {
             compareGroups()
         } else {
-            (self.owner, self.earliest) = (first, earliest)
+            self.owner = first
+            self.earliest = earliest
         }
     }
 
     private mutating func compareGroups() {
-        var (first, earliest) = (earliestInGroup[0], times[earliestInGroup[0]])
+        var first = earliestInGroup[0]
+        var earliest = times[earliestInGroup[0]]
         var group = 1
         while group < groups {
             let candidate = earliestInGroup[group]
@@ -72,7 +75,8 @@ public struct Alarms: ~Copyable {
             earliest = min(earliest, times[candidate])
             group &+= 1
         }
-        (self.owner, self.earliest) = (first, earliest)
+        self.owner = first
+        self.earliest = earliest
     }
 
     public mutating func unsetAll() {

@@ -51,7 +51,8 @@ extension Distribution.Form: CustomStringConvertible {
             try checkDuration(point.value, name)
         }
         for (low, high) in zip(points, points.dropFirst()) {
-            let (one, other) = ("p\(plain(low.p * 100))", "p\(plain(high.p * 100))")
+            let one = "p\(plain(low.p * 100))"
+            let other = "p\(plain(high.p * 100))"
             try check(
                 low.p < high.p, "\(other) after \(one)", "quantiles must be in ascending order, without duplicates")
             try check(

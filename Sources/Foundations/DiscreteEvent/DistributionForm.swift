@@ -121,7 +121,8 @@ extension Distribution.Form {
         if p <= first.p { return first.value }
         if p >= last.p { return last.value }
         let upper = points.firstIndex { $0.p >= p } ?? points.count - 1
-        let (low, high) = (points[upper - 1], points[upper])
+        let low = points[upper - 1]
+        let high = points[upper]
         return low.value + (high.value - low.value) * ((p - low.p) / (high.p - low.p))
     }
 

@@ -45,7 +45,8 @@ struct EventTournament {
         let nodes = nodes
         var node = width &+ slot
         nodes[node] = key
-        var (high, low) = (UInt64(truncatingIfNeeded: key >> 64), UInt64(truncatingIfNeeded: key))
+        var high = UInt64(truncatingIfNeeded: key >> 64)
+        var low = UInt64(truncatingIfNeeded: key)
         while node > 1 {
             let rival = nodes[node ^ 1]
             take_lesser(&high, &low, UInt64(truncatingIfNeeded: rival >> 64), UInt64(truncatingIfNeeded: rival))

@@ -8,7 +8,8 @@ package enum Bisection {
     package static func first<Failure>(
         in range: ClosedRange<Double>, within ratio: Double, where holds: (Double) throws(Failure) -> Bool
     ) throws(Failure) -> Double? {
-        var (low, high) = (range.lowerBound, range.upperBound)
+        var low = range.lowerBound
+        var high = range.upperBound
         guard try !holds(low) else { return low }
         guard try holds(high) else { return nil }
         while high > low * ratio {

@@ -26,8 +26,11 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
     /// Two samples; nil if one is empty, or a value is not a number.
     package init?(_ one: [Double], _ other: [Double]) {
         guard !one.isEmpty, !other.isEmpty, !(one + other).contains(where: \.isNaN) else { return nil }
-        let (a, b) = (one.sorted(), other.sorted())
-        var (i, j, distance) = (0, 0, 0.0)
+        let a = one.sorted()
+        let b = other.sorted()
+        var i = 0
+        var j = 0
+        var distance = 0.0
         while i < a.count && j < b.count {
             let value = min(a[i], b[j])
             while i < a.count && a[i] <= value { i += 1 }
@@ -35,7 +38,8 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
             distance = max(distance, (Double(i) / Double(a.count) - Double(j) / Double(b.count)).magnitude)
         }
         self.distance = distance
-        let (n, m) = (Double(a.count), Double(b.count))
+        let n = Double(a.count)
+        let m = Double(b.count)
         pValue = Self.probability(ofAtLeast: distance, effectiveCount: n * m / (n + m))
     }
 

@@ -10,7 +10,10 @@ package struct PairedProportions: Sendable, Equatable {
         guard first.count == second.count, !first.isEmpty else { return nil }
         var counts = [0, 0, 0, 0]
         for (one, other) in zip(first, second) { counts[(one ? 2 : 0) + (other ? 1 : 0)] += 1 }
-        (neither, onlySecond, onlyFirst, both) = (counts[0], counts[1], counts[2], counts[3])
+        neither = counts[0]
+        onlySecond = counts[1]
+        onlyFirst = counts[2]
+        both = counts[3]
     }
 
     package var count: Int { both + onlyFirst + onlySecond + neither }
@@ -19,16 +22,18 @@ package struct PairedProportions: Sendable, Equatable {
     /// combined by squaring and adding, corrected for their correlation (Statistics in Medicine 17, 1998, method 10).
     /// Unlike Student's interval, it does not shrink to a point if the pairs happen to agree.
     package func difference(confidence: Double = 0.95) -> Estimate {
-        let (one, other) = (both + onlyFirst, both + onlySecond)
+        let one = both + onlyFirst
+        let other = both + onlySecond
         guard let first = Proportion(one, of: count), let second = Proportion(other, of: count) else {
             return Estimate(value: 0, interval: Interval(low: -1, high: 1))
         }
-        let (firstInterval, secondInterval) = (
-            first.wilson(confidence: confidence), second.wilson(confidence: confidence)
-        )
+        let firstInterval = first.wilson(confidence: confidence)
+        let secondInterval = second.wilson(confidence: confidence)
         let difference = second.value - first.value
-        let (secondDown, secondUp) = (second.value - secondInterval.low, secondInterval.high - second.value)
-        let (firstDown, firstUp) = (first.value - firstInterval.low, firstInterval.high - first.value)
+        let secondDown = second.value - secondInterval.low
+        let secondUp = secondInterval.high - second.value
+        let firstDown = first.value - firstInterval.low
+        let firstUp = firstInterval.high - first.value
         let phi = correlation(one, other)
         func joined(_ a: Double, _ b: Double) -> Double { max(0, a * a - 2 * phi * a * b + b * b).squareRoot() }
         return Estimate(
@@ -40,7 +45,9 @@ package struct PairedProportions: Sendable, Equatable {
 
     /// The correlation of the two outcomes, with Newcombe's continuity correction; 0 if one never varies.
     private func correlation(_ one: Int, _ other: Int) -> Double {
-        let (n, first, second) = (Double(count), Double(one), Double(other))
+        let n = Double(count)
+        let first = Double(one)
+        let second = Double(other)
         let scale = (first * (n - first) * second * (n - second)).squareRoot()
         guard scale > 0 else { return 0 }
         let product = Double(both) * Double(neither) - Double(onlyFirst) * Double(onlySecond)

@@ -17,9 +17,8 @@ package enum PairedQuantiles {
         first: [Double], second: [Double], p: Double, confidence: Double = 0.95, seed: UInt64
     ) -> Estimate? {
         guard first.count == second.count, let one = Summary(first), let other = Summary(second) else { return nil }
-        let (from, to) = (
-            one.quantileEstimate(p, confidence: confidence), other.quantileEstimate(p, confidence: confidence)
-        )
+        let from = one.quantileEstimate(p, confidence: confidence)
+        let to = other.quantileEstimate(p, confidence: confidence)
         let value = plain(to.value) - plain(from.value)
         guard !value.isNaN else { return nil }
         var differences = resampled(first, second, p, seed: seed)
@@ -50,7 +49,8 @@ package enum PairedQuantiles {
     private static func plain(_ value: Double) -> Double { value.isNaN ? .infinity : value }
 
     private static func resampled(_ first: [Double], _ second: [Double], _ p: Double, seed: UInt64) -> [Double] {
-        let (one, other) = (Ranking(first), Ranking(second))
+        let one = Ranking(first)
+        let other = Ranking(second)
         var weights = [Int32](repeating: 0, count: first.count)
         return (0..<resamples).map { resample in
             var rng = RandomStream(seed: seed, runNumber: UInt64(resample), purpose: .resampling, entity: 0)

@@ -34,7 +34,8 @@ package struct Proportion: Sendable, Equatable {
     /// Clopper and Pearson's interval: at least the stated confidence, whatever the true value.
     package func clopperPearson(confidence: Double = 0.95) -> Interval {
         let error = (1 - confidence) / 2
-        let (k, n) = (Double(successes), Double(trials))
+        let k = Double(successes)
+        let n = Double(trials)
         return Interval(
             low: successes == 0 ? 0 : beta_quantile(error, k, n - k + 1),
             high: successes == trials ? 1 : beta_quantile(1 - error, k + 1, n - k))

@@ -48,7 +48,8 @@ package struct Summary: Sendable, Equatable {
     /// leave at most half of the error probability on each side, or infinite if even the outermost leaves more.
     package func quantileEstimate(_ p: Double, confidence: Double = 0.95) -> Estimate {
         let error = (1 - confidence) / 2
-        let (n, probability) = (count, min(max(p, 0), 1))
+        let n = count
+        let probability = min(max(p, 0), 1)
         /// The chance that at least `k` observations lie below the quantile, falling in k.
         func chance(atLeast k: Int) -> Double {
             switch k {
@@ -82,7 +83,8 @@ package struct Summary: Sendable, Equatable {
     /// The fraction of the distribution below the k-th of n values has a beta distribution. For even n, the two middle
     /// values bound the median from below and above.
     package func medianBand(ofTrials trials: Int, probability: Double) -> Interval {
-        let (error, n) = ((1 - probability) / 2, max(trials, 1))
+        let error = (1 - probability) / 2
+        let n = max(trials, 1)
         func end(_ rank: Int, _ p: Double) -> Double {
             let value = quantile(beta_quantile(p, Double(rank), Double(n - rank + 1)))
             return value.isNaN ? .infinity : value
@@ -98,7 +100,8 @@ package struct Summary: Sendable, Equatable {
 
     /// How many of 1 ... n satisfy a condition that holds for a prefix of them.
     private static func count(in n: Int, where holds: (Int) -> Bool) -> Int {
-        var (low, high) = (0, n)
+        var low = 0
+        var high = n
         while low < high {
             let middle = (low + high + 1) / 2
             if holds(middle) { low = middle } else { high = middle - 1 }

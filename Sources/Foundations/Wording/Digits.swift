@@ -25,9 +25,16 @@ package enum Digits {
     /// With five significant digits: `3.2e-7`, `1e-2`.
     package static func scientific(_ value: Double) -> String {
         guard value != 0, value.isFinite else { return "0" }
-        var (digits, power) = (value.magnitude, 0)
-        while digits < 1 { (digits, power) = (digits * 10, power - 1) }
-        while digits >= 10 { (digits, power) = (digits / 10, power + 1) }
+        var digits = value.magnitude
+        var power = 0
+        while digits < 1 {
+            digits = digits * 10
+            power = power - 1
+        }
+        while digits >= 10 {
+            digits = digits / 10
+            power = power + 1
+        }
         let text = (value < 0 ? "-" : "") + shortest(digits, 4)
         return power == 0 ? text : "\(text)e\(power)"
     }

@@ -29,7 +29,8 @@ package enum Phrase {
     package static func interval(low: Double, high: Double) -> String {
         guard low.isFinite else { return high.isFinite ? "up to \(duration(high))" : "unknown" }
         guard high.isFinite else { return "\(duration(low)) or more" }
-        let (first, last) = (scaled(low), scaled(high))
+        let first = scaled(low)
+        let last = scaled(high)
         guard first.unit == last.unit, !last.unit.isEmpty else { return "\(duration(low)) to \(duration(high))" }
         return "\(first.number) to \(last.number) \(last.unit)"
     }

@@ -27,8 +27,12 @@ package enum YearFormat {
     /// Rounded down, to two significant digits of the unavailability: "99.986 %".
     package static func availability(_ fraction: Double) -> String {
         guard fraction < 1 else { return "100 %" }
-        var (decimals, scale) = (0, 100.0)
-        while (1 - fraction) * scale < 10, decimals < 7 { (decimals, scale) = (decimals + 1, scale * 10) }
+        var decimals = 0
+        var scale = 100.0
+        while (1 - fraction) * scale < 10, decimals < 7 {
+            decimals = decimals + 1
+            scale = scale * 10
+        }
         return "\(Digits.fixed((fraction * scale + 1e-6).rounded(.down) * 100 / scale, decimals)) %"
     }
 

@@ -24,7 +24,8 @@ struct MappingKeys {
     mutating func merge(_ value: YAMLValue) throws(YAMLProblem) {
         var mappings = [value]
         if case .sequence(let elements) = value.content { mappings = elements }
-        var (entries, keys): ([YAMLValue.Entry], Set<String>) = ([], [])
+        var entries: [YAMLValue.Entry] = []
+        var keys: Set<String> = []
         for mapping in mappings {
             guard case .mapping(let more) = mapping.content else {
                 throw YAMLProblem(what: .merge, position: mapping.position)
@@ -44,7 +45,9 @@ struct MappingKeys {
     /// As kubectl reads it: the last value of a key wins, whether it is written or merged. Also returns the written
     /// entries that lose.
     var kubectlEntries: (entries: [YAMLValue.Entry], ignored: [YAMLValue.IgnoredKey]) {
-        var (kept, merged, ignored): ([YAMLValue.Entry], [YAMLValue.Entry], [YAMLValue.IgnoredKey]) = ([], [], [])
+        var kept: [YAMLValue.Entry] = []
+        var merged: [YAMLValue.Entry] = []
+        var ignored: [YAMLValue.IgnoredKey] = []
         var isWinnerMerged: [String: Bool] = [:]
         var pending = merges
         for index in (0...written.count).reversed() {

@@ -29,7 +29,8 @@ package enum TextBytes {
 
     /// The start of the first series of exactly `count` hexadecimal digits that does not end the line.
     package static func startOfHexDigits(_ count: Int, in line: Substring) -> Substring.Index? {
-        var (bytes, length) = (line, 0)
+        var bytes = line
+        var length = 0
         let end = bytes.withUTF8 { bytes in
             bytes.firstIndex { byte in
                 let isComplete = length == count
@@ -76,7 +77,9 @@ package enum TextBytes {
     package static func isPlainJSON(_ text: String) -> Bool {
         var text = text
         return text.withUTF8 { bytes in
-            var (index, depth, isInText) = (0, 0, false)
+            var index = 0
+            var depth = 0
+            var isInText = false
             var hasEnded = false
             while index < bytes.count {
                 let byte = bytes[index]

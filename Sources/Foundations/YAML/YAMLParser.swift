@@ -79,7 +79,10 @@ package struct YAMLParser {
         unread: YAMLSkippedKeys?, isStandard: @escaping (Int) -> Bool
     ) {
         self.isStandard = isStandard
-        (self.parser, self.event, self.limits, self.unread) = (parser, event, limits, unread)
+        self.parser = parser
+        self.event = event
+        self.limits = limits
+        self.unread = unread
     }
 
     // MARK: Events
@@ -112,7 +115,8 @@ package struct YAMLParser {
             yaml_event_delete(event)
             if type == YAML_STREAM_END_EVENT || type == YAML_NO_EVENT { return documents }
             guard type == YAML_DOCUMENT_START_EVENT else { continue }
-            (anchors, ignoredKeys) = ([:], [])
+            anchors = [:]
+            ignoredKeys = []
             (documentIndex, followsKubectl) = (documents.count, !isStandard(documents.count))
             try next()
             var root = try value(depth: 0, within: nil)
@@ -256,7 +260,8 @@ package struct YAMLParser {
         let position = position
         var depth = 0
         while true {
-            let (type, start) = (event.pointee.type, self.position)
+            let type = event.pointee.type
+            let start = self.position
             yaml_event_delete(event)
             switch type {
             case YAML_SEQUENCE_START_EVENT, YAML_MAPPING_START_EVENT:

@@ -15,7 +15,8 @@ package struct YAMLSkippedKeys: Sendable {
         everywhere: [String: Set<String>], inItems: [String: Set<String>], ofKind kind: String, without words: [String],
         _ text: String
     ) {
-        (self.everywhere, self.inItems) = (everywhere, inItems)
+        self.everywhere = everywhere
+        self.inItems = inItems
         items = Self.items(ofKind: kind, without: words, text)
     }
 
@@ -34,7 +35,8 @@ package struct YAMLSkippedKeys: Sendable {
         return text.withUTF8 { bytes in
             guard let start = bytes.baseAddress else { return [] }
             var begins: [(offset: Int, line: Int)] = []
-            var (offset, line) = (0, 1)
+            var offset = 0
+            var line = 1
             while offset < bytes.count {
                 let rest = bytes.count - offset
                 if rest > 10, memcmp(start + offset, "- ", 2) == 0 || memcmp(start + offset, "        {\n", 10) == 0 {

@@ -31,7 +31,10 @@ package struct YAMLValue: Sendable {
         package var line: Int
         package var column: Int
 
-        package init(line: Int, column: Int) { (self.line, self.column) = (line, column) }
+        package init(line: Int, column: Int) {
+            self.line = line
+            self.column = column
+        }
     }
 
     package var content: Content
@@ -73,6 +76,8 @@ package struct YAMLLimits: Sendable {
     package var documents: Int
 
     package init(depth: Int, values: Int, documents: Int) {
-        (self.depth, self.values, self.documents) = (depth, values, documents)
+        self.depth = depth
+        self.values = values
+        self.documents = documents
     }
 }

@@ -89,7 +89,8 @@ package struct ClientCall {
             let parts = address.split(separator: "//").last?.split(separator: "@") ?? []
             if parts.count > 1 {
                 let login = parts[0].split(separator: ":", maxSplits: 1).map(String.init)
-                (user, password) = (login.count > 1 ? login[0] : nil, login.last)
+                user = login.count > 1 ? login[0] : nil
+                password = login.last
             }
             port = parts.last?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
             host = parts.last.map { String($0.prefix { $0 != ":" && $0 != "/" }) }

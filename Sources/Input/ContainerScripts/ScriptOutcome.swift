@@ -19,11 +19,14 @@ package struct ScriptOutcome {
         var actual = intended
         actual.refusals.obstacle = obstacle
         let hasFailed = actual.call(ShellRun.Call(words: words[...])) == .failure
-        (refusals, switchesUser, commands) = (actual.refusals.all, actual.switchesUser, actual.commands)
+        refusals = actual.refusals.all
+        switchesUser = actual.switchesUser
+        commands = actual.commands
         guard let last = refusals.last else { return }
         // An unknown status, as in `exit $?`, is a failure in both traces.
         let failsAnyway = intended.call(ShellRun.Call(words: words[...])) == .failure && intended.denial == nil
-        let (wanted, started) = (intended.serverStarts, actual.serverStarts)
+        let wanted = intended.serverStarts
+        let started = actual.serverStarts
         // A program that can't be run may be the one that has the server.
         let lacksProgram = wanted == 0 && actual.denial != nil
         if started == 0, hasFailed && !failsAnyway || wanted > 0 {

@@ -47,7 +47,9 @@ package struct MountedScript: Sendable, Equatable {
     package var isExecutable: Bool
 
     package init(name: String, text: String, isExecutable: Bool = true) {
-        (self.name, self.text, self.isExecutable) = (name, text, isExecutable)
+        self.name = name
+        self.text = text
+        self.isExecutable = isExecutable
     }
 }
 
@@ -73,13 +75,16 @@ package struct ServerStartReader {
     ]
 
     package init(image: String, variables: ContainerVariables, script: @escaping (String) -> MountedScript?) {
-        (self.image, self.variables, self.script) = (image, variables, script)
+        self.image = image
+        self.variables = variables
+        self.script = script
     }
 
     package mutating func read(_ container: Container) -> ServerStart {
         var calls: [ClientCall] = []
         var start = trace(container, &calls)
-        (start.writtenFile, start.clientCalls) = ({ [files] in files[$0] }, calls)
+        start.writtenFile = { [files] in files[$0] }
+        start.clientCalls = calls
         return start
     }
 
@@ -158,7 +163,8 @@ package struct ServerStartReader {
             pid1Shell: end.pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.denied = run.denial
-        (start.unseenWords, start.assignedVariables) = (words, run.assignedVariables)
+        start.unseenWords = words
+        start.assignedVariables = run.assignedVariables
         return start
     }
 }

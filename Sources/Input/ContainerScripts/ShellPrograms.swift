@@ -63,7 +63,8 @@ enum ShellPrograms {
 
     /// `seq LAST`, `seq FIRST LAST`, `seq FIRST STEP LAST`, with `-s` and `-f`.
     private static func sequence(_ arguments: [String]) -> String? {
-        var (separator, format) = ("\n", "%g")
+        var separator = "\n"
+        var format = "%g"
         var numbers: [Int] = []
         var rest = arguments[...]
         while let word = rest.popFirst() {
@@ -143,7 +144,8 @@ enum ShellPrograms {
             return String(input.filter { !set.contains($0) })
         }
         guard arguments.count == 2, !arguments[0].hasPrefix("-") else { return nil }
-        let (old, new) = (set(arguments[0]), set(arguments[1]))
+        let old = set(arguments[0])
+        let new = set(arguments[1])
         guard old.count < 4, let last = new.last else { return nil }
         return String(
             input.map { sign in

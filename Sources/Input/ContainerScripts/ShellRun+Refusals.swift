@@ -41,7 +41,10 @@ package struct WriteObstacle {
     package let clause: String
     package let isCertain: Bool
 
-    package init(_ clause: String, isCertain: Bool = true) { (self.clause, self.isCertain) = (clause, isCertain) }
+    package init(_ clause: String, isCertain: Bool = true) {
+        self.clause = clause
+        self.isCertain = isCertain
+    }
 }
 
 /// Commands that the container refuses, and their effect on the script.

@@ -83,7 +83,8 @@ extension ShellRun {
         inner.mayHaveExited = process.mayHaveExited
         let outer = (process, context)
         process = inner
-        (context.isInner, context.isTested) = (false, false)
+        context.isInner = false
+        context.isTested = false
         context.uncertain = (false, false, false)
         redirectAll(call)
         let exitStatus = run(script.statements)

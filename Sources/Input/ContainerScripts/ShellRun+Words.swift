@@ -281,10 +281,8 @@ extension ShellRun {
             guard let value, let old = parts.first, !old.isEmpty, !ShellPattern.isOne(String(old)) else {
                 return value.flatMap { ShellText.isKnown($0) ? nil : $0 }
             }
-            let (from, to) = (
-                self.value(of: ShellLexer.quoted(String(old))),
-                self.value(of: ShellLexer.quoted(String(parts.count > 1 ? parts[1] : "")))
-            )
+            let from = self.value(of: ShellLexer.quoted(String(old)))
+            let to = self.value(of: ShellLexer.quoted(String(parts.count > 1 ? parts[1] : "")))
             let pieces = value.split(
                 separator: from, maxSplits: isEverywhere ? .max : 1, omittingEmptySubsequences: false)
             return pieces.joined(separator: to)

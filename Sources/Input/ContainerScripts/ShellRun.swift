@@ -178,7 +178,10 @@ package struct ShellRun {
         image: String, variables: ContainerVariables, hostname: String? = nil,
         script: @escaping (String) -> MountedScript?
     ) {
-        (self.image, environment, self.hostname, self.script) = (image, variables, hostname, script)
+        self.image = image
+        environment = variables
+        self.hostname = hostname
+        self.script = script
         for name in Self.settingNames { settings[name] = variables[name] }
     }
 
@@ -323,7 +326,9 @@ package struct ShellRun {
 
     mutating func captured(_ body: (inout Self) -> ExitStatus) -> Output {
         let before = (output, context.output, context.isSilent)
-        (output, context.output, context.isSilent) = (Output(), nil, false)
+        output = Output()
+        context.output = nil
+        context.isSilent = false
         defer { (output, context.output, context.isSilent) = before }
         _ = body(&self)
         return output ?? Output()

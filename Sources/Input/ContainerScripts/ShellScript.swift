@@ -70,7 +70,9 @@ struct ShellScript {
     init(_ text: String) {
         var parser = ShellParser(text)
         statements = parser.script()
-        (documents, linesAfterLast, traps) = (parser.documents, parser.linesAfterLast, parser.traps)
+        documents = parser.documents
+        linesAfterLast = parser.linesAfterLast
+        traps = parser.traps
     }
 
     /// Whether it traps SIGTERM or EXIT. Such a trap is assumed to stop the server.

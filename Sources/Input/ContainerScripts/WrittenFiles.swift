@@ -39,7 +39,9 @@ package struct WrittenFiles {
     mutating func enter(
         _ container: Container, mounted: @escaping (String) -> String?, identity: @escaping (String) -> String
     ) {
-        (self.container, self.mounted, self.identity) = (container, mounted, identity)
+        self.container = container
+        self.mounted = mounted
+        self.identity = identity
         printed = nil
         deletions = Deletions(before: deletions.before + deletions.own)
     }

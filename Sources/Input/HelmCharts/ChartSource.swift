@@ -29,7 +29,10 @@ package struct ChartSource: Sendable {
     package var files = InputFiles()
 
     package init(chart: String, valuesFiles: [String], release: String?, namespace: String?) {
-        (self.chart, self.valuesFiles, self.release, self.namespace) = (chart, valuesFiles, release, namespace)
+        self.chart = chart
+        self.valuesFiles = valuesFiles
+        self.release = release
+        self.namespace = namespace
     }
 
     /// Whether one of a model's paths is a chart's `word`.
@@ -52,7 +55,8 @@ package struct ChartSource: Sendable {
     /// unless they are given.
     package func matching(dump paths: [String]) throws -> ChartSource {
         var source = try unwrapping(beside: paths)
-        let (release, namespace) = (source.release, source.namespace)
+        let release = source.release
+        let namespace = source.namespace
         source.valuesFiles += PatchIndex.valuesFiles(among: paths)
         guard release == nil || namespace == nil else { return source }
         let found = HelmRelease.all(in: ModelInput(paths, files: files)).filter { other in
@@ -66,7 +70,8 @@ package struct ChartSource: Sendable {
                     "the chart can be rendered as only one", instead: "choose one with --release and --namespace")
             ])
         }
-        (source.release, source.namespace) = (release ?? found.first?.name, namespace ?? found.first?.namespace)
+        source.release = release ?? found.first?.name
+        source.namespace = namespace ?? found.first?.namespace
         return source
     }
 

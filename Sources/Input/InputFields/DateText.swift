@@ -13,7 +13,8 @@ package enum DateText {
         let time = /[t ] *\d{1,2}:\d\d(:\d\d(\.\d+)?)?( ?[ap]m)?( ?(z|utc|gmt))?( ?[+-]\d\d(:?\d\d)?)?/
         let plain = text.prefix(100).lowercased().replacing(time, with: " ")
             .replacing(/^(\d{4})(\d\d)(\d\d)$/) { "\($0.1)-\($0.2)-\($0.3)" }
-        var (numbers, named): ([Substring], [Int]) = ([], [])
+        var numbers: [Substring] = []
+        var named: [Int] = []
         for word in plain.matches(of: /[0-9]+|[a-z]+/).map(\.output)
         where !["st", "nd", "rd", "th", "of"].contains(word) {
             if word.allSatisfy(\.isNumber) {

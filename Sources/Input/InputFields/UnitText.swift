@@ -112,7 +112,8 @@ package enum UnitText {
     ) -> Double? {
         let end = text.lastIndex { $0.isASCII && ($0.isNumber || $0 == ".") }
         guard let end, text.first != "+" else { return nil }
-        let (digits, unit) = (String(text[...end]), text[text.index(after: end)...].trimmed)
+        let digits = String(text[...end])
+        let unit = text[text.index(after: end)...].trimmed
         guard let scale = units[unit] ?? units.first(where: { $0.key.lowercased() == unit.lowercased() })?.value else {
             return nil
         }

@@ -28,7 +28,10 @@ package struct ModelInput: Sendable {
     package init(
         _ paths: [String], overrides: [String] = [], files: InputFiles = InputFiles(), patch: ModelPatch? = nil
     ) {
-        (self.paths, self.overrides, self.files, self.patch) = (paths, overrides, files, patch)
+        self.paths = paths
+        self.overrides = overrides
+        self.files = files
+        self.patch = patch
     }
 
     /// The paths as messages name them: standard input and a rendered chart by their own names.

@@ -64,7 +64,8 @@ package struct ReadingContext: Sendable {
         else { return own }
         return workers.map { worker in
             var worker = worker
-            (worker.allocatable, worker.allocatablePods) = (first.allocatable, first.allocatablePods)
+            worker.allocatable = first.allocatable
+            worker.allocatablePods = first.allocatablePods
             return worker
         }
     }

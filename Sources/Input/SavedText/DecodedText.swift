@@ -137,7 +137,9 @@ enum WideText {
                 ([0xFE, 0xFF], 2, true),
             ]
             if let (mark, width, isBig) = marks.first(where: { bytes.starts(with: $0.0) }) {
-                (self.width, isBigEndian, self.mark) = (width, isBig, mark.count)
+                self.width = width
+                isBigEndian = isBig
+                self.mark = mark.count
                 return
             }
             guard bytes.prefix(4).contains(0) else { return nil }
@@ -149,7 +151,9 @@ enum WideText {
                     (0..<width).allSatisfy { (bytes[unit * width + $0] == 0) == ($0 != letter) }
                 }
                 if isWide {
-                    (self.width, isBigEndian, mark) = (width, isBig, 0)
+                    self.width = width
+                    isBigEndian = isBig
+                    mark = 0
                     return
                 }
             }

@@ -63,7 +63,9 @@ package enum DurationText {
     /// Parses `1h30m` or `1m30s`, where m can only mean minutes. Nil if there is only one part.
     private static func compound(_ text: String) -> Double? {
         let units = [("h", 3600e9), ("m", 60e9), ("s", 1e9), ("ms", 1e6)]
-        var (sum, parts, next) = (0.0, 0, 0)
+        var sum = 0.0
+        var parts = 0
+        var next = 0
         var rest = text[...]
         while !rest.isEmpty {
             let number = rest.prefix { $0.isASCII && $0.isNumber }
@@ -73,7 +75,8 @@ package enum DurationText {
                 return nil
             }
             sum += value * units[index].1
-            (parts, next) = (parts + 1, index + 1)
+            parts = parts + 1
+            next = index + 1
             rest = rest.dropFirst(number.count + unit.count)
         }
         return parts > 1 ? sum : nil

@@ -10,6 +10,8 @@ package struct GeneratedText: Sendable {
 
     package init(_ file: SourceFile, title: String, editedFile: String, namespace: String? = nil) {
         self.namespace = namespace
-        (self.file, self.title, self.editedFile) = (file, title, editedFile)
+        self.file = file
+        self.title = title
+        self.editedFile = editedFile
     }
 }

@@ -37,14 +37,19 @@ struct JSONLines {
                 if byte == UInt8(ascii: "*"), next == UInt8(ascii: "/") {
                     comments.append(first..<column + 2)
                     start = nil
-                    (index, column) = (index + 1, column + 1)
+                    index = index + 1
+                    column = column + 1
                 }
             } else if let open = quote {
                 if byte == open { quote = nil }
-                if byte == UInt8(ascii: "\\"), next & 0x80 == 0 { (index, column) = (index + 1, column + 1) }
+                if byte == UInt8(ascii: "\\"), next & 0x80 == 0 {
+                    index = index + 1
+                    column = column + 1
+                }
             } else if byte == UInt8(ascii: "/"), next == UInt8(ascii: "*") {
                 start = column
-                (index, column) = (index + 1, column + 1)
+                index = index + 1
+                column = column + 1
             } else if byte == UInt8(ascii: "/"), next == UInt8(ascii: "/"), index == 0 || bytes[index - 1] != 58 {
                 comments.append(column..<line.unicodeScalars.count)
                 break
@@ -54,7 +59,8 @@ struct JSONLines {
                 if depth == 0, hasDocument, index == 0, byte == 0x7B || byte == 0x5B { begins = true }
                 read(byte)
             }
-            (index, column) = (index + 1, column + 1)
+            index = index + 1
+            column = column + 1
         }
         isInComment = start != nil
         if let first = start { comments.append(first..<line.unicodeScalars.count) }

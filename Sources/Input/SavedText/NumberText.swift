@@ -40,7 +40,8 @@ package enum NumberText {
         }
         let sign = text.first == "-" ? "-" : ""
         let digits = text.dropFirst(sign.count).map { " '\u{2019}_\u{A0}\u{202F}\u{2009}".contains($0) ? " " : $0 }
-        let (points, commas) = (digits.count { $0 == "." }, digits.count { $0 == "," })
+        let points = digits.count { $0 == "." }
+        let commas = digits.count { $0 == "," }
         guard let first = digits.first, first.isNumber, points < 2 || commas < 2 else { throw .notANumber }
         // A separator that occurs once, and last, is the decimal separator.
         var decimal: Character?

@@ -20,9 +20,11 @@ enum SurrogatePairs {
                 index += 2
                 continue
             }
-            var (scalar, length): (UInt32, Int) = (0xFFFD, 6)
+            var scalar: UInt32 = 0xFFFD
+            var length: Int = 6
             if high < 0xDC00, let low = unit(edited.codePoints, at: index + 6), (0xDC00...0xDFFF).contains(low) {
-                (scalar, length) = (0x10000 + (high - 0xD800) << 10 + (low - 0xDC00), 12)
+                scalar = 0x10000 + (high - 0xD800) << 10 + (low - 0xDC00)
+                length = 12
             }
             let digits = String(scalar, radix: 16, uppercase: true)
             let escape = "\\U" + String(repeating: "0", count: 8 - digits.count) + digits

@@ -17,7 +17,9 @@ package struct YAMLNode: Sendable {
         package var value: YAMLNode
 
         package init(key: String, keyLocation: InputLocation, value: YAMLNode) {
-            (self.key, self.keyLocation, self.value) = (key, keyLocation, value)
+            self.key = key
+            self.keyLocation = keyLocation
+            self.value = value
         }
     }
 
@@ -26,7 +28,10 @@ package struct YAMLNode: Sendable {
     /// For an object: warnings about lookalike characters and repeated keys in its text.
     package var remarks: [Diagnostic] = []
 
-    package init(content: Content, location: InputLocation) { (self.content, self.location) = (content, location) }
+    package init(content: Content, location: InputLocation) {
+        self.content = content
+        self.location = location
+    }
 
     /// The text of a scalar; nil for a mapping, a sequence or null.
     package var text: String? {

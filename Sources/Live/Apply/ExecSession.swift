@@ -17,12 +17,16 @@ final class ExecSession {
     /// A PING with this text follows each command.
     private static let separator = "rehearse-end-of-reply"
 
-    init(_ process: Subprocess, container: String?) { (self.process, self.container) = (process, container) }
+    init(_ process: Subprocess, container: String?) {
+        self.process = process
+        self.container = container
+    }
 
     /// False if the session has ended.
     @discardableResult
     func send(_ commands: [[String]]) -> Bool {
-        (expected, sentAt) = (commands.count, .now)
+        expected = commands.count
+        sentAt = .now
         let lines = commands.map { $0.map(Fragment.json).joined(separator: " ") + "\nPING \(Self.separator)\n" }
         return process.send(lines.joined())
     }

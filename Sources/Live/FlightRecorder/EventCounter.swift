@@ -127,7 +127,9 @@ package struct EventCounter: Sendable {
                 server.address != before.address
                 && (episode[index].stopKind == .exited || length < Self.shortestFailure)
             if wasReplaced { episode[index].stopKind = .planned }
-            (episode[index].until, episode[index].hasRestarted, lastChange) = (server.at, true, server.at)
+            episode[index].until = server.at
+            episode[index].hasRestarted = true
+            lastChange = server.at
         } else if server.podPhase == "Terminating", before.podPhase != "Terminating", openStop(of: server.id) == nil {
             beginStop(of: before, at: server.at, .planned)
         }

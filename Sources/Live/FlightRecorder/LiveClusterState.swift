@@ -105,7 +105,8 @@ package struct LiveClusterState: Sendable {
         var server = servers[observer] ?? Server()
         server.view = view
         server.ownLine = view[observer]
-        (server.silence, server.rejectsRecorder) = (nil, false)
+        server.silence = nil
+        server.rejectsRecorder = false
         let slotView = SlotView(view)
         server.slotView = slotView
         server.slotViewHash = slotView.claims.hashValue

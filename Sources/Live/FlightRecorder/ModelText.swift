@@ -6,7 +6,8 @@ extension LiveClusterState {
     /// this text stays the same.
     package var modelText: String {
         servers.sorted { $0.key < $1.key }.map { id, server in
-            let (line, details) = (server.ownLine, server.found)
+            let line = server.ownLine
+            let details = server.found
             let isUnsynced = line?.master != nil && server.isInSync != true
             let fields = [
                 id.text, line?.master?.text ?? "-", server.answers ? "answers" : "away", details?.worker ?? "-",

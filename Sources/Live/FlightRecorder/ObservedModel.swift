@@ -20,7 +20,8 @@ struct ObservedModel {
         let shards = Dictionary(masters.enumerated().map { ($1, $0) }) { first, _ in first }
         let replicas = try Self.replicas(of: liveState, shards)
         let ids = masters + replicas.map(\.id)
-        (self.liveState, self.shards) = (liveState, shards)
+        self.liveState = liveState
+        self.shards = shards
         let first = ids.lazy.compactMap { liveState.servers[$0]?.found }.first
         let engine = first.flatMap { ServerVersion(product: $0.product, version: $0.version) }.map(Engine.nearest)
         model = SystemModel(
@@ -96,7 +97,9 @@ struct ObservedModel {
         var zones: [String: String] = [:]
         switch placement {
         case .addresses: workers = try hosts(of: ids)
-        case .pods(let listedAt, let known): (workers, zones) = (try self.workers(of: ids, listedAt: listedAt), known)
+        case .pods(let listedAt, let known):
+            workers = try self.workers(of: ids, listedAt: listedAt)
+            zones = known
         }
         let names = Set(workers.compactMap(\.self)).sorted()
         guard !names.isEmpty else { throw Unknown(reason: "no server answers") }

@@ -10,7 +10,8 @@ package struct ClusterReading: Sendable {
     package var problems: [String]
 
     package init(servers: [ServerReading], problems: [String]) {
-        (self.servers, self.problems) = (servers, problems)
+        self.servers = servers
+        self.problems = problems
     }
 
     /// Describes what is missing if some masters with slots did not answer.

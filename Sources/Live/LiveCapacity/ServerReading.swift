@@ -25,7 +25,8 @@ package struct ServerReading: Sendable {
 
     var sample: ServerSample {
         var sample = ServerSample(before: before, after: after, seconds: seconds, isMaster: isMaster)
-        (sample.keys, sample.hasBundledAllocator) = (keys, hasBundledAllocator)
+        sample.keys = keys
+        sample.hasBundledAllocator = hasBundledAllocator
         sample.firstSlot = ownLine?.slots.map(\.lowerBound).min()
         return sample
     }
@@ -95,7 +96,8 @@ struct ServerQueries {
     /// Up to `count` random keys. Skips keys that vanish meanwhile, and names that are not text.
     private func sample(_ count: Int) async throws(RedisError) -> (keys: [SampledKey], refusal: String?) {
         var keys: [SampledKey] = []
-        var (left, savable) = (count, Self.maxSaved)
+        var left = count
+        var savable = Self.maxSaved
         while left > 0 {
             let batch = min(left, Self.batch)
             left -= batch

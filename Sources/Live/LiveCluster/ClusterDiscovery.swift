@@ -31,7 +31,8 @@ struct ClusterDiscovery {
 
     /// - Parameter asksEpoch: whether to query the epoch, which needs permission for CLUSTER INFO.
     init(_ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool) async {
-        (self.options, self.asksEpoch) = (options, asksEpoch)
+        self.options = options
+        self.asksEpoch = asksEpoch
         let first = await ask(seeds.map { (nil, $0) })
         for (number, result) in first.enumerated() {
             switch result {

@@ -95,7 +95,9 @@ final class NodePoller {
             return
         }
         self.connection = connection
-        (isLoading, hasSettings, asksDirectivesSingly) = (false, false, false)
+        isLoading = false
+        hasSettings = false
+        asksDirectivesSingly = false
         reconnectDelay = .zero
         let bound = Bound(self, to: queue)
         // Otherwise a connection that closes while no reply is pending would go unnoticed.
@@ -214,7 +216,8 @@ final class NodePoller {
             asksDirectivesSingly = true
             return askConfiguration()
         }
-        (writeCheck.settings, hasSettings) = (settings, true)
+        writeCheck.settings = settings
+        hasSettings = true
         core.answered(addressID, .configuration(settings), reply)
     }
 
@@ -222,7 +225,10 @@ final class NodePoller {
         guard !isStopped else { return }
         switch result {
         case .success(let reply):
-            if query == .nodes { (asked, awaitedSince) = (nil, nil) }
+            if query == .nodes {
+                asked = nil
+                awaitedSince = nil
+            }
             take(reply, to: query)
         case .failure(let error):
             // The other queries on this connection fail too.

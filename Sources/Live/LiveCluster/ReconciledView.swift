@@ -110,7 +110,9 @@ extension ClusterView.Node {
             role != flags.intersection(roles) || own.master != master || own.slots != slots
         else { return false }
         flags = flags.subtracting(roles).union(role)
-        (master, slots, configEpoch) = (own.master, own.slots, own.configEpoch)
+        master = own.master
+        slots = own.slots
+        configEpoch = own.configEpoch
         return true
     }
 }

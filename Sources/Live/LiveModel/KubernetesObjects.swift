@@ -72,7 +72,9 @@ package struct KubernetesObjects: @unchecked Sendable {
     }
 
     init(_ items: [JSONObject], selected: Set<String>, problems: [String] = []) {
-        (self.items, self.selected, self.problems) = (items, selected, problems)
+        self.items = items
+        self.selected = selected
+        self.problems = problems
     }
 
     private var pods: [JSONObject] { items.filter { $0.kind == "Pod" } }

@@ -29,7 +29,10 @@ package struct LiveModel: Sendable {
         package var name: String
         package var text: String
 
-        package init(name: String, text: String) { (self.name, self.text) = (name, text) }
+        package init(name: String, text: String) {
+            self.name = name
+            self.text = text
+        }
     }
 
     package private(set) var files: [File] = []
@@ -138,7 +141,8 @@ package struct LiveModel: Sendable {
     private mutating func writeReports(_ asked: ServerReplies, differingFrom common: MajorityConfiguration?) {
         let reports = asked.contact.members.map { member in
             var report = ServerReport()
-            (report.id, report.address) = (member.id, member.address.description)
+            report.id = member.id
+            report.address = member.address.description
             guard let server = asked.servers.first(where: { $0.address == member.address }) else {
                 report.error = "no answer to INFO"
                 return report
@@ -154,7 +158,8 @@ package struct LiveModel: Sendable {
             guard !server.configuration.isEmpty else { return report }
             report.setConfig(server.configuration.map { ($0.key, $0.value) })
             if let common, let values = report.config {
-                (report.config, report.listsDifferences) = (common.differences(in: values), true)
+                report.config = common.differences(in: values)
+                report.listsDifferences = true
             }
             return report
         }

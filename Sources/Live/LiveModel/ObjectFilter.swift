@@ -75,7 +75,8 @@ struct ObjectFilter {
         let containers = item.pod.object("spec").objects("containers")
         let roles = containers.map { role(of: $0, in: item) }
         guard roles.contains(where: { !$0.isEmpty }) else { return filtered }
-        var (object, spec) = (filtered, filtered.object("spec"))
+        var object = filtered
+        var spec = filtered.object("spec")
         if item.kind == "Pod" {
             spec["containers"] = zip(spec.objects("containers"), roles).map { $0.merging($1) { $1 } }
         } else {

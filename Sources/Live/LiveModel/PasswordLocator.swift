@@ -106,7 +106,8 @@ struct PasswordLocator {
     private func defaultValue(after word: Range<Int>) -> [Range<Int>] {
         var end = word.lowerBound
         while ShellNames.isOfName(line[end]) { end += 1 }
-        let (name, sign) = (line.text(word.lowerBound..<end), line.skip(":", from: end))
+        let name = line.text(word.lowerBound..<end)
+        let sign = line.skip(":", from: end)
         guard line[sign] == "-" || line[sign] == "=", let close = line.closing(of: word.lowerBound - 1) else {
             return []
         }

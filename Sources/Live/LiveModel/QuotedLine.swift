@@ -61,7 +61,8 @@ struct QuotedLine {
     func closing(of start: Int) -> Int? {
         let opening = self[start]
         let closing: Unicode.Scalar = ["(": ")", "{": "}"][opening] ?? opening
-        var (depth, position) = (0, start + 1)
+        var depth = 0
+        var position = start + 1
         while position < count {
             if scalars[position] == "\\", opening != "'" {
                 position += 1
@@ -90,8 +91,12 @@ struct QuotedLine {
 
     /// An argument of a command, without its quotes.
     func word(at position: Int) -> Range<Int> {
-        var (start, quote) = (position, enclosingQuote(at: position))
-        if self[start] == quote { (start, quote) = (start + 1, nil) }
+        var start = position
+        var quote = enclosingQuote(at: position)
+        if self[start] == quote {
+            start = start + 1
+            quote = nil
+        }
         let delimiter = sedDelimiter(before: start)
         // A password that no shell reads may contain operators. A variable or quotes show that a shell reads it.
         var endsAtOperator = quote == nil
@@ -99,7 +104,8 @@ struct QuotedLine {
         while !self[end].properties.isWhitespace, self[end] != quote, self[end] != delimiter {
             if endsAtOperator, Self.operators.contains(self[end]) { break }
             if let next = endOfGroup(at: end, within: quote) {
-                (end, endsAtOperator) = (next, true)
+                end = next
+                endsAtOperator = true
                 if ",}]".unicodeScalars.contains(self[end]) { break }
             } else if self[end] == "\\" {
                 if self[end + 1] == "\n" || quote != nil && "nr".unicodeScalars.contains(self[end + 1]) { break }

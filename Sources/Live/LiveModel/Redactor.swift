@@ -80,7 +80,8 @@ struct Redactor {
     }
 
     private mutating func redact(line: [Unicode.Scalar]) -> String {
-        var (result, position) = (String.UnicodeScalarView(), 0)
+        var result = String.UnicodeScalarView()
+        var position = 0
         for range in PasswordLocator(line, secretVariables: secretVariables).all where range.lowerBound >= position {
             guard isLiteral(String(String.UnicodeScalarView(line[range]))) else { continue }
             result.append(contentsOf: line[position..<range.lowerBound])

@@ -24,7 +24,8 @@ struct ServerTexts {
     ]
 
     init(_ objects: [JSONObject], isOfServers: @escaping (JSONObject) -> Bool, password: String?) {
-        (self.objects, self.isOfServers) = (objects, isOfServers)
+        self.objects = objects
+        self.isOfServers = isOfServers
         redactor = Redactor(passwords: [password].compactMap(\.self))
         var texts: Set<String> = []
         for object in objects where isOfServers(object) {

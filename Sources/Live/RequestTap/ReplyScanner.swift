@@ -38,7 +38,8 @@ struct ReplyScanner {
     mutating func read(
         _ bytes: UnsafeRawBufferPointer, isAboutServers: () -> Bool, into out: inout [UInt8], _ found: (Answer) -> Void
     ) {
-        var (index, start) = (0, 0)
+        var index = 0
+        var start = 0
         while index < bytes.count, !isLost {
             if missing == 0 {
                 begin(bytes[index])

@@ -67,8 +67,12 @@ private final class Core {
         _ queue: EventQueue, port: Int, _ prefix: (server: String, tap: String), _ names: ReplyScanner.Names,
         _ keys: CommandKeys, _ ledger: RequestLedger
     ) {
-        (self.queue, self.port, self.prefix, self.names) = (queue, port, prefix, names)
-        (self.keys, self.ledger) = (keys, ledger)
+        self.queue = queue
+        self.port = port
+        self.prefix = prefix
+        self.names = names
+        self.keys = keys
+        self.ledger = ledger
     }
 
     func startProxy(for server: String) {

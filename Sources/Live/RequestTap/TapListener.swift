@@ -23,7 +23,10 @@ final class TapListener {
         _ queue: EventQueue, tap: LocalAddress, server: LocalAddress,
         _ onConnection: @escaping (_ client: CInt, _ server: CInt) -> Void
     ) {
-        (self.queue, self.tap, self.server, self.onConnection) = (queue, tap, server, onConnection)
+        self.queue = queue
+        self.tap = tap
+        self.server = server
+        self.onConnection = onConnection
     }
 
     /// Tries to connect to the server until it is up.

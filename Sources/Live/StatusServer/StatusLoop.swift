@@ -28,7 +28,10 @@ final class StatusLoop {
         guard let base = event_base_new(), let http = evhttp_new(base) else {
             throw StatusServerError("can't initialize libevent")
         }
-        (self.base, self.http, self.answer, renewed) = (base, http, answer, access)
+        self.base = base
+        self.http = http
+        self.answer = answer
+        renewed = access
         takeAccess()
         evhttp_set_timeout(http, StatusLoop.timeout)
         evhttp_set_max_headers_size(http, StatusLoop.longestHeaders)

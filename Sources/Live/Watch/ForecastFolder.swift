@@ -35,7 +35,8 @@ struct ForecastFolder {
                 SimulatedForecast.Exhaustion(resource: growth.resource ?? "other", at: found.madeAt + seconds)
             ]
         }
-        (found.workers, found.zones) = (Self.losses(workers), Self.losses(cluster.zones ?? []))
+        found.workers = Self.losses(workers)
+        found.zones = Self.losses(cluster.zones ?? [])
         if let low = cluster.crashDowntime?.low, let high = cluster.crashDowntime?.high {
             found.failover = (low / 1000, high / 1000)
         }

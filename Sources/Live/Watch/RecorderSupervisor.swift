@@ -71,7 +71,8 @@ final class RecorderSupervisor: Sendable {
         let new = try await LiveRecorder.start(
             seeds: seeds + pods, options: options, connection: try connect(), observer: observer, from: origin)
         state.withLock { state in
-            (state.recorder, state.asked) = (new, .distantPast)
+            state.recorder = new
+            state.asked = .distantPast
             new.show(state.pods)
         }
     }

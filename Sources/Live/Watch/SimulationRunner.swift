@@ -165,7 +165,8 @@ final class SimulationRunner: Sendable {
     /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
     /// reached.
     private func updateKeyGrowth() {
-        let (demand, known) = (model + "/demand.yaml", answers.folder + "/keys.txt")
+        let demand = model + "/demand.yaml"
+        let known = answers.folder + "/keys.txt"
         guard let text = try? String(contentsOfFile: demand, encoding: .utf8),
             let match = text.firstMatch(of: /keys: \{value: ([0-9.]+)/), let keys = Double(match.1)
         else { return }

@@ -7,7 +7,8 @@ package struct Textfile: Sendable {
     private let report: @Sendable (String) -> Void
 
     package init(path: String, report: @escaping @Sendable (String) -> Void) {
-        (self.path, self.report) = (path, report)
+        self.path = path
+        self.report = report
     }
 
     /// Returns false, and reports why, if the file can't be written.

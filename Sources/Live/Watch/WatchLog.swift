@@ -14,7 +14,9 @@ package struct WatchLog: Sendable {
     let write: @Sendable (String) -> Void
 
     package init(level: Level, format: Format, write: @escaping @Sendable (String) -> Void) {
-        (self.level, self.format, self.write) = (level, format, write)
+        self.level = level
+        self.format = format
+        self.write = write
     }
 
     typealias Field = (name: String, value: String)

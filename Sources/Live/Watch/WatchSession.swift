@@ -89,7 +89,8 @@ package struct WatchSession: Sendable {
         async let contact: Void = supervisor.keepRunning(
             isHeard: { watchState.history.liveState.servers.values.contains(where: \.answers) },
             problem: { problem in watchState.updateStatus { $0.contactProblem = problem } })
-        var (seconds, secondsInContact) = (0, 0)
+        var seconds = 0
+        var secondsInContact = 0
         var isResuming = false
         while !Task.isCancelled {
             seconds += 1

@@ -35,6 +35,10 @@ package struct WatchSettings {
         seeds: [ServerAddress], folder: String, retention: Retention, log: WatchLog,
         connect: @escaping @Sendable () throws -> ConnectionOptions
     ) {
-        (self.seeds, self.folder, self.retention, self.log, self.connect) = (seeds, folder, retention, log, connect)
+        self.seeds = seeds
+        self.folder = folder
+        self.retention = retention
+        self.log = log
+        self.connect = connect
     }
 }

@@ -49,7 +49,8 @@ final class WatchState: Sendable {
 
     /// - Parameter hasPods: whether the pods are queried with kubectl.
     init(store: IncidentStore, status: RecorderStatus, options: RecordingOptions, hasPods: Bool, origin: Instant) {
-        (self.options, self.hasPods) = (options, hasPods)
+        self.options = options
+        self.hasPods = hasPods
         self.origin = origin
         self.store = store
         pages = IncidentPageServer(folder: store.folder)
@@ -98,7 +99,9 @@ final class WatchState: Sendable {
     func noteImport(_ result: Result<[String: String], SimulationRunner.Refusal>) {
         state.withLock { state in
             switch result {
-            case .success(let zones): (state.zones, state.status.importProblem) = (zones, nil)
+            case .success(let zones):
+                state.zones = zones
+                state.status.importProblem = nil
             case .failure(let refusal): state.status.importProblem = refusal.description
             }
         }
@@ -112,9 +115,11 @@ final class WatchState: Sendable {
             return (state.flight.history.liveState, hasPods ? pods : .addresses, state.judged)
         }
         guard judged?.revision != liveState.revision || judged?.placement != placement else { return false }
-        let (survival, cluster) = (LiveSurvival(liveState, placement), liveState.modelText)
+        let survival = LiveSurvival(liveState, placement)
+        let cluster = liveState.modelText
         state.withLock { state in
-            (state.status.survival, state.status.cluster) = (survival, cluster)
+            state.status.survival = survival
+            state.status.cluster = cluster
             state.judged = (liveState.revision, placement)
         }
         return true

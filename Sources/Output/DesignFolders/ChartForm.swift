@@ -27,7 +27,8 @@ package struct ChartForm: DesignForm {
 
     package init(_ settings: DesignSettings, chart named: ChartSource, host: any StudyHost) throws {
         var chart = named
-        (chart.release, chart.namespace) = (settings.name, settings.namespace)
+        chart.release = settings.name
+        chart.namespace = settings.namespace
         input = try ClusterInput([], chart: chart, files: chart.files, host: host)
         var sampleInput = input.replacing(overrides: settings.modelOverrides).forReader
         var start: Fragment = [:]
@@ -37,7 +38,8 @@ package struct ChartForm: DesignForm {
                 chart.name: try chart.render(extraValues: Fragment.file(of: [NewRelease.clusterMode]))
             ]
             if let cluster = try? ModelReader.read(sampleInput) {
-                (loaded, start) = (.success(cluster), NewRelease.clusterMode)
+                loaded = .success(cluster)
+                start = NewRelease.clusterMode
             }
         }
         sample = try loaded.get()
@@ -50,7 +52,9 @@ package struct ChartForm: DesignForm {
             ])
         }
         release.add(start)
-        (self.settings, self.chart, self.release) = (settings, chart, release)
+        self.settings = settings
+        self.chart = chart
+        self.release = release
     }
 
     package func deployment(of design: ClusterDesign, plan: [PatchFolder.File]) throws -> DesignDeployment {

@@ -30,7 +30,8 @@ package struct DesignSettings {
     package init(_ request: GoalRequest) throws {
         name = try Self.label(request.release ?? "redis", option: "--release")
         namespace = try Self.label(request.namespace ?? "redis", option: "--namespace")
-        var (fixed, others) = (DesignSpace.Fixed(), [String]())
+        var fixed = DesignSpace.Fixed()
+        var others = [String]()
         for text in try AlternativeReader.keys(for: request.input.overrides) {
             guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
                 others.append(text)
@@ -43,7 +44,8 @@ package struct DesignSettings {
             }
             fixed[keyPath: choice.field] = value
         }
-        (self.fixed, modelOverrides) = (fixed, DemandReader.split(others).model)
+        self.fixed = fixed
+        modelOverrides = DemandReader.split(others).model
         inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand, today: request.input.host.today)
         try validate(hasChart: request.chart != nil)
     }

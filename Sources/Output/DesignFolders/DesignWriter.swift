@@ -57,7 +57,10 @@ package struct DesignWriter {
     let months: Double?
 
     package init(form: any DesignForm, settings: DesignSettings, gate: Gate, months: Double?) {
-        (self.form, self.settings, self.gate, self.months) = (form, settings, gate, months)
+        self.form = form
+        self.settings = settings
+        self.gate = gate
+        self.months = months
     }
 
     package func write(_ design: ClusterDesign) throws -> Written {
@@ -117,7 +120,8 @@ package struct DesignWriter {
                 .init("Form the cluster", site.formation(createsCluster: !form.createsCluster)),
                 .init("Verify the result", [.verify]),
             ])
-        (plan.precondition, plan.change) = (.none, deployment.installation)
+        plan.precondition = .none
+        plan.change = deployment.installation
         plan.change?.isInstallation = true
         plan.kubernetes?.namespace = settings.namespace
         plan.irreversible = "it creates a cluster, and Rehearse never deletes one"
@@ -137,7 +141,8 @@ package struct ManifestForm: DesignForm {
     package init(_ settings: DesignSettings) throws {
         let manifests = DesignManifests(name: settings.name, namespace: settings.namespace, engine: settings.engine)
         let file = PatchFolder.File(path: Self.fileName, text: manifests.text(of: nil, directives: []))
-        (self.settings, self.manifests) = (settings, manifests)
+        self.settings = settings
+        self.manifests = manifests
         // As options, the user's settings are named in errors.
         sample = try PatchFolder.withTemporary([file]) {
             var input = ModelInput([$0], overrides: settings.modelOverrides)
@@ -154,7 +159,8 @@ package struct ManifestForm: DesignForm {
         let release = settings.engine.release
         let caution = "The image is a release candidate, \(release). Choose a stable version with --set engine."
         var installation = ObjectChange()
-        (installation.manifests, installation.passwordSecret) = ([Self.fileName], settings.name)
+        installation.manifests = [Self.fileName]
+        installation.passwordSecret = settings.name
         return DesignDeployment(
             files: [.init(path: Self.fileName, text: edited)],
             installation: installation, manualSteps: safeguards.manualSteps,

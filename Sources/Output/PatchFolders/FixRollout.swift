@@ -34,7 +34,8 @@ package struct FixRollout {
         {
             count += 1
         }
-        (recovery, fixes) = (Array(all[..<count]), Array(all[count...]))
+        recovery = Array(all[..<count])
+        fixes = Array(all[count...])
     }
 
     /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
@@ -97,7 +98,8 @@ package struct FixRollout {
         }
         let check = RolloutPlan.Section("Verify that writes have resumed", [.verifyWritable])
         var plan = RolloutPlan(from: loaded.model, to: loaded.model, sections: repairs + [check])
-        (plan.precondition, plan.irreversible) = (.none, "it would bring the outage back")
+        plan.precondition = .none
+        plan.irreversible = "it would bring the outage back"
         return plan
     }
 
@@ -182,7 +184,8 @@ package struct FixRollout {
             deployment.roster.sets.allSatisfy({ $0.controller != .deployment })
         else { return fallback }
         let state = ClusterState(after)
-        let (now, zones) = (state.situations.likeliest, state.domains.filter { $0.key == Safeguards.zoneKey })
+        let now = state.situations.likeliest
+        let zones = state.domains.filter { $0.key == Safeguards.zoneKey }
         let best = Promotions(spreading: now, workers: state.workers, domains: zones)?.result ?? now
         guard state.workers.allSatisfy({ best.losing(worker: $0).recovers }) else { return fallback }
         let coversZones = !zones.isEmpty && zones.allSatisfy { best.losing($0).recovers }
@@ -220,9 +223,11 @@ extension RolloutPlan {
         guard let deployment = today.kubernetes else { return }
         kubernetes = KubernetesTarget(today)
         let older = today.outdatedPods.values.map { revision in
-            var (model, pods) = (today, deployment)
+            var model = today
+            var pods = deployment
             pods.containers[0] = revision.container
-            (model.deployment, model.engine) = (.kubernetes(pods), revision.engine)
+            model.deployment = .kubernetes(pods)
+            model.engine = revision.engine
             return model
         }
         for model in older + [after] where model.versionName != today.versionName {

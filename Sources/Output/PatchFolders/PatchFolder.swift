@@ -12,7 +12,9 @@ package struct PatchFolder {
         var original: String?
 
         package init(path: String, text: String, original: String? = nil) {
-            (self.path, self.text, self.original) = (path, text, original)
+            self.path = path
+            self.text = text
+            self.original = original
         }
     }
 

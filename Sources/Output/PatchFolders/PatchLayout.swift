@@ -36,7 +36,8 @@ package struct PatchLayout {
     private let loaded: LoadedModel
 
     package init(_ changed: ChangedFiles, _ loaded: LoadedModel, outcome: PatchOutcome) {
-        (self.loaded, index) = (loaded, PatchIndex(outcome: outcome))
+        self.loaded = loaded
+        index = PatchIndex(outcome: outcome)
         additions = changed.addedObjects.map(Self.describe)
         addCopies(changed)
         addPatches(changed)
@@ -125,7 +126,8 @@ package struct PatchLayout {
             isOfChart ? "For the post-renderer. Don't apply it with kubectl." : "For kubectl patch, not kubectl apply."
         var names: [String] = []
         for patch in changed.patches {
-            let (kind, name) = (patch["kind"]?.text ?? "", patch["metadata"]?["name"]?.text ?? "")
+            let kind = patch["kind"]?.text ?? ""
+            let name = patch["metadata"]?["name"]?.text ?? ""
             let stem = "\(kind)-\(name)".lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
             let file = String(stem) + (names.contains("\(String(stem)).yaml") ? "-\(names.count)" : "") + ".yaml"
             names.append(file)
@@ -145,7 +147,8 @@ package struct PatchLayout {
         }
         if !isOfChart, changed.texts.isEmpty { addComponent(Array(zip(names, changed.patches)), changed) }
         guard isOfChart, !patches.isEmpty else { return }
-        (patches, hasPostRenderer) = ([], true)
+        patches = []
+        hasPostRenderer = true
         let id = String(SHA256.digits(of: Array(Fragment.file(of: changed.patches).utf8)).prefix(12))
         let kustomization = PostRenderer.kustomization(of: Array(zip(names, changed.patches)), id: id)
         add(Fragment.file(of: [kustomization], comments: ["See helm.sh."]), at: "\(folder)/kustomization.yaml")
@@ -156,7 +159,8 @@ package struct PatchLayout {
     private mutating func addComponent(_ patches: [(file: String, patch: Fragment)], _ changed: ChangedFiles) {
         guard !patches.isEmpty || !changed.objects.isEmpty else { return }
         let entries = patches.map { file, patch -> Fragment in
-            let (kind, name) = (patch["kind"] ?? "", patch["metadata"]?["name"]?.text ?? "")
+            let kind = patch["kind"] ?? ""
+            let name = patch["metadata"]?["name"]?.text ?? ""
             // kustomize adds the hash to a generated name after the patches.
             let generator = kind.text == "ConfigMap" ? ObjectChange.generatorName(ofConfigMap: name) : nil
             return ["path": .string(file), "target": ["kind": kind, "name": .string(generator ?? name)]]

@@ -30,8 +30,12 @@ package struct PatchRollout {
         overrides: [String], patched: LoadedModel? = nil
     ) {
         self.patched = patched
-        (steps, changed, self.layout, loaded) = (FixRollout(fixes, of: model), files, layout, model)
-        (self.chart, self.overrides) = (chart, overrides)
+        steps = FixRollout(fixes, of: model)
+        changed = files
+        self.layout = layout
+        loaded = model
+        self.chart = chart
+        self.overrides = overrides
     }
 
     package var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, chart: chart, overrides: overrides) }
@@ -53,7 +57,8 @@ package struct PatchRollout {
             "Kubernetes will restart the pods without handovers, because their names depend on the release: to avoid "
             + "that, stop here and run rehearse again with the release's name (--release)"
         var plan = plan
-        (plan.servers, plan.unverifiable) = ([], "the release's name was not in the input")
+        plan.servers = []
+        plan.unverifiable = "the release's name was not in the input"
         plan.irreversible = "the release's name was not in the input; use helm rollback"
         let upgrade: [RolloutStep] = [.manual(text: warning, details: []), .applyChange, .awaitRollout, .verify]
         plan.sections = [.init("Upgrade the release", upgrade)]
@@ -84,8 +89,10 @@ package struct PatchRollout {
         let patches =
             layout.patches.filter { $0.kind == "ConfigMap" } + layout.patches.filter { $0.kind != "ConfigMap" }
         change.patches = patches.map { .init(resource: $0.resource, file: $0.path) }
-        (change.release, change.recreated) = (release, changed.recreated.map { "statefulset/\($0)" })
-        (change.hasManualEdits, change.isSynced) = (!edits.isEmpty, chart?.gitOps != nil)
+        change.release = release
+        change.recreated = changed.recreated.map { "statefulset/\($0)" }
+        change.hasManualEdits = !edits.isEmpty
+        change.isSynced = chart?.gitOps != nil
         change.manualMarkers = changed.omissions.flatMap(\.lines).map { String($0.drop { $0 == " " }) }.filter {
             $0.hasPrefix(HookScript.markerPrefix)
         }

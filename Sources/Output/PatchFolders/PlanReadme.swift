@@ -21,7 +21,8 @@ package struct PlanReadme {
     private var hasRecovery: Bool = false
 
     package init(plan: RolloutPlan, model: SystemModel) {
-        (self.plan, shell) = (plan, ServerShell(model))
+        self.plan = plan
+        shell = ServerShell(model)
         name = model.kubernetes?.roster.sets.first?.name ?? model.name
         changes = plan.sections.flatMap(\.summaries).map { "\($0.capitalizedFirst)." }
         paths = (plan.change?.manifests ?? []) + (plan.change?.release?.valuesFiles ?? [])
@@ -33,11 +34,13 @@ package struct PlanReadme {
         changes = fixes.enumerated().map { index, fix in
             ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
         }
-        (cost, paths) = (rollout.steps.sentence(cost: plan.cost), rollout.layout.changedPaths)
+        cost = rollout.steps.sentence(cost: plan.cost)
+        paths = rollout.layout.changedPaths
         additions = rollout.layout.additions
         let steps = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
         commands = steps.flatMap { $0.planned.flatMap(precautions) + $0.shown }
-        (hasPostRenderer, hasRecovery) = (rollout.layout.hasPostRenderer, !rollout.steps.recovery.isEmpty)
+        hasPostRenderer = rollout.layout.hasPostRenderer
+        hasRecovery = !rollout.steps.recovery.isEmpty
     }
 
     package var file: PatchFolder.File {

@@ -29,7 +29,10 @@ package struct ClusterInput: Sendable {
         files: InputFiles = InputFiles(),
         host: any StudyHost = SilentHost()
     ) throws {
-        (self.paths, self.overrides, self.files, self.host) = (paths, overrides, files, host)
+        self.paths = paths
+        self.overrides = overrides
+        self.files = files
+        self.host = host
         self.demand = demand
         guard let chart else { return }
         self.chart = try render(chart, beside: paths)
@@ -49,7 +52,8 @@ package struct ClusterInput: Sendable {
 
     package var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
-        (input.demand, input.traces) = (demand, traces)
+        input.demand = demand
+        input.traces = traces
         input.today = host.today
         return input
     }
@@ -67,7 +71,8 @@ package struct ClusterInput: Sendable {
 
     package func replacing(paths: [String]? = nil, overrides: [String]? = nil) -> ClusterInput {
         var input = self
-        (input.paths, input.overrides) = (paths ?? self.paths, overrides ?? self.overrides)
+        input.paths = paths ?? self.paths
+        input.overrides = overrides ?? self.overrides
         return input
     }
 
@@ -76,7 +81,8 @@ package struct ClusterInput: Sendable {
     /// - Parameter texts: other texts for some of the files, by path.
     package func read(with texts: [String: String] = [:], patch: ModelPatch? = nil) throws(ModelError) -> LoadedModel {
         var input = forReader
-        (input.files.edited, input.patch) = (texts, patch)
+        input.files.edited = texts
+        input.patch = patch
         return try AlternativeReader.read(input, with: draft()).withDataset
     }
 

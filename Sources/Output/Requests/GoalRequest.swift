@@ -20,7 +20,10 @@ package struct GoalRequest {
     package var release: String?
     package var namespace: String?
 
-    package init(_ text: String, _ options: StudyOptions) { (self.text, self.options) = (text, options) }
+    package init(_ text: String, _ options: StudyOptions) {
+        self.text = text
+        self.options = options
+    }
 
     package var input: ClusterInput { options.input }
     package var months: Double? { later.flatMap(MonthsArgument.init)?.months }

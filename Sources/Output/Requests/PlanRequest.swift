@@ -13,11 +13,13 @@ package struct PlanRequest: Sendable {
     package static let newWorkers = "new-workers"
 
     package init(goal: PlanGoal = PlanGoal(), accepted: [FaultKind: String] = [:]) {
-        (self.goal, self.accepted) = (goal, accepted)
+        self.goal = goal
+        self.accepted = accepted
     }
 
     package mutating func replaceGoal(by gate: Gate) {
-        (goal.events, conditions) = ([], gate.texts)
+        goal.events = []
+        conditions = gate.texts
         require(gate, isExact: true)
     }
 

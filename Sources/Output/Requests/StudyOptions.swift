@@ -14,7 +14,10 @@ package struct StudyOptions: Sendable {
     private var defaultRuns = SampleSize.usual
 
     package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
-        (self.input, requestedRuns, self.seed, self.threads) = (input, runs, seed, threads)
+        self.input = input
+        requestedRuns = runs
+        self.seed = seed
+        self.threads = threads
         pool = SimulationPool(threads: threads)
     }
 

@@ -43,7 +43,8 @@ package struct ChangeFolder {
         let safe = try SafeChange(for: study, shards: shards, edits: secrets, pinned: pinned, options.effort())
         cost = safe.cost
         var change = ObjectChange()
-        (change.changesImages, change.fingerprints) = (study.changesImages, study.today.fingerprints)
+        change.changesImages = study.changesImages
+        change.fingerprints = study.today.fingerprints
         let documents = objects.filter { $0.key.kind != "Secret" }.map { Fragment($0.node) }
         if !documents.isEmpty {
             files.append(.init(path: Self.manifestName, text: Fragment.file(of: documents)))

@@ -66,7 +66,8 @@ struct ChangeSteps {
     }
 
     private func growing(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
-        let (pods, count) = (change.addedPods, max(0, shards - change.shards))
+        let pods = change.addedPods
+        let count = max(0, shards - change.shards)
         guard !pods.isEmpty else { return [] }
         let size = count == 0 ? 0 : min(pods.count / count, change.after.shape.nodes / shards)
         var steps = (0..<count).map { shard in

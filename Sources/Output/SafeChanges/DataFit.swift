@@ -11,7 +11,9 @@ struct DataFit {
 
     init?(_ change: ClusterChange) {
         guard let before = WorkloadModel(change.today), let after = WorkloadModel(change.model) else { return nil }
-        (self.before, self.after, self.change) = (before, after, change)
+        self.before = before
+        self.after = after
+        self.change = change
     }
 
     var isSizeKnown: Bool { before.workload.isSizeKnown }
@@ -31,7 +33,8 @@ struct DataFit {
     var damage: RolloutResult.Damage? {
         guard isSizeKnown else { return nil }
         let demand = before.workload.demand
-        let (stored, data) = (before.stored(demand), Phrase.bytes(before.usedMemory(at: demand)))
+        let stored = before.stored(demand)
+        let data = Phrase.bytes(before.usedMemory(at: demand))
         let sizes = "a shard has \(data), and maxmemory is \(Phrase.bytes(after.workload.directives.maxMemory))"
         let known = Self.fatalLimits(of: change.today, at: demand).map(\.name)
         if let limit = Self.fatalLimits(of: change.model, at: demand).filter({ !known.contains($0.name) })

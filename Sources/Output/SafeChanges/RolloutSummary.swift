@@ -7,7 +7,10 @@ extension RolloutResult {
     init(_ effects: RolloutEffects, restartedPods: Int, shards: Int) {
         let cost = effects.cost
         self.init(restartedPods: restartedPods, lostShards: effects.lostShards)
-        if cost.failure == nil { (seconds, exposureSeconds) = (cost.seconds, effects.exposure.finite(decimals: 0)) }
+        if cost.failure == nil {
+            seconds = cost.seconds
+            exposureSeconds = effects.exposure.finite(decimals: 0)
+        }
         downtimeSeconds = effects.staysDown ? nil : cost.downtime
         clients = cost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
         if effects.reshardingSeconds > 0 { reshardingSeconds = effects.reshardingSeconds.rounded(decimals: 1) }
@@ -63,7 +66,8 @@ extension RolloutResult {
             return
         }
         self.init(RolloutEffects(cost: cost), restartedPods: pods, shards: 0)
-        (exposureSeconds, canRollBack) = (nil, plan.irreversible == nil)
+        exposureSeconds = nil
+        canRollBack = plan.irreversible == nil
         summarize("With rehearse apply, this plan", [])
     }
 }

@@ -31,7 +31,8 @@ package struct SafeChange {
     package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort)
         throws(Interrupted)
     {
-        let (change, after) = (study.change, study.after.model)
+        let change = study.change
+        let after = study.after.model
         var forecast = RolloutForecast(plan, on: change.model.underLoad)
         forecast.namedClients = study.namedClients
         guard let effects = forecast.effects(effort) else { throw Interrupted() }
@@ -52,7 +53,8 @@ package struct SafeChange {
                 method ?? [], study.sizeRemark(cost), Self.pinningRemark(plan), Self.copyRemark(effects.cost, change),
                 plan.warnings ?? [],
             ].flatMap(\.self))
-        (self.plan, self.cost) = (plan, cost)
+        self.plan = plan
+        self.cost = cost
         self.plan.setCost(effects.cost)
         let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
         let shards = effects.shards.map { $0.compactMap(names.firstIndex) }
@@ -135,7 +137,8 @@ package struct SafeChange {
     }
 
     private static func obstacle(to study: MergeStudy) -> String? {
-        let (today, after) = (study.today.model, study.after.model)
+        let today = study.today.model
+        let after = study.after.model
         guard after.dataFormat.canSync(from: today.dataFormat) else {
             return "\(after.versionName) can't sync from \(today.versionName), so there is no way through replication; "
                 + "copy the keys into a new cluster"
@@ -161,7 +164,8 @@ package struct SafeChange {
     }
 
     private static func obstacle(to steps: ChangeSteps) -> String? {
-        let (change, shards) = (steps.change, steps.shards)
+        let change = steps.change
+        let shards = steps.shards
         if !change.addedPods.isEmpty, !change.removedPods.isEmpty || shards < change.shards {
             return "it adds pods and removes others; make two changes of that, and add first"
         }

@@ -19,20 +19,25 @@ package struct SlotMover {
     package init?(from today: LoadedModel, to after: LoadedModel) {
         guard today.model.shape.nodes != after.model.shape.nodes else { return nil }
         if let kind = after.model.kubernetes?.resource?.release.kind {
-            (name, method, deadline) = ("the operator", kind == .valkeyOperator ? .atomicExport : .keyByKey, nil)
+            name = "the operator"
+            method = kind == .valkeyOperator ? .atomicExport : .keyByKey
+            deadline = nil
             return
         }
         let job = after.editable.listed.first { object in
             object.key.kind == "Job" && !object.isLive && ["add-node", "rebalance"].allSatisfy(object.node.mentions)
         }
         guard let job, after.model.shape.nodes > today.model.shape.nodes else { return nil }
-        (name, method) = (job.key.reference, .keyByKey)
+        name = job.key.reference
+        method = .keyByKey
         deadline = job.node["spec"]?["activeDeadlineSeconds"]?.text.flatMap(Double.init)
     }
 
     /// Adds the cost of the resharding, and returns the sentences that describe it.
     func addCost(of change: ClusterChange, to result: inout RolloutResult) -> [String] {
-        let (from, to, all) = (change.shards, change.after.shape.masters, SlotLayout.slotCount)
+        let from = change.shards
+        let to = change.after.shape.masters
+        let all = SlotLayout.slotCount
         guard from != to else { return ["The new number of replicas is left to \(name)."] }
         let share = all * abs(to - from) / max(from, to)
         // Both operators drain a shard into one master, and rebalance afterwards.

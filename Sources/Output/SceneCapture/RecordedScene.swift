@@ -79,7 +79,8 @@ package struct RecordedScene {
         guard let observer = entry.observer.flatMap(number) else { return }
         let time = entry.time.microsecondsLater(than: fault) * 1000
         guard time <= horizon else { return }
-        let (state, wasOk) = (life.states[observer], life.isOk[observer])
+        let state = life.states[observer]
+        let wasOk = life.isOk[observer]
         if let (_, shown) = take(entry) {
             for line in shown { show(line.new, after: line.old, by: observer, at: time) }
         }

@@ -102,7 +102,8 @@ struct RecordedServer {
         let isOnePort = Set(found.values.map(\.address.port)).count == 1
         return names.map { name in
             guard let server = found[name] else { return RecordedServer(name: name.shortText, worker: "?") }
-            let (host, port) = (server.address.ip, server.address.port)
+            let host = server.address.ip
+            let port = server.address.port
             let withPort = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
             let address = isOnePort && found.count > 1 ? host : withPort
             return RecordedServer(name: server.pod ?? address, worker: server.worker ?? host)

@@ -19,9 +19,12 @@ struct SceneWorkers {
     init(_ deployment: Deployment) {
         let domains: [FaultDomain]
         switch deployment {
-        case .processes(let deployment): (names, domains) = (deployment.hosts, deployment.domains)
+        case .processes(let deployment):
+            names = deployment.hosts
+            domains = deployment.domains
         case .kubernetes(let deployment):
-            (names, domains) = (deployment.objects.nodes.map(\.name), deployment.faultDomains)
+            names = deployment.objects.nodes.map(\.name)
+            domains = deployment.faultDomains
         }
         // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
         let faultDomains = domains.filter { $0.key == domains.first?.key }

@@ -52,7 +52,8 @@ package struct Runner: Sendable {
         onProgress: (Int) -> Void = { _ in }
     ) {
         guard count > table.count else { return }
-        let (known, offset) = (table.count, first)
+        let known = table.count
+        let offset = first
         let firstAbandoned = Atomic(count)
         let done = ThreadPool(size: threads).forEach(
             known..<count, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },

@@ -28,7 +28,8 @@ package struct Verdict: Sendable {
     }
 
     private static func answer(_ expectation: ForecastExpectation, _ estimate: Estimate) -> Answer {
-        let (comparison, limit) = (expectation.comparison, expectation.limit.value)
+        let comparison = expectation.comparison
+        let limit = expectation.limit.value
         let ends = [estimate.interval.low, estimate.interval.high, estimate.value]
         if ends.allSatisfy({ comparison.holds($0, limit) }) { return .met }
         return ends.contains { comparison.holds($0, limit) } ? .undecided : .missed

@@ -21,13 +21,15 @@ package struct MergeForecast: Sendable {
     package init(_ change: ClusterChange, resizes: Bool, patience: Double) {
         let model = change.model
         let recovery = 3 * model.environment.process.fullCopy.quantile(0.99) / 1e9
-        (self.change, self.resizes) = (change, resizes)
+        self.change = change
+        self.resizes = resizes
         self.patience = patience + recovery + 120 + 10 * Double(model.longestNodeTimeout) / 1000
     }
 
     /// - Parameter simulation: of the change's model and `RemoteControl.scenario`.
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
-        let (existing, names) = (change.today.shape.nodes, change.model.kubernetes?.roster.names ?? [])
+        let existing = change.today.shape.nodes
+        let names = change.model.kubernetes?.roster.names ?? []
         let control = RemoteControl(simulation, run: run, absent: Array(existing..<names.count))
         let clients = RolloutClients(watching: control, run: run, named: namedClients)
         let working = (0..<existing).filter(control.isInService)
@@ -53,7 +55,8 @@ package struct MergeForecast: Sendable {
             return control.isInService(p) ? nil : Self.outOfService
         }
         let awaited = working + (resizes ? Array(existing..<names.count) : [])
-        var (fewest, lastAdvance) = (Int.max, 0.0)
+        var fewest = Int.max
+        var lastAdvance = 0.0
         while true {
             control.advance(seconds: 1)
             let open = awaited.filter { obstacle($0) != nil }
@@ -61,7 +64,10 @@ package struct MergeForecast: Sendable {
                 return RolloutEffects(of: control, failure: nil, clients: clients)
             }
             let left = open.count + open.count { control.pod($0)?.isOutdated == true }
-            if left < fewest { (fewest, lastAdvance) = (left, control.elapsedSeconds) }
+            if left < fewest {
+                fewest = left
+                lastAdvance = control.elapsedSeconds
+            }
             guard control.elapsedSeconds > lastAdvance + patience else { continue }
             // The other pods wait for the one that is not Ready.
             let stuck = open.first { control.pod($0)?.isReady == false } ?? open.first

@@ -21,7 +21,8 @@ package struct ReshardingTime: Sendable {
     private static let atomicSetUp: Double = 0.3
 
     package init(_ model: SystemModel) {
-        let (environment, slots) = (model.environment, Double(SlotLayout.slotCount))
+        let environment = model.environment
+        let slots = Double(SlotLayout.slotCount)
         demand = model.workload?.demand ?? Demand()
         keysPerSlot = model.workload?.isSizeKnown == true ? demand.keys.value / slots : 0
         bytesPerSlot = model.shardLoad.snapshotBytes * Double(model.shape.masters) / slots
@@ -33,7 +34,8 @@ package struct ReshardingTime: Sendable {
     }
 
     package func seconds(toMove slots: Int, _ method: MigrationMethod, masters: Int) -> Double {
-        let (server, bandwidth) = (demand.server, demand.hardware.workerBandwidth)
+        let server = demand.server
+        let bandwidth = demand.hardware.workerBandwidth
         guard method == .keyByKey else {
             // The source's child, the network and the target work side by side. The target runs a command per key.
             let sending = bytesPerSlot / min(server.snapshotRate, bandwidth)

@@ -37,7 +37,8 @@ package struct RolloutEffects: Sendable {
         cost.clients = waits
         exposure = exposedSeconds
         lostShards = Int(outcome[.shardsEmptied])
-        (emptiedReplicas, unownedSlots) = (control.emptiedReplicas, control.unownedSlots)
+        emptiedReplicas = control.emptiedReplicas
+        unownedSlots = control.unownedSlots
         staysDown = outcome.unservedAtHorizon
     }
 
@@ -54,6 +55,7 @@ package struct RolloutEffects: Sendable {
         cost.clients = waits.isEmpty ? nil : RolloutClients.longest(of: waits)
         (exposure, reshardingSeconds) = (median(\.exposure).rounded(), median(\.reshardingSeconds))
         (lostShards, emptiedReplicas) = (worst(\.lostShards), worst(\.emptiedReplicas))
-        (unownedSlots, staysDown) = (worst(\.unownedSlots), runs.contains(where: \.staysDown))
+        unownedSlots = worst(\.unownedSlots)
+        staysDown = runs.contains(where: \.staysDown)
     }
 }

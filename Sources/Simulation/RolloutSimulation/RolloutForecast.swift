@@ -50,7 +50,8 @@ package struct RolloutForecast: Sendable {
 
     /// - Parameter simulation: of `model` and `RemoteControl.scenario`.
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
-        let (driver, names) = (SimulatedDriver(plan, in: simulation, run: run), plan.servers.map(\.name))
+        let driver = SimulatedDriver(plan, in: simulation, run: run)
+        let names = plan.servers.map(\.name)
         // The moves of single slots are not simulated, so neither are the clients in a resharding.
         let clients = plan.movesSlots ? nil : RolloutClients(watching: driver.control, run: run, named: namedClients)
         let progress = RolloutProgress(plan, on: driver.observe(names))
@@ -60,7 +61,8 @@ package struct RolloutForecast: Sendable {
         let failure: String? = if case .stopped(let reason) = runner.run() { reason } else { nil }
         let end = driver.snapshot(of: names)
         var effects = RolloutEffects(of: driver.control, failure: failure, clients: clients)
-        (effects.reshardingSeconds, effects.shards) = (driver.reshardingSeconds, end.serversByShard)
+        effects.reshardingSeconds = driver.reshardingSeconds
+        effects.shards = end.serversByShard
         for server in end.servers { effects.workers[server.name] = server.pod?.worker }
         return effects
     }

@@ -46,7 +46,9 @@ package final class SimulatedDriver: RolloutDriver {
     package init(_ plan: RolloutPlan, in simulation: ClusterSimulation, run: Int) {
         let model = simulation.model
         let numbers = Dictionary((0..<model.shape.nodes).map { (model.name(ofProcess: $0), $0) }) { $1 }
-        (self.plan, self.numbers, sets) = (plan, numbers, model.kubernetes?.roster.sets ?? [])
+        self.plan = plan
+        self.numbers = numbers
+        sets = model.kubernetes?.roster.sets ?? []
         nodes = model.kubernetes?.objects.nodes ?? []
         control = RemoteControl(
             simulation, run: run, absent: plan.servers.filter(\.isNew).compactMap { numbers[$0.name] })
@@ -112,9 +114,12 @@ package final class SimulatedDriver: RolloutDriver {
     private func pod(_ p: Int) -> ObservedCluster.Pod? {
         guard let state = control.pod(p) else { return nil }
         var pod = ObservedCluster.Pod(worker: state.worker)
-        (pod.isRunning, pod.isReady) = (state.isRunning, state.isReady)
-        (pod.isTerminating, pod.isOutdated) = (state.isTerminating, state.isOutdated || unpinnedPods.contains(p))
-        (pod.memoryLimit, pod.canResize) = ((memoryLimits[p], memoryLimits[p]), true)
+        pod.isRunning = state.isRunning
+        pod.isReady = state.isReady
+        pod.isTerminating = state.isTerminating
+        pod.isOutdated = state.isOutdated || unpinnedPods.contains(p)
+        pod.memoryLimit = (memoryLimits[p], memoryLimits[p])
+        pod.canResize = true
         if plan.claims != nil, !expandedPods.contains(p), plan.steps.contains(.expandClaims) { pod.claims = .tooSmall }
         return pod
     }
@@ -125,14 +130,17 @@ package final class SimulatedDriver: RolloutDriver {
             throw CallFailure(isPending ? "its pod finds no worker or no volume" : "it is not running")
         }
         if running[p]?.generation != server.generation {
-            let (lost, settings) = (running[p]?.settings, hasChangedObjects ? newSettings : oldSettings)
+            let lost = running[p]?.settings
+            let settings = hasChangedObjects ? newSettings : oldSettings
             running[p] = (server.generation, settings)
             if lost != nil, lost != settings { passSettings(to: p) }
             knownIDs[server.line.id] = p
         }
         var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
         control.forEachPeer(of: p) { status.peers.append(.init(id: $0, master: $1, isReachable: $2)) }
-        (status.isClusterOK, status.isInSync, status.offset) = (server.isClusterOK, server.isInSync, server.offset)
+        status.isClusterOK = server.isClusterOK
+        status.isInSync = server.isInSync
+        status.offset = server.offset
         status.followsOldAddress = server.followsOldAddress && !server.isInSync
         status.hasOldOwnAddress = server.hasOldOwnAddress
         status.settings = running[p]?.settings ?? [:]

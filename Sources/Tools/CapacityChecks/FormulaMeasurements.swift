@@ -193,7 +193,9 @@ package struct FormulaMeasurements: Sendable {
         let connection = try await server.connect()
         let start = ContinuousClock.now
         let end = start + .seconds(seconds)
-        var (begun, isUnderWay, written) = (0, false, 0)
+        var begun = 0
+        var isUnderWay = false
+        var written = 0
         var next = 1 / Double(writes)
         while ContinuousClock.now < end {
             while next <= (ContinuousClock.now - start) / .seconds(1) {

@@ -37,7 +37,8 @@ struct ModelBenchmark {
 
     /// Simulates as many runs as fit into the CPU time, from index 0 on.
     private func round(_ seconds: Double) -> (count: Int, events: Int, simulated: Int64, used: Double) {
-        var (count, simulated) = (0, Int64(0))
+        var count = 0
+        var simulated = Int64(0)
         let before = simulation.eventsDispatched
         let start = threadCPUSeconds()
         var used = 0.0
@@ -82,7 +83,8 @@ struct ModelBenchmark {
     private static func median(_ values: [Double]) -> Double { values.isEmpty ? 0 : values.sorted()[values.count / 2] }
 
     private static func spread(_ values: [Double], _ decimals: Int) -> String {
-        let (low, high) = (values.min() ?? 0, values.max() ?? 0)
+        let low = values.min() ?? 0
+        let high = values.max() ?? 0
         return "\(fixed(median(values), decimals)) (\(fixed(low, decimals))-\(fixed(high, decimals)))"
     }
 }

@@ -21,7 +21,9 @@ struct OverviewBenchmark {
         let goal: Goal
 
         init(_ name: String, _ arguments: [String], _ goal: Goal) {
-            (self.name, self.arguments, self.goal) = (name, arguments, goal)
+            self.name = name
+            self.arguments = arguments
+            self.goal = goal
         }
     }
 

@@ -39,7 +39,8 @@ struct SpreadCluster {
 
     /// Neighbouring workers are in different zones, and each round of replicas is one zone further than its masters.
     private func worker(of pod: Int) -> Int {
-        let (shard, round) = (pod % masters, pod / masters)
+        let shard = pod % masters
+        let round = pod / masters
         return (shard + round * (masters < workers ? 4 : 1)) % workers
     }
 

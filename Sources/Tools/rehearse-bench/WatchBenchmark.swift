@@ -43,7 +43,8 @@ struct WatchBenchmark {
         let forecast = hasForecast() ? "after \(Int(wallSeconds() - start)) s" : "none"
         print("  first forecast: \(forecast) " + targets.judge("watch, forecast", hasForecast(), "15 minutes"))
         Thread.sleep(forTimeInterval: max(0, start + Self.warmUp - wallSeconds()))
-        let (before, since) = (try Self.cpuSeconds(of: watch), wallSeconds())
+        let before = try Self.cpuSeconds(of: watch)
+        let since = wallSeconds()
         Thread.sleep(forTimeInterval: Self.measured)
         let percent = 100 * (try Self.cpuSeconds(of: watch) - before) / (wallSeconds() - since)
         let megabytes = try Self.peakMegabytes(of: watch)

@@ -23,7 +23,8 @@ struct WorkerScaling {
     }
 
     private func spent(_ work: () -> Void) -> (wall: Double, cpu: Double) {
-        let (wall, cpu) = (wallSeconds(), processCPUSeconds())
+        let wall = wallSeconds()
+        let cpu = processCPUSeconds()
         work()
         return (wallSeconds() - wall, processCPUSeconds() - cpu)
     }

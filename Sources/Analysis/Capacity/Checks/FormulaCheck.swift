@@ -182,7 +182,9 @@ package struct MeasuredCase: Sendable {
     package let server: MeasuredVersion
 
     package init(_ measurement: Measurement, _ value: Double, on server: MeasuredVersion) {
-        (self.measurement, self.value, self.server) = (measurement, value, server)
+        self.measurement = measurement
+        self.value = value
+        self.server = server
     }
 
     package var check: FormulaCheck { measurement.check(measured: value, on: server) }

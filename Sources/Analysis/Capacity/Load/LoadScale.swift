@@ -21,10 +21,12 @@ struct LoadScale {
     /// - Parameter guess: where to begin; nil searches the whole scale.
     func last(near guess: Int?, isMet: (Double) -> Bool) -> Int? {
         // Invariant: `low` is met and `high` is not. This is assumed for steps beyond the ends of the scale.
-        var (low, high) = (-1, Self.steps + 1)
+        var low = -1
+        var high = Self.steps + 1
         if let guess {
             // Move away from `guess` in doubling strides until the result changes.
-            var (step, width) = (guess, 1)
+            var step = guess
+            var width = 1
             let goesUp = isMet(load(guess))
             while low < step, step < high {
                 if step != guess, isMet(load(step)) != goesUp {

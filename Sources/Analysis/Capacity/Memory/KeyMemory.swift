@@ -53,7 +53,8 @@ struct KeyMemory {
         // A name needs its leaf, the digits before it, and its branch. A node shared by several names, which splits on
         // ten digits, is itself a branch.
         let name = allocator.usable(4) + allocator.usable(16) + 9
-        var (common, nodes) = (0.0, 1.0)
+        var common = 0.0
+        var nodes = 1.0
         while mean / nodes > 0.01 {
             let each = mean / nodes
             common += nodes * (1 - (1 + each) * Glibc.exp(-each))

@@ -66,10 +66,18 @@ package struct StorageLayout: Sendable, Equatable {
     package init(_ version: ServerVersion) {
         func since(_ major: Int, _ minor: Int) -> Bool { (version.major, version.minor) >= (major, minor) }
         if !since(7, 0) {
-            (entry, hasSlotTree, dictionary, hashDictionary) = (24, true, 96, 96)
-            (frame, quicklistNode, empty) = (11, 32, 1_468_600)
+            entry = 24
+            hasSlotTree = true
+            dictionary = 96
+            hashDictionary = 96
+            frame = 11
+            quicklistNode = 32
+            empty = 1_468_600
         }
-        if since(7, 2) { (packsAll, sets) = (true, .keys) }
+        if since(7, 2) {
+            packsAll = true
+            sets = .keys
+        }
         if since(7, 4) { empty = 2_300_000 }
         switch version.product {
         case .redis: followRedis(since)
@@ -78,30 +86,56 @@ package struct StorageLayout: Sendable, Equatable {
     }
 
     private mutating func followRedis(_ since: (Int, Int) -> Bool) {
-        if since(7, 4) { (entry, slot) = (24, Slot(keys: 56 + 8, expiries: 56 + 8)) }
+        if since(7, 4) {
+            entry = 24
+            slot = Slot(keys: 56 + 8, expiries: 56 + 8)
+        }
         if since(8, 0) { slot?.keys += Self.keySizes }
-        if since(8, 2) { (names, keyspace) = (.inObject(room: 64, overPointer: false), .keys) }
+        if since(8, 2) {
+            names = .inObject(room: 64, overPointer: false)
+            keyspace = .keys
+        }
         if since(8, 4) {
             // Per-slot memory, CPU and network statistics, and a memory counter in each value.
             slot?.keys += 4 * 8
-            (hashDictionary, dictionary, quicklist) = (64, 64, 48)
+            hashDictionary = 64
+            dictionary = 64
+            quicklist = 48
         }
-        if since(8, 6) { (hashes, sortedSets, embedsValues, elementHeaderBytes) = (.keys, .keys, true, 0) }
+        if since(8, 6) {
+            hashes = .keys
+            sortedSets = .keys
+            embedsValues = true
+            elementHeaderBytes = 0
+        }
         if since(8, 8) { slot?.keys -= Self.keySizes }
     }
 
     private mutating func followValkey(_ since: (Int, Int) -> Bool) {
         // An entry holds a value pointer, a next pointer and the length of the name's header.
-        if since(8, 0) { (names, entry, slot) = (.inEntry, 8 + 8 + 1, Slot(keys: 56 + 8, expiries: 56 + 8)) }
+        if since(8, 0) {
+            names = .inEntry
+            entry = 8 + 8 + 1
+            slot = Slot(keys: 56 + 8, expiries: 56 + 8)
+        }
         if since(8, 1) {
-            (names, embedsValues) = (.inObject(room: 64, overPointer: false), true)
-            (keyspace, hashes, sets, sortedSets) = (.buckets, .buckets, .buckets, .buckets)
-            (dictionary, hashDictionary, slot) = (72, 72, Slot(keys: 72 + 16, expiries: 72 + 16))
+            names = .inObject(room: 64, overPointer: false)
+            embedsValues = true
+            keyspace = .buckets
+            hashes = .buckets
+            sets = .buckets
+            sortedSets = .buckets
+            dictionary = 72
+            hashDictionary = 72
+            slot = Slot(keys: 72 + 16, expiries: 72 + 16)
         }
         if since(9, 0) { hashDictionary = 80 }
         if since(9, 1) {
-            (names, elementHeaderBytes) = (.inObject(room: 128, overPointer: true), 1)
-            (dictionary, hashDictionary, slot) = (80, 88, Slot(keys: 80 + 16, expiries: 80 + 16))
+            names = .inObject(room: 128, overPointer: true)
+            elementHeaderBytes = 1
+            dictionary = 80
+            hashDictionary = 88
+            slot = Slot(keys: 80 + 16, expiries: 80 + 16)
         }
     }
 }

@@ -9,7 +9,8 @@ package struct TableMemory: Sendable {
 
     /// - Parameter entry: bytes of a dictionary entry, if each element has one; nil if it is counted elsewhere.
     package init(_ kind: StorageLayout.Table, _ allocator: Allocator, entry: Double? = 24) {
-        (self.kind, self.allocator) = (kind, allocator)
+        self.kind = kind
+        self.allocator = allocator
         self.entry = entry.map(allocator.usable) ?? 0
     }
 
@@ -44,7 +45,8 @@ package struct TableMemory: Sendable {
     private static func overflowBuckets(_ count: Double, _ buckets: Double) -> Double {
         guard buckets > 1 else { return 0 }
         var share = pow(1 - 1 / buckets, count)
-        var (sum, elements) = (0.0, 0.0)
+        var sum = 0.0
+        var elements = 0.0
         while elements < min(count, 60) {
             share *= (count - elements) / (elements + 1) / (buckets - 1)
             elements += 1
@@ -61,7 +63,10 @@ package struct TableMemory: Sendable {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
         guard mean.isFinite else { return .infinity }
-        var (sum, buckets, smaller, below) = (0.0, minBuckets, 0.0, exp(-mean))
+        var sum = 0.0
+        var buckets = minBuckets
+        var smaller = 0.0
+        var below = exp(-mean)
         while true {
             let capacity = buckets * perBucket
             let upTo = Self.share(upTo: capacity, mean: mean)
@@ -72,7 +77,9 @@ package struct TableMemory: Sendable {
                 sum += (upTo - below) * bytes(of: count / (upTo - below), buckets: buckets)
             }
             if upTo > 1 - 1e-9 { return sum * slots }
-            (buckets, smaller, below) = (buckets * 2, capacity, upTo)
+            buckets = buckets * 2
+            smaller = capacity
+            below = upTo
         }
     }
 
@@ -81,7 +88,9 @@ package struct TableMemory: Sendable {
         guard count >= 0 else { return 0 }
         // Above this mean the normal approximation is accurate enough.
         if mean > 60 { return 0.5 * erfc((mean - count - 0.5) / (2 * mean).squareRoot()) }
-        var (term, sum, number) = (exp(-mean), 0.0, 0.0)
+        var term = exp(-mean)
+        var sum = 0.0
+        var number = 0.0
         while number <= count, number <= mean + 80 {
             sum += term
             number += 1

@@ -11,7 +11,9 @@ package struct ValueMemory: Sendable {
     package let directives: SizingDirectives
 
     package init(allocator: Allocator, layout: StorageLayout, directives: SizingDirectives = SizingDirectives()) {
-        (self.allocator, self.layout, self.directives) = (allocator, layout, directives)
+        self.allocator = allocator
+        self.layout = layout
+        self.directives = directives
     }
 
     /// Bytes of a key with a non-string value, excluding the value.
@@ -81,7 +83,8 @@ package struct ValueMemory: Sendable {
     private func sortedSet(_ value: Demand.ValueClass) -> Double {
         // The skip list (server.h): its head has 32 levels, and a node has 4/3 levels of 16 bytes on average.
         let fixed = layout.elementHeaderBytes == nil ? 24.0 : 16.0
-        var (element, share) = (0.0, 0.75)
+        var element = 0.0
+        var share = 0.75
         for level in 1...8 {
             let node = fixed + 16 * Double(level)
             element +=

@@ -24,7 +24,9 @@ package struct CacheForecast: Sendable {
         guard let peak = model.uses(full).map(\.largest).max(by: { $0.resident < $1.resident }),
             master.lastingKeys < capacity
         else { return nil }
-        (keysWhenFull, isFull, peakWhenFull) = (capacity, master.wantedKeys >= capacity, peak)
+        keysWhenFull = capacity
+        isFull = master.wantedKeys >= capacity
+        peakWhenFull = peak
         violationWhenFull = (model.limits(full, .server) + model.limits(full, .storage)).worstViolation
 
         let expiring = amounts.wantedKeys - amounts.keys.value * (1 - amounts.expiring)

@@ -193,7 +193,8 @@ package struct CapacityModel: Sendable {
         keys: Double, kind: ServerKind, reads: Double, writes: Double, stream: Double, connections: Double,
         childSeconds: Double, files: FileUse
     ) -> ServerMemory {
-        let (hasReplicas, slots) = (model.shape.isReplicated, kind.shard.slots * Double(SlotLayout.slotCount))
+        let hasReplicas = model.shape.isReplicated
+        let slots = kind.shard.slots * Double(SlotLayout.slotCount)
         let resync = FullResync(
             snapshot: files.snapshot, stream: stream,
             freeing: keys * nanosecondsToFreeKey / 1e9 / min(1, max(site.coreShare, 0.001)),

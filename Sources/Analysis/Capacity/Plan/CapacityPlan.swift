@@ -91,7 +91,8 @@ extension CapacityModel {
         let used = usedWorkers(uses).map { site.workers[$0] }
         var unknown: [CapacityPlan.Unknown] = []
         // A pod always gets what it requested, whatever the size of the worker.
-        let (memory, cores) = (uses.largest(\.largest.resident), uses.largest(\.thread))
+        let memory = uses.largest(\.largest.resident)
+        let cores = uses.largest(\.thread)
         if used.contains(where: { $0.memoryBytes == nil }), memory > site.memoryRequest ?? 0 {
             unknown.append(.memory)
         }

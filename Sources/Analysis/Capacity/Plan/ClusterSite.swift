@@ -62,8 +62,12 @@ package struct ClusterSite: Sendable {
                     name: name, memoryBytes: host?.memoryBytes, cores: host?.cores, requestedByOthers: 0,
                     diskBytes: host?.diskBytes)
             }
-            (isBare, keepsFilesInMemory) = (true, false)
-            (memoryRequest, memoryLimit, coreRequest, coreLimit) = (nil, nil, nil, nil)
+            isBare = true
+            keepsFilesInMemory = false
+            memoryRequest = nil
+            memoryLimit = nil
+            coreRequest = nil
+            coreLimit = nil
             coreShare = 1
             onNFS = deployment.storage == .nfs
             servers = (0..<shape.nodes).map { index in
@@ -84,7 +88,8 @@ package struct ClusterSite: Sendable {
             coreLimit = deployment.coreLimit
             coreShare = deployment.cores(besideBusy: model.environment.process.busyNeighbours)
             onNFS = deployment.dataOnNFS
-            (isBare, keepsFilesInMemory) = (false, deployment.files.contains { $0.dataset == .memory })
+            isBare = false
+            keepsFilesInMemory = deployment.files.contains { $0.dataset == .memory }
             var moves = PodMoves(deployment, placement: placement, nodes: nodes)
             servers = (0..<shape.nodes).map { index in
                 let worker = placement.indices.contains(index) ? nodes.firstIndex { $0.name == placement[index] } : nil

@@ -19,7 +19,9 @@ package struct MoreShards: Sendable {
             let smaller = ServerSizes(model, for: count.amounts.scaled(by: 1 / Double(multiple))).memoryLimit
             let saving = 1 - Double(multiple) * smaller / limit
             guard saving >= Self.minSaving else { continue }
-            (shards, memoryLimit, self.saving) = (multiple * count.needed, smaller, saving)
+            shards = multiple * count.needed
+            memoryLimit = smaller
+            self.saving = saving
             return
         }
         return nil

@@ -43,7 +43,8 @@ package struct UsageTrend: Sendable {
     private static func reading(
         of model: CapacityModel, at amounts: Demand
     ) -> [Sizing.Resource: (use: Double, limit: Double?)] {
-        let (uses, limits) = (model.uses(amounts), model.limits(amounts))
+        let uses = model.uses(amounts)
+        let limits = model.limits(amounts)
         func tightest(_ names: String...) -> (use: Double, limit: Double?)? {
             limits.filter { names.contains($0.name) }.max { $0.ratio < $1.ratio }.map { ($0.use, $0.capacity) }
         }
@@ -71,7 +72,8 @@ package struct LossLoad: Sendable {
 
     /// The worker and the zone whose loss leaves another worker fullest.
     package static func worst(of model: CapacityModel, sizing: Sizing) -> [LossLoad] {
-        let (site, uses) = (model.site, model.uses(sizing.demand))
+        let site = model.site
+        let uses = model.uses(sizing.demand)
         let used = model.usedWorkers(uses)
         let workers = used.map { (name: site.workers[$0].name, lost: Set([$0])) }
         let zones = model.model.zones.map { zone in
@@ -87,7 +89,8 @@ package struct LossLoad: Sendable {
         _ kind: Kind, _ name: String, without lost: Set<Int>, _ model: CapacityModel, _ amounts: Demand,
         _ uses: [ServerUse]
     ) {
-        (self.kind, self.name) = (kind, name)
+        self.kind = kind
+        self.name = name
         let loads = model.situations(amounts, uses, without: lost)
         workers = loads.indices.filter { !lost.contains($0) && loads[$0].podsWithAll > 0 }.map {
             (model.site.workers[$0], loads[$0])

@@ -17,6 +17,7 @@ package struct Overload: Sendable, Equatable {
             ? CapacityModel(model)?.limits(workload.demand)
             : WorkloadModel(model).flatMap { $0.fullest.map($0.limitsOfAssumedDataset) }
         guard let worst = limits?.worstViolation else { return nil }
-        (limit, isAssumed) = (worst, !workload.isSizeKnown)
+        limit = worst
+        isAssumed = !workload.isSizeKnown
     }
 }

@@ -48,12 +48,15 @@ package struct ServerSizes: Sendable, Equatable {
             let backlog = Self.rounded(uses.largest(\.memory.streamPerSecond) * backlogSeconds)
             // A server ignores a buffer limit below its backlog.
             let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * slowdown))
-            (self.backlog, replicaBuffer) = (backlog, buffer)
+            self.backlog = backlog
+            replicaBuffer = buffer
             configured = model.withAtLeast(backlog: backlog, replicaBuffer: buffer)
         } else {
-            (backlog, replicaBuffer) = (nil, nil)
+            backlog = nil
+            replicaBuffer = nil
         }
-        let (uses, full) = (configured.uses(amounts), configured.uses(padded))
+        let uses = configured.uses(amounts)
+        let full = configured.uses(padded)
         let used = full.largest(\.memory.used)
         let roomy = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
         // A cache would fill a larger one too.

@@ -22,7 +22,8 @@ struct ShardCount {
         limitNames = (model.site.coreShare >= 1 ? ["cpu.thread"] : []) + (isQueueing ? ["expectation.latency"] : [])
         // Servers may stay as large as the user has already made them.
         let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
-        var (shards, amounts) = (today, demand)
+        var shards = today
+        var amounts = demand
         if thread > 1 || isQueueing || uses.largest(\.largest.resident) > largest {
             // A server's base needs don't shrink with its share, so one step may not be enough.
             while case let excess = max(
@@ -35,6 +36,7 @@ struct ShardCount {
                 uses = model.uses(amounts)
             }
         }
-        (needed, self.amounts) = (shards, amounts)
+        needed = shards
+        self.amounts = amounts
     }
 }

@@ -19,14 +19,18 @@ extension ShardFractions {
         let isMeasured = ranks.compactMap(\.self).sorted() == Array(demand.shards.indices)
         func fractions(_ amount: (Demand.Shard) -> Double, orBusiestBy factor: Double) -> [Double] {
             let amounts = demand.shards.map(amount)
-            let (sum, largest) = (amounts.reduce(0, +), amounts.max() ?? 0)
+            let sum = amounts.reduce(0, +)
+            let largest = amounts.max() ?? 0
             guard sum > 0 else { return scalingBusiest(of: slots, by: factor) }
             guard isMeasured else { return scalingBusiest(of: slots, by: largest / sum * Double(amounts.count)) }
             return ranks.map { rank in rank.map { amounts[$0] / sum } ?? 0 }
         }
-        let (size, load) = (demand.hottestShard, demand.hottestLoad ?? demand.hottestShard)
-        let (memory, snapshot) = (fractions(\.memory, orBusiestBy: size), fractions(\.snapshot, orBusiestBy: size))
-        let (writes, reads) = (fractions(\.writes, orBusiestBy: load), fractions(\.reads, orBusiestBy: load))
+        let size = demand.hottestShard
+        let load = demand.hottestLoad ?? demand.hottestShard
+        let memory = fractions(\.memory, orBusiestBy: size)
+        let snapshot = fractions(\.snapshot, orBusiestBy: size)
+        let writes = fractions(\.writes, orBusiestBy: load)
+        let reads = fractions(\.reads, orBusiestBy: load)
         return slots.indices.map {
             ShardFractions(
                 slots: slots[$0], memory: memory[$0], snapshot: snapshot[$0], writes: writes[$0], reads: reads[$0])

@@ -15,7 +15,10 @@ struct SizeTable {
 
     /// - Parameter limits: the earliest first.
     init(_ model: CapacityModel, shards: ShardCount, limits: [LimitForecast], months: Double) {
-        (self.model, self.shards, self.limits, self.months) = (model, shards, limits, months)
+        self.model = model
+        self.shards = shards
+        self.limits = limits
+        self.months = months
         let advised = ServerSizes(model, for: shards.amounts)
         // A longer backlog is only advice, so it is no reason to buy memory for a cluster that fits.
         let withBacklog = model.withAtLeast(backlog: advised.backlog ?? 0, replicaBuffer: 0)
@@ -40,7 +43,8 @@ struct SizeTable {
     ) {
         let needed = today.map { use <= $0 ? min($0, wanted) : wanted } ?? wanted
         let own = limits.filter { names.contains($0.limit.name) }
-        let (fills, isShort) = (own.contains { $0.isReached(within: months) }, needed > today ?? .infinity)
+        let fills = own.contains { $0.isReached(within: months) }
+        let isShort = needed > today ?? .infinity
         let cause: Sizing.Cause? =
             switch (fills, isShort) {
             case (true, false): .moreShards
@@ -58,7 +62,8 @@ struct SizeTable {
     // MARK: Each server
 
     mutating func addServerSizes() {
-        let (site, directives) = (model.site, model.directives)
+        let site = model.site
+        let directives = model.directives
         let peak = uses.largest(\.largest.resident)
         // Kubernetes refuses a limit below the request, and no patch lowers the request.
         let allowed = max(wanted.memoryLimit, site.memoryRequest ?? 0)
@@ -91,7 +96,8 @@ struct SizeTable {
             return
         }
         // A long resync may exceed the soft limit although it stays below the hard one.
-        let (hard, soft) = (model.directives.replicaBufferHard, model.directives.replicaBufferSoft)
+        let hard = model.directives.replicaBufferHard
+        let soft = model.directives.replicaBufferSoft
         let isSoft = hard == 0 || limit.ratio > 1 && limit.use <= hard
         let today = isSoft ? soft : hard
         add(
@@ -100,7 +106,8 @@ struct SizeTable {
     }
 
     private mutating func addProcessorSizes() {
-        let (site, thread) = (model.site, uses.largest(\.thread))
+        let site = model.site
+        let thread = uses.largest(\.thread)
         let roomy = (thread / SizeBounds.thread * 10).rounded(.up) / 10
         let limit = site.coreLimit.map { thread <= $0 ? $0 : roomy }
         add(.cpuRequest, today: site.coreRequest, use: thread, wanted: min(wanted.cores, limit ?? .infinity))
@@ -119,11 +126,13 @@ struct SizeTable {
 
     /// Workers grow with their servers, and new shards get new workers. Returns the most servers on one worker.
     mutating func addWorkerSizes() -> Int {
-        let (site, today) = (model.site, max(1, model.usedWorkers(uses).count))
+        let site = model.site
+        let today = max(1, model.usedWorkers(uses).count)
         let memory = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
         let cores = needed(.cpuRequest) ?? 0
         let proportional = (today * shards.needed + shards.today - 1) / shards.today
-        var (workers, crowd) = (proportional, resized.maxServersPerWorker(shards.amounts))
+        var workers = proportional
+        var crowd = resized.maxServersPerWorker(shards.amounts)
         let largest = max(
             Double(SizeBounds.workerGibibytes) * 0x1p30, site.workers.compactMap(\.memoryBytes).max() ?? 0)
         while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Double(SizeBounds.workerCores) {

@@ -82,8 +82,12 @@ package struct Sizing: Sendable {
         let needsLimit = table.sizes.contains { $0.resource == .memoryLimit && ($0.isShort || $0.today == nil) }
         moreShards = needsLimit ? MoreShards(model, than: shards, each: table.wanted.memoryLimit) : nil
         serversPerWorker = table.addWorkerSizes()
-        (self.months, self.demand, self.reached) = (months, demand, reached)
-        (sizes, servers, peak) = (table.sizes, table.servers, table.wanted.peak)
+        self.months = months
+        self.demand = demand
+        self.reached = reached
+        sizes = table.sizes
+        servers = table.servers
+        peak = table.wanted.peak
     }
 }
 

@@ -9,7 +9,8 @@ package struct WorkloadModel: Sendable {
     /// Nil if the model has no workload.
     package init?(_ model: SystemModel) {
         guard let workload = model.workload, let capacity = CapacityModel(model, placesPods: false) else { return nil }
-        (self.workload, self.capacity) = (workload, capacity)
+        self.workload = workload
+        self.capacity = capacity
     }
 
     private var directives: SizingDirectives { workload.directives }
@@ -86,7 +87,9 @@ package struct WorkloadModel: Sendable {
     }
 
     private func shardLoad(of master: ServerUse, limits: ShardLoad.StreamLimits, in model: SystemModel) -> ShardLoad {
-        let (memory, resync, hardware) = (master.memory, master.memory.resync, workload.demand.hardware)
+        let memory = master.memory
+        let resync = master.memory.resync
+        let hardware = workload.demand.hardware
         var load = ShardLoad()
         if model.environment.load > 0 { load.bytesPerWrite = max(1, memory.streamPerSecond / model.environment.load) }
         load.snapshotBytes = master.files.snapshot

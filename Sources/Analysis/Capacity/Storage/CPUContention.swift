@@ -175,7 +175,9 @@ package struct ProcessorRise: Sendable {
             guard raised.hasRoom else { return }
             let share = raised.cores(besideBusy: busy)
             guard share > cores else { continue }
-            (request, deployment, cores) = ((now, milli), raised, share)
+            request = (now, milli)
+            deployment = raised
+            cores = share
             if share >= 1 { return }
         }
     }

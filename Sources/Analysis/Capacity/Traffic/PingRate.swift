@@ -87,7 +87,8 @@ struct PingRate: ~Copyable {
     }
 
     private mutating func gossip(from sender: Int, to receiver: Int) {
-        let (source, target) = (pongs + sender * nodes, pongs + receiver * nodes)
+        let source = pongs + sender * nodes
+        let target = pongs + receiver * nodes
         for _ in 0..<gossipEntries {
             let subject = rng.below(nodes)
             let heard = source[subject].rounded(.down)

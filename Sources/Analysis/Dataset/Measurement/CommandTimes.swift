@@ -27,7 +27,9 @@ struct CommandTimes {
                 $0.slowCommands = commands
             }
         }
-        var (calls, quickSeconds, otherSeconds) = (0.0, 0.0, 0.0)
+        var calls = 0.0
+        var quickSeconds = 0.0
+        var otherSeconds = 0.0
         for (master, commands) in zip(masters, slow) {
             let names = Set(commands.map { $0.name.lowercased() })
             let quick = master.calls(of: Self.withKeys.subtracting(names)).microseconds / 1e6

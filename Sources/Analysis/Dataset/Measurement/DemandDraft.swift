@@ -11,7 +11,8 @@ struct DemandDraft {
     init(_ base: Demand, source: String) {
         demand = base
         // These belong to an earlier measurement, and a new one sets them only if they apply.
-        (demand.shards, demand.unexplained) = ([], 0)
+        demand.shards = []
+        demand.unexplained = 0
         self.source = source
     }
 

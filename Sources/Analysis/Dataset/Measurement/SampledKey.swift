@@ -13,6 +13,9 @@ package struct SampledKey: Sendable, Equatable {
     package var saved: Double?
 
     package init(nameLength: Double, type: String, bytes: Double, length: Double? = nil) {
-        (self.nameLength, self.type, self.bytes, self.length) = (nameLength, type, bytes, length)
+        self.nameLength = nameLength
+        self.type = type
+        self.bytes = bytes
+        self.length = length
     }
 }

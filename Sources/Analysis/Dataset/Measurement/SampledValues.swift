@@ -37,17 +37,21 @@ struct SampledValues {
     /// - Parameter keys: at least one, all of the same type.
     private func value(of keys: [SampledKey], fraction: Double) -> Demand.ValueClass {
         var value = Demand.ValueClass()
-        (value.share, value.fieldSize) = (fraction, ByteSizes(constant: 1))
-        let (kind, counts) = (Demand.ValueClass.Kind(rawValue: keys[0].type), keys.compactMap(\.elements))
+        value.share = fraction
+        value.fieldSize = ByteSizes(constant: 1)
+        let kind = Demand.ValueClass.Kind(rawValue: keys[0].type)
+        let counts = keys.compactMap(\.elements)
         if kind == .string {
             value.size = sizes(keys.compactMap(\.length)) ?? value.size
         } else if let kind, counts.count == keys.count {
-            (value.kind, value.elements) = (kind, max(1, counts.mean { $0 }))
+            value.kind = kind
+            value.elements = max(1, counts.mean { $0 })
             value.size = sizes(keys.map { elements.size(in: $0, kind) }) ?? value.size
             if kind == .hash { value.fieldSize = value.size }
         } else {
             let bytes = max(1, keys.map(\.bytes).mean { $0 })
-            (value.kind, value.elements) = (.list, max(1, bytes / Self.block))
+            value.kind = .list
+            value.elements = max(1, bytes / Self.block)
             value.size = ByteSizes(constant: min(bytes, Self.block).rounded())
         }
         return value
@@ -82,7 +86,8 @@ struct SampledElements {
         value.kind = kind
         value.elements = max(1, key.elements ?? 1)
         let bytes = key.bytes - memory.name(key.nameLength)
-        var (least, most) = (0.0, max(1, bytes / value.elements))
+        var least = 0.0
+        var most = max(1, bytes / value.elements)
         // Search to a precision of 1 byte or 0.1 %.
         while most - least > max(1, most / 1000) {
             let middle = (least + most) / 2

@@ -22,7 +22,10 @@ package struct ServerSample: Sendable {
         let window = elapsed("server_time_usec").map { $0 / 1e6 } ?? seconds ?? elapsed("uptime_in_seconds") ?? 0
         // A restart resets the counters.
         self.seconds = window >= 0.5 && before["run_id"] == after["run_id"] ? window : 0
-        (self.before, self.after, self.isMaster, databases) = (before, after, isMaster, after.databases)
+        self.before = before
+        self.after = after
+        self.isMaster = isMaster
+        databases = after.databases
         let earlier = before.commands
         commands = (self.seconds > 0 ? after.commands : [:]).reduce(into: [:]) { commands, total in
             let start = earlier[total.key] ?? (0, 0)

@@ -31,13 +31,16 @@ struct ShardSize {
         let tables = 32 * keys + 48 * server.expiringCount
         let saved = scale * server.keys.reduce(0) { $0 + (values.snapshotBytes(of: $1) ?? $1.bytes) }
         guard memory >= Self.smallestMeasurable, sampled > 0 else {
-            (snapshot, unexplained) = (saved + expiries, 0)
+            snapshot = saved + expiries
+            unexplained = 0
             return
         }
         // A sample that has hit a big key overstates the shard, and one that has missed it understates it.
-        let (correction, missed) = (min(1, memory / sampled), max(0, memory - sampled - tables))
+        let correction = min(1, memory / sampled)
+        let missed = max(0, memory - sampled - tables)
         let opaque = scale * server.keys.reduce(0) { $0 + (SampledValues.isOpaque($1) ? $1.bytes : 0) }
-        (snapshot, unexplained) = (saved * correction + missed + expiries, opaque * correction + missed)
+        snapshot = saved * correction + missed + expiries
+        unexplained = opaque * correction + missed
     }
 
     private static func keyspaceBytes(_ info: InfoReply) -> Double {
@@ -54,7 +57,8 @@ struct ShardSize {
     /// The per-slot overhead, which does not grow with more keys. Each database has its own tables.
     private static func slotTables(_ server: ServerSample, _ shards: Int, _ layout: StorageLayout) -> Double {
         guard server.after["cluster_enabled"] == "1" else { return 0 }
-        let (tables, slots) = (SlotTables(layout, .bundled), Double(SlotLayout.slotCount) / Double(max(1, shards)))
+        let tables = SlotTables(layout, .bundled)
+        let slots = Double(SlotLayout.slotCount) / Double(max(1, shards))
         return server.databases.reduce(0) { $0 + tables.bytes(keys: $1.keys, expiring: $1.expires, slots: slots) }
     }
 }

@@ -43,6 +43,7 @@ struct ShardTraffic {
         let replicated = isMaster ? sent : info.amount("instantaneous_input_repl_kbps")
         let bytes = 1024 * (replicated ?? info.amount("instantaneous_input_kbps") ?? 0)
         guard bytes >= 1024 else { return }
-        (stream, writes) = (bytes, max(1, min(info.amount("instantaneous_ops_per_sec") ?? 0, bytes / Self.smallWrite)))
+        stream = bytes
+        writes = max(1, min(info.amount("instantaneous_ops_per_sec") ?? 0, bytes / Self.smallWrite))
     }
 }

@@ -24,11 +24,14 @@ package struct WorkloadMeasurement {
     ///   - source: the source to record for each number.
     package init(_ servers: [ServerSample], shardCount: Int? = nil, version: ServerVersion, source: String) {
         let masters = servers.filter(\.isMaster).sorted { $0.firstSlot ?? 0 < $1.firstSlot ?? 0 }
-        let (count, values) = (shardCount ?? masters.count, SampledValues(version))
+        let count = shardCount ?? masters.count
+        let values = SampledValues(version)
         shards = masters.count >= count ? masters : servers
-        (self.servers, self.shardCount, self.version, self.source, self.values) = (
-            servers, count, version, source, values
-        )
+        self.servers = servers
+        self.shardCount = count
+        self.version = version
+        self.source = source
+        self.values = values
         sizes = shards.map { ShardSize($0, among: count, values: values) }
         traffic = Self.traffic(of: shards, replicas: servers.filter { !$0.isMaster })
     }
@@ -91,7 +94,8 @@ package struct WorkloadMeasurement {
 
     /// A rate of new keys from a few seconds would predict too much growth, so it is kept only for a full cache.
     private func readLifetimes(_ draft: inout DemandDraft) {
-        let (newKeys, expiring) = (total(shards.map(\.newKeys)), total(shards.map(\.expiringCount)))
+        let newKeys = total(shards.map(\.newKeys))
+        let expiring = total(shards.map(\.expiringCount))
         let isEvicting = newKeys > 0 && shards.contains { $0.rate("evicted_keys") ?? 0 > 0 }
         if isEvicting { draft.setMeasured("newKeys", \.newKeys.value, newKeys) }
         let timed = shards.flatMap(\.databases).filter { $0.expires > 0 && $0.secondsLeft > 0 }
@@ -115,16 +119,16 @@ package struct WorkloadMeasurement {
                 "values", text: "strings of \(size.text)", source: "guess: from the memory per key"
             ) { $0.values[0].size = size }
         }
-        let (sampled, classes) = ("live: \(sample.count) random keys", values.classes(of: sample))
+        let sampled = "live: \(sample.count) random keys"
+        let classes = values.classes(of: sample)
         draft.setMeasured("keySize", text: names.text, source: sampled) { $0.keySize = names }
         let words = classes.map { "\($0.kind.rawValue) \(Int(($0.share * 100).rounded())) %: \($0.size.text)" }
         draft.setMeasured("values", text: words.joined(separator: ", "), source: sampled) { $0.values = classes }
     }
 
     private func readSpeeds(_ draft: inout DemandDraft) {
-        let (perKey, ratio) = (
-            SnapshotBytes.perKey(draft.demand), total(sizes.map(\.snapshot)) / total(sizes.map(\.memory))
-        )
+        let perKey = SnapshotBytes.perKey(draft.demand)
+        let ratio = total(sizes.map(\.snapshot)) / total(sizes.map(\.memory))
         let snapshots = servers.map { server in
             let size = ShardSize(server, among: shardCount, values: values)
             let estimate = isMemoryMeasurable ? size.memory * ratio : size.keys * perKey
@@ -136,7 +140,8 @@ package struct WorkloadMeasurement {
     // MARK: Traffic
 
     private func readTraffic(_ draft: inout DemandDraft) {
-        let (writes, stream) = (total(traffic.map(\.writes)), total(traffic.map(\.stream)))
+        let writes = total(traffic.map(\.writes))
+        let stream = total(traffic.map(\.stream))
         if writes > 0 || !isBrief { draft.setMeasured("writes", \.writes.value, writes) }
         if stream > 0, !draft.isSet("keySize", "values", "expiring") {
             draft.setMeasured("server.bytesPerWrite", \.server.bytesPerWrite, stream / writes)
@@ -173,7 +178,8 @@ package struct WorkloadMeasurement {
         let snapshot = isMemoryMeasurable ? relative(sizes.map(\.snapshot)) : memory
         // The offset of a master that never had a replica does not move.
         let hasStreams = traffic.contains { $0.stream > 0 }
-        let (writes, reads) = (relative(traffic.map(hasStreams ? \.stream : \.writes)), relative(traffic.map(\.reads)))
+        let writes = relative(traffic.map(hasStreams ? \.stream : \.writes))
+        let reads = relative(traffic.map(\.reads))
         draft.setMeasured("hottestShard", \.hottestShard, memory.reduce(1, max))
         guard !draft.isSet("hottestShard", "hottestLoad") else { return }
         draft.setMeasured("hottestLoad", \.hottestLoad, (writes + reads).reduce(1, max))

@@ -101,7 +101,8 @@ extension VersionPair {
             guard let index = old.workloads.firstIndex(where: { $0.name == workload.name }),
                 let before = old.workloads[index].server, let after = workload.server
             else { return nil }
-            let (oldImage, image) = (ImageContents(old.deployment.containers[index]), ImageContents(container))
+            let oldImage = ImageContents(old.deployment.containers[index])
+            let image = ImageContents(container)
             let object = new.owner(of: workload.name)
             let name = YAMLNode.shortened(container.image)
             let isCause: (FieldDifference) -> Bool = {

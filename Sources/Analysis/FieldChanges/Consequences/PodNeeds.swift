@@ -63,7 +63,8 @@ extension VersionPair {
             guard let key = reference.key, let node = side.all[reference.object]?.node else { return false }
             return ["data", "stringData", "binaryData"].allSatisfy { node[$0]?[key] == nil }
         }
-        let (before, after) = (provided(old), provided(new))
+        let before = provided(old)
+        let after = provided(new)
         var reported: Set<ObjectKey> = []
         return new.references.filter { !$0.isOptional }.compactMap { reference in
             let object = reference.object

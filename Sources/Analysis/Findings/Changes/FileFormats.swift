@@ -4,7 +4,8 @@ import SystemModel
 enum FileFormats {
     /// A problem if the new version can't read the data of the old one.
     static func unreadableFiles(from old: SystemModel, to new: SystemModel) -> [Finding] {
-        let (writer, reader) = (old.dataFormat, new.dataFormat)
+        let writer = old.dataFormat
+        let reader = new.dataFormat
         guard !reader.readsRDB(of: writer) else { return [] }
         let start =
             switch reader.start(after: writer) {

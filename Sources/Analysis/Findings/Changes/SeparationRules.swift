@@ -22,7 +22,8 @@ enum SeparationRules {
         let isSingle = own.roster.sets.count == 1 && others.roster.sets.count == 1
         return own.roster.sets.flatMap { set -> [Finding] in
             guard let twin = others.roster.sets.first(where: { isSingle || $0.name == set.name }) else { return [] }
-            let (have, had) = (strengths(of: set, in: own), strengths(of: twin, in: others))
+            let have = strengths(of: set, in: own)
+            let had = strengths(of: twin, in: others)
             return had.keys.sorted().filter { have[$0, default: .none] < had[$0, default: .none] }.map { key in
                 weakerSeparation(of: set, key: key, have[key, default: .none])
             }

@@ -4,7 +4,8 @@ import SystemModel
 extension SameKindDomains {
     /// Reported if a zone is more likely than a worker to hold a majority.
     var majorityInOneDomain: [Finding] {
-        let (masters, kind) = (odds.shape.masters, domains[0].kind)
+        let masters = odds.shape.masters
+        let kind = domains[0].kind
         let chance = odds.holdsMajority(name)
         guard masters > 1, chance > odds.holdsMajority({ $0 }) + 1e-9 else { return [] }
         if domains.count < 3 {

@@ -4,7 +4,8 @@ import SystemModel
 extension PossiblePlacements {
     /// Whether the loss of a single worker can leave less than a majority of the masters.
     var majorityOnOneWorker: [Finding] {
-        let (masters, workers) = (shape.masters, usableWorkers.count)
+        let masters = shape.masters
+        let workers = usableWorkers.count
         guard !(present?.holdsMajority ?? false), masters > 1, workers > 0 else { return [] }
         let largest = (masters + workers - 1) / workers
         if !Quorum(of: masters).isKept(losing: largest) {

@@ -12,7 +12,8 @@ extension PossiblePlacements {
             let reason = distribution.outcomes.lazy.compactMap { outcome -> String? in
                 if case .pending(let reason) = outcome.assignment[pod] { reason } else { nil }
             }.first
-            let (set, next) = (roster.set(of: pod), roster.seats[pod].ordinal + 1)
+            let set = roster.set(of: pod)
+            let next = roster.seats[pod].ordinal + 1
             let isOrdered = set.podManagementPolicy == .orderedReady && next < set.replicas
             let rest =
                 isOrdered

@@ -6,7 +6,8 @@ extension SameKindDomains {
     /// Reported if a zone is more likely than a worker to hold a whole shard.
     var shardInOneDomain: [Finding] {
         guard odds.shape.isReplicated else { return [] }
-        let (chance, kind) = (odds.sharesDomain(name), domains[0].kind)
+        let chance = odds.sharesDomain(name)
+        let kind = domains[0].kind
         guard chance > odds.sharesDomain({ $0 }) + 1e-9 else { return [] }
         let pair = odds.exampleOfShard(in: name).map { " (such as \(odds.shard($0)))" } ?? ""
         let sets = odds.roster.sets.count

@@ -36,7 +36,8 @@ extension PossiblePlacements {
 
     /// Why preferred anti-affinity can't keep the pods apart, if there are more pods than domains.
     private var overfullPreference: String? {
-        let (labels, sets) = (workers.map(\.labels), roster.sets)
+        let labels = workers.map(\.labels)
+        let sets = roster.sets
         for (set, term) in sets.flatMap({ set in set.template.spec.affinity.podAnti.preferred.map { (set, $0.term) } })
         {
             // The pods that the term keeps apart from the set's own.

@@ -17,7 +17,8 @@ extension ServerSet {
         let allowed = covering.reduce(0) {
             $0 + $1.budget.allowedDisruptions(healthy: $1.covered, expected: $1.covered)
         }
-        let (replicas, masters) = (model.shape.replicasPerMaster, Quorum(of: model.shape.masters).tolerated)
+        let replicas = model.shape.replicasPerMaster
+        let masters = Quorum(of: model.shape.masters).tolerated
         let safe = max(1, min(replicas, masters))
         guard allowed > safe else { return [] }
         let lost =

@@ -7,7 +7,8 @@ import SystemModel
 extension ConfiguredCluster {
     /// Compares the 99.9th percentile of one nodes.conf save with fsync against the node timeout.
     var slowStorage: [Finding] {
-        let (save, timeout) = (rareSave, Double(conf.nodeTimeout) * 1e6)
+        let save = rareSave
+        let timeout = Double(conf.nodeTimeout) * 1e6
         guard save > timeout / 2 else { return [] }
         let said =
             "a save of nodes.conf takes up to \(DurationText.text(ofNanoseconds: (save / 1e6).rounded() * 1e6)) "
@@ -33,7 +34,8 @@ extension ConfiguredCluster {
     /// On NFS it costs up to three round trips and a commit (measured on 7.0.15); the open, write, fsync and close are
     /// summed as if all were slow at once, which is on the safe side.
     private var rareSave: Double {
-        let (environment, rare) = (model.environment, 0.999)
+        let environment = model.environment
+        let rare = 0.999
         return isOnNFS
             ? 3 * environment.nfs.rtt.quantile(rare) + environment.nfs.commit.quantile(rare)
                 + 3 * environment.nfs.service.quantile(rare)

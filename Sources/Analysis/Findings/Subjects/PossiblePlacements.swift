@@ -27,7 +27,8 @@ struct PossiblePlacements {
     /// Exact if there are few random choices; else estimated from as many trials as keep `check` within a second or
     /// two. A trial's cost grows with the square of the pods and with the nodes.
     private static func distribution(of deployment: KubernetesDeployment) -> PlacementDistribution {
-        let (pods, nodes) = (max(deployment.roster.count, 1), max(deployment.objects.nodes.count, 1))
+        let pods = max(deployment.roster.count, 1)
+        let nodes = max(deployment.objects.nodes.count, 1)
         // Each scheduling decision looks at all running pods.
         let others = deployment.objects.pods.count
         if pods * nodes <= 60, others <= 200, let exact = deployment.placements(by: .exact(limit: 300)) { return exact }
@@ -86,7 +87,8 @@ struct PossiblePlacements {
 
     /// The probability that one place holds so many masters that its loss leaves no majority.
     func holdsMajority(_ domain: (String) -> String?) -> Double {
-        let (masters, quorum) = (model.shape.masters, Quorum(of: model.shape.masters))
+        let masters = model.shape.masters
+        let quorum = Quorum(of: model.shape.masters)
         return distribution.probability { assignment in
             let domains = assignment.prefix(masters).compactMap { $0.node.flatMap(domain) }
             return Set(domains).contains { here in !quorum.isKept(losing: domains.count { $0 == here }) }

@@ -59,7 +59,8 @@ extension ClusterVolumes {
                 let known = objects.persistentVolumeClaims.first { $0.name == name && $0.namespace == set.namespace }
                 guard known?.phase != .bound else { continue }
                 var claim = known ?? template
-                (claim.namespace, claim.name) = (set.namespace, name)
+                claim.namespace = set.namespace
+                claim.name = name
                 return claim
             }
             return nil

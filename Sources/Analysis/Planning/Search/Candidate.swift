@@ -18,7 +18,9 @@ final class Candidate: Sendable {
     private let knownEvents = Memo<Sample, [OverviewEvent]>()
 
     fileprivate init(_ recipe: Recipe, _ sequence: FixSequence, _ pool: CandidatePool) {
-        (self.recipe, self.sequence, self.pool) = (recipe, sequence, pool)
+        self.recipe = recipe
+        self.sequence = sequence
+        self.pool = pool
     }
 
     /// Nil if the patch can't be read back.
@@ -64,7 +66,9 @@ final class CandidatePool: Sendable {
     private let outlooks: Mutex<[Recipe: YearOutlook]>
 
     init(_ today: Assessment, year: YearOutlook?, _ reader: any PatchReader) {
-        (self.today, todaysYear, self.reader) = (today, year, reader)
+        self.today = today
+        todaysYear = year
+        self.reader = reader
         builder = FixBuilder(today.state, reader)
         owners = Mutex(Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, [Recipe(): today]) }))
         outlooks = Mutex(year.map { [Recipe(): $0] } ?? [:])

@@ -44,7 +44,9 @@ struct Examiner {
     private let size: SampleSize
 
     init(_ goal: PlanGoal, baseline: Candidate, thorough: Set<FaultKind> = []) {
-        (self.goal, self.baseline, self.thorough) = (goal, baseline, thorough)
+        self.goal = goal
+        self.baseline = baseline
+        self.thorough = thorough
         size = SampleSize(baseline.sequence.layout.model)
         checks = FaultKind.quickestFirst.map(Check.event) + [.year, .findings]
     }
@@ -157,9 +159,13 @@ struct Examiner {
         if goal.events.contains(kind) {
             var problem = Self.worst(of: events.compactMap(goal.problem))
             if problem == nil { problem = try gateProblem(kind, candidate) }
-            (grade.severity, grade.miss) = (problem.severity, problem.map { .event(kind, $0) })
+            grade.severity = problem.severity
+            grade.miss = problem.map { .event(kind, $0) }
             let ruled = events.isEmpty ? .none : candidate.assessment.state.severity(byRulesOf: kind)
-            if ruled > grade.severity { (grade.severity, grade.miss) = (ruled, Self.deficit(byRules: ruled, kind)) }
+            if ruled > grade.severity {
+                grade.severity = ruled
+                grade.miss = Self.deficit(byRules: ruled, kind)
+            }
         }
         guard candidate !== baseline, !events.isEmpty else { return grade }
         grade.regression = try regression(kind, events, of: candidate, sample)
@@ -167,7 +173,8 @@ struct Examiner {
             try endsDown(candidate)
         else { return grade }
         // The check of the year rules the candidate out if the trade does not pay.
-        (grade.tradeOff, grade.regression) = (grade.regression, nil)
+        grade.tradeOff = grade.regression
+        grade.regression = nil
         return grade
     }
 
@@ -202,9 +209,8 @@ struct Examiner {
         throws(Interrupted) -> Deficit?
     {
         let before = try baseline.events(sample)
-        let (now, then) = (
-            Self.worst(of: before.compactMap { $0.problem() }), Self.worst(of: events.compactMap { $0.problem() })
-        )
+        let now = Self.worst(of: before.compactMap { $0.problem() })
+        let then = Self.worst(of: events.compactMap { $0.problem() })
         // Drift is compared as the exposure in a year, because a cluster whose layout is fatal already has none.
         if let then, then.severity != .drifts,
             then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true
@@ -227,14 +233,16 @@ struct Examiner {
     /// A worker or zone that is safe to lose today, and is not with the candidate. It counts only if there are more
     /// fatal ones than before.
     private func newlyFatal(_ kind: FaultKind, _ candidate: Candidate) -> String? {
-        let (now, then) = (baseline.assessment.state, candidate.assessment.state)
+        let now = baseline.assessment.state
+        let then = candidate.assessment.state
         guard kind == .loseWorker || kind == .loseZone, now.situations.isKnown, then.situations.isKnown else {
             return nil
         }
         func fatal(_ state: ClusterState) -> [String] {
             state.faults(of: kind).filter { state.likeliestHarm(of: $0) != nil }.map(\.domainName)
         }
-        let (old, new) = (fatal(now), fatal(then))
+        let old = fatal(now)
+        let new = fatal(then)
         return new.count > old.count ? new.first { !old.contains($0) } : nil
     }
 
@@ -248,9 +256,8 @@ struct Examiner {
             let high = year.availability < target ? year : try outlook.forecast(at: .high)
             if high.availability < target {
                 let isMissed = year.availability < target
-                (grade.severity, grade.miss) = (
-                    isMissed ? .down : .warn, .availability(high.availability, atHighRates: !isMissed)
-                )
+                grade.severity = isMissed ? .down : .warn
+                grade.miss = .availability(high.availability, atHighRates: !isMissed)
             }
         }
         if candidate !== baseline, let before = try baseline.year?.forecast() {

@@ -7,7 +7,8 @@ package struct PatchedModel: Sendable {
     package let newFindings: @Sendable () -> [String]
 
     package init(model: SystemModel, newFindings: @escaping @Sendable () -> [String] = { [] }) {
-        (self.model, self.newFindings) = (model, newFindings)
+        self.model = model
+        self.newFindings = newFindings
     }
 }
 

@@ -46,7 +46,8 @@ struct PlanSearch {
     func bestCandidate() throws(Interrupted) -> (Candidate, rejected: (Candidate, Deficit)?) {
         let effort = baseline.assessment.effort
         var layouts = LayoutSearch(from: baseline.recipe, pool.builder, goal, effort)
-        var (tried, abandoned): ([Candidate], [Candidate]) = ([], [])
+        var tried: [Candidate] = []
+        var abandoned: [Candidate] = []
         for _ in 0..<(SampleSize(baseline.assessment.model).isLarge ? 2 : 4) {
             guard let layout = try layouts.next() else { break }
             let (candidate, isFinal) = try improve(pool[withSettings(layout)], keepsLayout: false, &tried)
@@ -219,7 +220,8 @@ struct PlanSearch {
         var result = Result(candidate: start)
         var isChanged = true
         while isChanged {
-            (isChanged, result.reasons) = (false, [:])
+            isChanged = false
+            result.reasons = [:]
             for kind in optionalSteps(of: result.candidate) where result.candidate.recipe.kinds.contains(kind) {
                 if let reason = try reason(for: kind, in: result.candidate) {
                     result.reasons[kind] = reason

@@ -15,7 +15,8 @@ package final class Planner: Sendable {
 
     /// - Parameter year: today's year, if the caller has one already.
     package init(_ today: Assessment, goal: PlanGoal = PlanGoal(), year: YearOutlook? = nil, reader: any PatchReader) {
-        (self.today, self.goal) = (today, goal)
+        self.today = today
+        self.goal = goal
         pool = CandidatePool(today, year: year ?? YearOutlook(today), reader)
     }
 

@@ -70,7 +70,8 @@ package struct EventGrouping {
         case .master(let what, _): return phrase(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return phrase(domain.kind, "dies", faults, total: total, isLast: isLast)
         default:
-            let (noun, verb) = (isKubernetes ? "worker" : "host", worst.kind.facts.verb)
+            let noun = isKubernetes ? "worker" : "host"
+            let verb = worst.kind.facts.verb
             guard state.situations.isKnown || total == 1 else {
                 return worst.runs[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"
             }

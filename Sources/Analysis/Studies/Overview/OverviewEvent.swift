@@ -127,9 +127,8 @@ package struct OverviewEvent: Sendable {
     }
 
     private var leavesServerMissing: Bool {
-        let (lacksReplica, lacksPod) = (
-            result.aftermath.withoutReplica.value > 0.5, result.aftermath.withoutPod.value > 0.5
-        )
+        let lacksReplica = result.aftermath.withoutReplica.value > 0.5
+        let lacksPod = result.aftermath.withoutPod.value > 0.5
         if kind.takesServers { return false }
         // A pod may wait for its drained worker.
         return kind == .drain ? lacksReplica && !lacksPod : lacksReplica || lacksPod

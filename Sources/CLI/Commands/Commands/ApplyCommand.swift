@@ -72,8 +72,12 @@ struct ApplyCommand: ParsableCommand {
 
     private func request() throws -> ApplyRequest {
         var request = ApplyRequest(folder: folder)
-        (request.isApproved, request.isDryRun, request.isUndo, request.isRecovery) = (yes, dryRun, undo, recover)
-        (request.forecasts, request.kubectl) = (!noForecast, kubectl.options)
+        request.isApproved = yes
+        request.isDryRun = dryRun
+        request.isUndo = undo
+        request.isRecovery = recover
+        request.forecasts = !noForecast
+        request.kubectl = kubectl.options
         request.accepted = accept
         request.variables = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         if let text = request.variables["WAIT_SECONDS"] {
@@ -126,8 +130,12 @@ struct KubectlArguments: ParsableArguments {
 
     var options: KubectlOptions {
         var options = KubectlOptions()
-        (options.namespace, options.context, options.kubeconfig) = (namespace, context, kubeconfig)
-        (options.cluster, options.user, options.groups) = (cluster, asUser, asGroup)
+        options.namespace = namespace
+        options.context = context
+        options.kubeconfig = kubeconfig
+        options.cluster = cluster
+        options.user = asUser
+        options.groups = asGroup
         return options
     }
 }
@@ -141,7 +149,8 @@ private struct StandardTerminal: ApplyTerminal {
     }
 
     func readLine() -> String? {
-        var (line, byte): ([UInt8], UInt8) = ([], 0)
+        var line: [UInt8] = []
+        var byte: UInt8 = 0
         var input = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
         while !isInterrupted, line.count < 4096 {
             guard poll(&input, 1, 100) > 0 else { continue }

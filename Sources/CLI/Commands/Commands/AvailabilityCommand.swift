@@ -64,7 +64,9 @@ struct AvailabilityCommand: ParsableCommand {
         defer { work.report(values) }
         var request = AvailabilityRequest(values)
         (request.gate, request.isStrict, request.counts) = (conditions, gate.strict, try gate.eventCounts())
-        (request.objective, request.years, request.arguments) = (objective, years, arguments)
+        request.objective = objective
+        request.years = years
+        request.arguments = arguments
         request.plan = noAdvice ? nil : plan
         do {
             let screen = options.output.output.format == .table ? ScreenInParts() : nil

@@ -140,7 +140,8 @@ struct CapacityCommand: ParsableCommand {
             try system.input(isQuiet: progress.isQuiet), runs: runCount, seed: random.seed, threads: threads.count)
         var request = CapacityRequest(options)
         request.months = later.flatMap(MonthsArgument.init)?.months ?? 0
-        (request.isGate, request.arguments) = (failOn != nil, workloadOptions)
+        request.isGate = failOn != nil
+        request.arguments = workloadOptions
         request.risks = try Gate().accepting(accepted)
         if !from.isEmpty { request.measure = measure }
         let (answer, conditions) = try request.answer()
@@ -178,10 +179,14 @@ struct CapacityCommand: ParsableCommand {
         let options = StudyOptions(cluster, seed: random.seed, threads: threads.count)
         defer { work.report(options) }
         var request = GoalRequest(goal, options)
-        (request.later, request.patchFolder, request.accepted) = (later, patch.folder, accepted)
-        (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)
+        request.later = later
+        request.patchFolder = patch.folder
+        request.accepted = accepted
+        request.steps = try steps.goal()
+        request.stepArguments = steps.arguments
         request.chart = system.chartOptions.source(values: system.values)
-        (request.release, request.namespace) = (system.chartOptions.release, system.chartOptions.namespace)
+        request.release = system.chartOptions.release
+        request.namespace = system.chartOptions.namespace
         do { try show(request.answer()) } catch is Interrupted {
             Console.error("interrupted before the goal was decided: nothing was written")
             throw ExitCode(Interruption.exitStatus)
@@ -222,7 +227,9 @@ struct CapacityCommand: ParsableCommand {
     }
 
     private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {
-        let (seeds, options, count) = (from, try connection.options(), sample)
+        let seeds = from
+        let options = try connection.options()
+        let count = sample
         let time = Duration.nanoseconds(watch.nanoseconds)
         let reading = try AsynchronousWork.run {
             try await ClusterReading.read(seeds, options: options, watch: time, sample: count)

@@ -99,8 +99,11 @@ struct DiffCommand: ParsableCommand {
         defer { work.report(values) }
         var survey = DiffSurvey(
             values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
-        (survey.chart, survey.isStrict, survey.gate) = (chart, strict, gate)
-        (survey.makesPlan, survey.shards) = (patch.folder != nil, shards)
+        survey.chart = chart
+        survey.isStrict = strict
+        survey.gate = gate
+        survey.makesPlan = patch.folder != nil
+        survey.shards = shards
         do { return try survey.answer() } catch is Interrupted {
             Console.error("interrupted before both sides were simulated: there is nothing to compare")
             throw ExitCode(Interruption.exitStatus)

@@ -104,7 +104,9 @@ struct ImportCommand: ParsableCommand {
         options.watch = .nanoseconds(watch.nanoseconds)
         options.probes = probes
         options.sample = sample
-        let (seeds, access, asked) = (nodes, try connection.options(), options)
+        let seeds = nodes
+        let access = try connection.options()
+        let asked = options
         let objects = try kubernetes.map { selector throws(LiveClusterError) in
             try KubernetesObjects.read(selector: selector, namespace: namespace)
         }

@@ -80,7 +80,10 @@ struct OverviewCommand: ParsableCommand {
         let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
         var survey = OverviewSurvey(options: try options.values(), scope: noAdvice ? scopeWithoutAdvice : .everything)
         (survey.gate, survey.isStrict, survey.counts) = (conditions, gate.strict, try gate.eventCounts())
-        (survey.clients, survey.objective, survey.request, survey.precision) = (clients, objective, request, width)
+        survey.clients = clients
+        survey.objective = objective
+        survey.request = request
+        survey.precision = width
         survey.keepsExamples = try options.output.reporting.file.map(ReportWriter.Form.init) == .html
         survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments

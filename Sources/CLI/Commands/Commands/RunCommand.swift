@@ -61,8 +61,10 @@ struct RunCommand: ParsableCommand {
         let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
         let writer = try reporting.writer()
         var request = RunRequest(options, scenario: try system.named(scenario), plan: try runs.plan())
-        (request.expect, request.sensitivity) = (expect, sensitivity)
-        (request.goal, request.isPatchWanted) = (steps.isEmpty ? nil : try steps.goal(), patch.folder != nil)
+        request.expect = expect
+        request.sensitivity = sensitivity
+        request.goal = steps.isEmpty ? nil : try steps.goal()
+        request.isPatchWanted = patch.folder != nil
         // CSV has no place for the detailed analysis.
         request.isDetailed = !output.format.isSpecial || writer != nil
         let report = try request.answer()

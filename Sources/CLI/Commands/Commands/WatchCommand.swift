@@ -124,12 +124,15 @@ struct WatchCommand: ParsableCommand {
             retention: Retention(longest: keepFor.nanoseconds / 1_000_000_000, largest: Int64(keepSize) * 1_000_000),
             log: WatchLog(level: logLevel, format: logFormat, write: Console.error),
             connect: { [connection] in try connection.options() })
-        (settings.connectionFiles, settings.importArguments) = (connection.files, importArguments)
-        (settings.addresses, settings.webConfiguration, settings.textfile) = (
-            try addresses(), webConfiguration, textfile
-        )
-        (settings.selector, settings.namespace) = (kubernetes, namespace)
-        (settings.quietAfter, settings.nice) = (.nanoseconds(calm.nanoseconds), nice)
+        settings.connectionFiles = connection.files
+        settings.importArguments = importArguments
+        settings.addresses = try addresses()
+        settings.webConfiguration = webConfiguration
+        settings.textfile = textfile
+        settings.selector = kubernetes
+        settings.namespace = namespace
+        settings.quietAfter = .nanoseconds(calm.nanoseconds)
+        settings.nice = nice
         return settings
     }
 

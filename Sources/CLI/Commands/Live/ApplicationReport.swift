@@ -42,7 +42,8 @@ enum ApplicationReport {
             runCount: runCount, threads: threads, shouldStop: { Interruption.isRequested })
         guard let outage = Forecast(table)?.anySlotUnserved else { return nil }
         func time(_ value: Double) -> String { value.isFinite ? Phrase.duration(value) : "longer than the scenario" }
-        let (median, late) = (time(outage.p50.value), time(outage.p90.value))
+        let median = time(outage.p50.value)
+        let late = time(outage.p90.value)
         return
             "Forecast for the servers alone (\(engine.rawValue)): write downtime is \(median) at p50 "
             + "and \(late) at p90"

@@ -100,7 +100,8 @@ struct CommandPage {
     /// Adds a command's discussion. Indented lines are verbatim examples, a line in capitals is a heading, and other
     /// lines are paragraphs.
     private static func add(_ discussion: String?, to page: inout Roff, heading: (inout Roff, String) -> Void) {
-        var (indented, words): ([String], [String]) = ([], [])
+        var indented: [String] = []
+        var words: [String] = []
         for line in (discussion ?? "").components(separatedBy: "\n") + [""] {
             let isHeading = !line.isEmpty && line == line.uppercased() && !line.hasPrefix(" ")
             if line.hasPrefix("  ") { indented.append(String(line.dropFirst(2))) } else { add(&indented, to: &page) }

@@ -5,7 +5,8 @@ struct MarkedText {
     let plain: String
 
     init(_ text: String) {
-        var (roff, plain) = ("", "")
+        var roff = ""
+        var plain = ""
         var rest = text[...]
         while let mark = rest.firstMatch(of: Self.mark) {
             let before = rest[..<mark.range.lowerBound]

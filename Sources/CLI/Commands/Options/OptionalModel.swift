@@ -17,8 +17,11 @@ struct OptionalModel: ParsableArguments {
 
     var options: ModelOptions {
         var options = ModelOptions()
-        (options.words, options.overrides, options.demand) = (words, overrides, demand)
-        (options.chartOptions, options.values) = (chartOptions, values)
+        options.words = words
+        options.overrides = overrides
+        options.demand = demand
+        options.chartOptions = chartOptions
+        options.values = values
         return options
     }
 }

@@ -11,7 +11,8 @@ struct PollingOptions: ParsableArguments {
     var interval = DurationArgument(RecordingOptions().interval)
 
     func validate() throws {
-        let (shortest, longest) = (PollingOptions.shortest.nanoseconds, PollingOptions.longest.nanoseconds)
+        let shortest = PollingOptions.shortest.nanoseconds
+        let longest = PollingOptions.longest.nanoseconds
         guard (shortest...longest).contains(interval.nanoseconds) else {
             throw ValidationError(
                 "--interval \(interval.defaultValueDescription) is out of range: use \(PollingOptions.range)")

@@ -19,7 +19,8 @@ struct ProgressBar: ProgressDisplay {
     private static let barWidth = 20
 
     init(total: Int?, unit: String = "run", isWanted: Bool) {
-        (self.total, self.unit) = (total, unit)
+        self.total = total
+        self.unit = unit
         self.isWanted = isWanted && Console.isInteractive
     }
 

@@ -52,7 +52,8 @@ final class Terminal: StudyHost {
                 state.studies += 1
                 state.bar?.total = state.studies == 1 ? total : nil
             case .step(let step, let steps, let name):
-                let (pass, runs) = (state.studies > 1 ? "pass \(state.studies), " : "", state.runs)
+                let pass = state.studies > 1 ? "pass \(state.studies), " : ""
+                let runs = state.runs
                 state.bar?.label = "\(pass)step \(step) of \(steps): \(name)"
                 state.bar?.show(runs)
             case .finishedRuns(let runs):

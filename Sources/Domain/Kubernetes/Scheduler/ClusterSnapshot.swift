@@ -63,7 +63,8 @@ struct PlacedPodTotals: Sendable {
 
     mutating func append(_ pods: some Collection<Pod>, _ version: KubernetesVersion) {
         count += pods.count
-        var (requested, nonZero) = (Resources(), Resources())
+        var requested = Resources()
+        var nonZero = Resources()
         var previous: Pod?
         for pod in pods where !pod.isFinished {
             // The pods of one workload usually follow each other.

@@ -72,7 +72,8 @@ struct Filters {
         let storage = ResourceAmounts.ephemeralStorage
         let asksOthers = request.others.entries.contains { $0.value != 0 || $0.key != storage }
         if request.cpuMilli == 0, request.memoryBytes == 0, !asksOthers { return reasons }
-        let (all, used) = (node.node.allocatable, node.requested)
+        let all = node.node.allocatable
+        let used = node.requested
         if exceeds(request.cpuMilli, all.cpuMilli &- used.cpuMilli) { reasons.append("Insufficient cpu") }
         if exceeds(request.memoryBytes, all.memoryBytes &- used.memoryBytes) { reasons.append("Insufficient memory") }
         if request.others.isEmpty, used.others.isEmpty { return reasons }

@@ -38,7 +38,8 @@ package struct Fraction: Sendable, Hashable, CustomStringConvertible {
     }
 
     private static func commonDivisor(_ a: Int, _ b: Int) -> Int {
-        var (larger, smaller) = (a, b)
+        var larger = a
+        var smaller = b
         while smaller != 0 { (larger, smaller) = (smaller, larger % smaller) }
         return max(larger, 1)
     }

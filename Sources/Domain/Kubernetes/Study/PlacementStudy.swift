@@ -46,7 +46,8 @@ package struct PlacementStudy: Sendable {
         scheduler = Scheduler(version: version).caching(start.pods)
         let pods = roster.seats.indices.map { roster.pod($0, version: version) }
         let numbers = roster.creationOrder
-        (self.pods, self.numbers) = (pods, numbers)
+        self.pods = pods
+        self.numbers = numbers
         created = numbers.map { pods[$0] }
         var turns = numbers
         for (turn, number) in numbers.enumerated() { turns[number] = turn }
@@ -78,7 +79,9 @@ package struct PlacementStudy: Sendable {
 
     package var inputs: Inputs {
         var objects = start
-        (objects.configMaps, objects.podDisruptionBudgets, objects.services) = ([], [], [])
+        objects.configMaps = []
+        objects.podDisruptionBudgets = []
+        objects.services = []
         // Only the selectors of Services and StatefulSets count, for the default spreading.
         for service in start.services {
             let selecting = Service(namespace: service.namespace, name: "", selector: service.selector)
@@ -255,9 +258,14 @@ extension Pod {
     fileprivate var withoutRunTimeSettings: Pod {
         func stripped(_ container: Container) -> Container {
             var container = container
-            (container.command, container.arguments, container.variables, container.mounts) = ([], [], [], [])
-            (container.preStop, container.readinessProbe) = (nil, nil)
-            (container.livenessProbe, container.startupProbe) = (nil, nil)
+            container.command = []
+            container.arguments = []
+            container.variables = []
+            container.mounts = []
+            container.preStop = nil
+            container.readinessProbe = nil
+            container.livenessProbe = nil
+            container.startupProbe = nil
             return container
         }
         var (pod, spec) = (self, spec)

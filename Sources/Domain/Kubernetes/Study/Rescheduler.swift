@@ -11,7 +11,10 @@ package struct Rescheduler {
         /// By pod and node: the node can mount the pod's volumes.
         fileprivate let reach: [[Bool]]
 
-        fileprivate init(objects: ClusterObjects, reach: [[Bool]]) { (self.objects, self.reach) = (objects, reach) }
+        fileprivate init(objects: ClusterObjects, reach: [[Bool]]) {
+            self.objects = objects
+            self.reach = reach
+        }
     }
 
     private let study: PlacementStudy
@@ -119,8 +122,10 @@ private struct NodeTraits: Equatable {
     init(_ node: KubernetesNode, pods: [Pod], verdicts: [NodeVerdict]) {
         labels = node.labels
         labels["kubernetes.io/hostname"] = nil
-        (allocatable, allocatablePods) = (node.allocatable, node.allocatablePods)
-        (podLabels, podSpecs) = (pods.map(\.labels), pods.map(\.spec))
+        allocatable = node.allocatable
+        allocatablePods = node.allocatablePods
+        podLabels = pods.map(\.labels)
+        podSpecs = pods.map(\.spec)
         scores = verdicts.map { $0.feasible ? $0.total : nil }
     }
 }

@@ -5,7 +5,10 @@ package struct DirectiveLifetime: Sendable {
     /// The last version, if the directive was dropped.
     private let last: ServerVersion?
 
-    init(_ first: ServerVersion..., until last: ServerVersion? = nil) { (self.first, self.last) = (first, last) }
+    init(_ first: ServerVersion..., until last: ServerVersion? = nil) {
+        self.first = first
+        self.last = last
+    }
 
     package func includes(_ version: ServerVersion) -> Bool {
         // Patch releases add no directives: all releases of a minor version support the same ones.

@@ -34,8 +34,14 @@ package struct RedisDirective: Sendable {
         follows setting: DirectiveSetting? = nil, _ lifetime: DirectiveLifetime = .always,
         renamed: DirectiveLifetime = .always, others: Others..., use: Use? = nil, isSecret: Bool = false
     ) {
-        (self.name, self.alias, self.values, self.setting) = (name, alias, values, setting)
-        (self.lifetime, self.renamed, self.others, self.isSecret) = (lifetime, renamed, others, isSecret)
+        self.name = name
+        self.alias = alias
+        self.values = values
+        self.setting = setting
+        self.lifetime = lifetime
+        self.renamed = renamed
+        self.others = others
+        self.isSecret = isSecret
         self.use = use ?? (setting == nil ? .nothing : .simulation)
     }
 

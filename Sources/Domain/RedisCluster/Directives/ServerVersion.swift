@@ -14,7 +14,10 @@ package struct ServerVersion: Sendable, Hashable {
     package let lastRelease: Int?
 
     package init(_ product: Product, _ major: Int, _ minor: Int, upTo lastRelease: Int? = nil) {
-        (self.product, self.major, self.minor, self.lastRelease) = (product, major, minor, lastRelease)
+        self.product = product
+        self.major = major
+        self.minor = minor
+        self.lastRelease = lastRelease
     }
 
     /// The early releases of minor versions whose rules changed later, the oldest first.

@@ -11,7 +11,8 @@ package struct FailbackManifests {
     private static let placesFile = "/failback/places"
 
     package init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
-        (self.model, self.deployment) = (model, deployment)
+        self.model = model
+        self.deployment = deployment
     }
 
     var name: String { deployment.failbackName }

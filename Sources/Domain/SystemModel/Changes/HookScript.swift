@@ -10,7 +10,8 @@ package struct HookScript: Sendable, Equatable {
 
     /// - Parameter marker: the script's name and version. Raise the version if its behaviour changes.
     package init(marker: String, definition: [String], function: String) {
-        (self.definition, self.function) = ([Self.markerPrefix + marker] + definition, function)
+        self.definition = [Self.markerPrefix + marker] + definition
+        self.function = function
     }
 
     /// The handler's `exec.command`.

@@ -33,13 +33,18 @@ package struct SpotInterruption: Sendable, Equatable {
     private init(_ worker: KubernetesNode, hasHandler: Bool) {
         switch worker.cloud {
         // The worker runs for another 15 s, but the kubelet stops the system's pods in that time.
-        case .gke: (warning, notice) = (.nodeShutdown, 15_000_000_000)
+        case .gke:
+            warning = .nodeShutdown
+            notice = 15_000_000_000
         case .aks: notice = 30_000_000_000
         case .eks, .karpenter, nil: break
         }
         let isManaged = WorkerService.allCases.contains(where: worker.hasLabel(of:))
         // Nothing in the input would act on the cloud's notice.
-        if worker.isSpot, !isManaged, !hasHandler { (warning, notice) = (.drain, 0) }
+        if worker.isSpot, !isManaged, !hasHandler {
+            warning = .drain
+            notice = 0
+        }
     }
 }
 

@@ -20,7 +20,10 @@ package struct UnreadItem: Sendable, Equatable {
     package let scope: Scope
 
     package init(id: String, clause: String, location: String, scope: Scope) {
-        (self.id, self.clause, self.location, self.scope) = (id, clause, location, scope)
+        self.id = id
+        self.clause = clause
+        self.location = location
+        self.scope = scope
     }
 }
 
@@ -30,7 +33,8 @@ extension SystemModel {
     /// - Parameter reasons: by ID.
     package func vouching(for reasons: [String: String], acceptingLostKeys: Bool = false) -> SystemModel {
         var model = self
-        (model.evidence.vouched, model.evidence.acceptsLostKeys) = (reasons, acceptingLostKeys)
+        model.evidence.vouched = reasons
+        model.evidence.acceptsLostKeys = acceptingLostKeys
         return model
     }
 }

@@ -12,7 +12,9 @@ package struct ManagedResource: Sendable, Equatable {
     package static let nodeLabel: String = "valkey.io/node-index"
 
     package init(name: String, release: OperatorRelease, hasDerivedPods: Bool) {
-        (self.name, self.release, self.hasDerivedPods) = (name, release, hasDerivedPods)
+        self.name = name
+        self.release = release
+        self.hasDerivedPods = hasDerivedPods
     }
 
     /// Selects its servers, including replicas and shards that don't exist yet.
@@ -59,7 +61,8 @@ extension KubernetesDeployment {
 
     private mutating func addCopy(of original: Int, named name: String, _ labels: Labels) {
         var set = roster.sets[original]
-        (set.name, set.uid) = (name, "")
+        set.name = name
+        set.uid = ""
         for label in labels.entries {
             set.template.labels[label.key] = label.value
             set.selector.matchLabels[label.key] = label.value

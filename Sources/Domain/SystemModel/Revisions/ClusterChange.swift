@@ -21,7 +21,9 @@ package struct ClusterChange: Sendable {
         else { return nil }
         var pods = new.including(old)
         let roster = pods.roster
-        (self.today, self.after, model) = (today, after, after)
+        self.today = today
+        self.after = after
+        model = after
         addedPods = Array(roster.names.dropFirst(old.roster.count))
         removedPods = old.roster.sets.flatMap { (0..<$0.replicas).map($0.podName) }.filter {
             new.roster.number(ofPod: $0) == nil
@@ -32,10 +34,13 @@ package struct ClusterChange: Sendable {
         model.shape = ClusterShape(
             masters: today.shape.masters,
             attachments: (0..<today.shape.nodes).compactMap(today.shape.master) + addedPods.map { _ in 0 })
-        (model.initialState, model.servers, model.defect) = (today.initialState, today.servers, today.defect)
+        model.initialState = today.initialState
+        model.servers = today.servers
+        model.defect = today.defect
         if !addedPods.isEmpty { model.forgetIdentities() }
         if after.shape.masters != today.shape.masters {
-            (model.environment, model.shardLoad) = (today.environment, today.shardLoad)
+            model.environment = today.environment
+            model.shardLoad = today.shardLoad
         }
         model.outdatedPods = today.outdatedPods
         let revisions = today.revisions(forPodsOf: roster)
@@ -58,7 +63,8 @@ package struct ClusterChange: Sendable {
     /// The number of shards that the new size implies. Each keeps its number of servers if that is possible, except
     /// that a cluster without replicas gets replicas first.
     package var impliedShards: Int {
-        let (before, pods) = (today.shape.nodes, after.shape.nodes)
+        let before = today.shape.nodes
+        let pods = after.shape.nodes
         guard before.isMultiple(of: shards), pods.isMultiple(of: before / shards), pods / (before / shards) >= 3,
             before > shards || !pods.isMultiple(of: shards)
         else { return min(shards, pods) }
@@ -69,7 +75,8 @@ package struct ClusterChange: Sendable {
 extension KubernetesDeployment {
     /// Adds the pods and workers that only an older version has. The older version's pods keep their numbers.
     fileprivate func including(_ old: KubernetesDeployment) -> KubernetesDeployment {
-        var (both, sets) = (self, roster.sets)
+        var both = self
+        var sets = roster.sets
         var positions: [Int] = []
         for (index, set) in old.roster.sets.enumerated() {
             positions.append(sets.firstIndex { $0.name == set.name } ?? sets.count)
@@ -101,7 +108,9 @@ extension KubernetesDeployment {
 
 extension SystemModel {
     fileprivate mutating func forgetIdentities() {
-        (initialState.nodeIDs, initialState.addresses, initialState.endpoints) = (nil, nil, nil)
+        initialState.nodeIDs = nil
+        initialState.addresses = nil
+        initialState.endpoints = nil
     }
 
     /// The same pods, all healthy, as these shards with equal numbers of slots.
@@ -109,7 +118,8 @@ extension SystemModel {
         var model = self
         let attachments = situation.shards.enumerated().flatMap { index, shard in shard.dropFirst().map { _ in index } }
         model.shape = ClusterShape(masters: situation.shards.count, attachments: attachments)
-        (model.initialState, model.outdatedPods) = (InitialClusterState(), [:])
+        model.initialState = InitialClusterState()
+        model.outdatedPods = [:]
         model.initialState.currentEpoch = initialState.currentEpoch.map { $0 + UInt64(shape.nodes) }
         for server in 0..<shape.nodes { model.servers[server].health = Fact(.ready, .option) }
         return model.placed(situation)

@@ -37,7 +37,10 @@ package struct DataFormat: Sendable, Equatable {
     package let keepsKeysIfSyncFails: Bool
 
     package init(_ version: ServerVersion, conf: RedisConf, options: Options = Options()) {
-        (self.version, self.options, hasAOF, hasSavePoints) = (version, options, conf.appendOnly, conf.savePoints)
+        self.version = version
+        self.options = options
+        hasAOF = conf.appendOnly
+        hasSavePoints = conf.savePoints
         rdbVersion = Self.formats.last { version.isAtLeast($0.since) }?.number ?? 0
         keepsKeysIfSyncFails = conf.disklessLoad == .swapDatabase || version.isAtLeast(ServerVersion(.valkey, 9, 1))
     }

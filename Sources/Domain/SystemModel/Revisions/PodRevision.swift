@@ -14,8 +14,12 @@ package struct PodRevision: Sendable, Equatable {
 
     /// The revision of a set's current template.
     package init(ofSet set: Int, in deployment: KubernetesDeployment, of model: SystemModel) {
-        (engine, conf, formatOptions) = (model.engine, model.conf, model.formatOptions)
-        (container, stop, files) = (deployment.containers[set], deployment.stops[set], deployment.files[set])
+        engine = model.engine
+        conf = model.conf
+        formatOptions = model.formatOptions
+        container = deployment.containers[set]
+        stop = deployment.stops[set]
+        files = deployment.files[set]
         graceSeconds = Int(deployment.roster.sets[set].template.spec.terminationGraceSeconds)
         hasRejoinHook = deployment.hasRejoinHook
     }
@@ -52,6 +56,7 @@ extension SystemModel {
                 if case .rollingUpdate = set.updateStrategy { set.updateStrategy = .rollingUpdate(partition: 0) }
             }
         }
-        (deployment, outdatedPods) = (.kubernetes(pods), [:])
+        deployment = .kubernetes(pods)
+        outdatedPods = [:]
     }
 }

@@ -12,8 +12,11 @@ package struct GitOpsRelease: Sendable {
 
     /// Nil for any other object.
     package init?(_ object: YAMLNode, among others: [YAMLNode] = []) {
-        let (spec, own) = (object["spec"], object["metadata"]?["name"]?.text ?? "")
-        (self.object, self.others, kind) = (object, others, object["kind"]?.text ?? "")
+        let spec = object["spec"]
+        let own = object["metadata"]?["name"]?.text ?? ""
+        self.object = object
+        self.others = others
+        kind = object["kind"]?.text ?? ""
         switch (kind, object["apiVersion"]?.text ?? "") {
         case ("HelmRelease", let group) where group.contains("fluxcd.io/"):
             let target = spec?["targetNamespace"]?.text
@@ -38,7 +41,8 @@ package struct GitOpsRelease: Sendable {
     package static func find(in documents: [YAMLNode], beside more: [YAMLNode], named wanted: String?)
         throws(ModelError) -> Self?
     {
-        let (objects, others) = (ListedObject.all(in: documents), ListedObject.all(in: documents + more).map(\.node))
+        let objects = ListedObject.all(in: documents)
+        let others = ListedObject.all(in: documents + more).map(\.node)
         let all = objects.compactMap { GitOpsRelease($0.node, among: others) }
         if all.isEmpty, let other = objects.first(where: { ["ApplicationSet", "HelmChart"].contains($0.key.kind) }) {
             throw refusal(
@@ -66,7 +70,8 @@ package struct GitOpsRelease: Sendable {
     ///
     /// - Parameter chart: the chart's folder, which may have values files.
     package func values(chart: String) throws(ModelError) -> [YAMLNode] {
-        let (spec, sources) = (object["spec"], Self.sources(of: object))
+        let spec = object["spec"]
+        let sources = Self.sources(of: object)
         let helm = sources.first?["helm"]
         let unread = [
             ("postRenderers", spec?["postRenderers"]), ("fileParameters", helm?["fileParameters"]),
@@ -107,7 +112,8 @@ package struct GitOpsRelease: Sendable {
     }
 
     private func values(from reference: YAMLNode) throws(ModelError) -> [YAMLNode] {
-        let (kind, name) = (reference["kind"]?.text ?? "", reference["name"]?.text ?? "")
+        let kind = reference["kind"]?.text ?? ""
+        let name = reference["name"]?.text ?? ""
         let key = reference["valuesKey"]?.text ?? "values.yaml"
         let holder = others.last { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name }
         let home = holder?["metadata"]?["namespace"]?.text ?? ""

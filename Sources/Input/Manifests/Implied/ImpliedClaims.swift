@@ -37,7 +37,8 @@ package struct ImpliedClaims {
         for index in claims.indices where claims[index].phase == .bound {
             guard let name = claims[index].volumeName, !names.contains(name) else { continue }
             var unbound = claims[index]
-            (unbound.volumeName, unbound.phase) = (nil, .pending)
+            unbound.volumeName = nil
+            unbound.phase = .pending
             if VolumeBinder.waitsForConsumer(unbound, in: objects) { claims[index] = unbound }
         }
     }

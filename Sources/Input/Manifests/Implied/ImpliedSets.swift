@@ -48,7 +48,8 @@ package struct ImpliedSets {
             set.template.spec = first.spec
             set.serviceName = first.spec.subdomain ?? ""
             if ["ReplicaSet", "ReplicationController"].contains(group.owner.kind) {
-                (set.controller, set.podManagementPolicy) = (.deployment, .parallel)
+                set.controller = .deployment
+                set.podManagementPolicy = .parallel
                 set.replicas = group.pods.count { !$0.isTerminating }
             } else {
                 let ordinals = group.pods.compactMap { set.ordinal(ofPod: $0.name) }
@@ -67,8 +68,11 @@ package struct ImpliedSets {
             var template =
                 objects.persistentVolumeClaims.first { $0.name == name && $0.namespace == pod.namespace }
                 ?? PersistentVolumeClaim(name: name, requestBytes: 0, accessModes: [.readWriteOnce])
-            (template.name, template.uid, template.volumeName) = (volume.name, nil, nil)
-            (template.phase, template.selectedNode) = (.pending, nil)
+            template.name = volume.name
+            template.uid = nil
+            template.volumeName = nil
+            template.phase = .pending
+            template.selectedNode = nil
             set.volumeClaimTemplates.append(template)
             set.template.spec.volumes.removeAll { $0.name == volume.name }
         }

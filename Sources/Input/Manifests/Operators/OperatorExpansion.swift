@@ -13,7 +13,8 @@ package struct OperatorExpansion {
     private static let workloadKinds: [String] = ["StatefulSet", "Deployment"]
 
     package init(_ written: [YAMLNode], _ notes: ManifestNotes) {
-        (documents, self.notes) = (written, notes)
+        documents = written
+        self.notes = notes
         let found = written.flatMap(Self.objects).compactMap(OperatorResource.init)
         guard !found.isEmpty else { return }
         documents = written.flatMap(Self.objects).filter { OperatorResource($0) == nil }

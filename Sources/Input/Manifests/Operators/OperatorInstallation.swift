@@ -19,7 +19,8 @@ struct OperatorInstallation {
             }
         }
         func own(_ kind: String) -> [YAMLNode] { objects.filter { $0["kind"]?.text == kind && image($0) != nil } }
-        let (pods, deployments) = (own("Pod"), own("Deployment"))
+        let pods = own("Pod")
+        let deployments = own("Deployment")
         let ready = pods.filter { pod in
             let conditions = pod["status"]?["conditions"]?.elements ?? []
             return conditions.contains { $0["type"]?.text == "Ready" && $0["status"]?.text == "True" }

@@ -17,7 +17,8 @@ package struct OperatorReader {
     private let deployment: KubernetesDeployment
 
     package init(_ deployment: KubernetesDeployment, _ manifests: ManifestSet, _ engine: Engine) {
-        (self.deployment, self.manifests) = (deployment, manifests)
+        self.deployment = deployment
+        self.manifests = manifests
         let owners = deployment.roster.sets.lazy.flatMap { set in
             manifests.source("StatefulSet", set.namespace, set.name)?.node["metadata"]?["ownerReferences"]?.elements
                 ?? []
@@ -46,7 +47,8 @@ package struct OperatorReader {
         if installation.release.has(.flushesServers), deployment.announced.contains(.podAddress) { flushingOperator() }
         let settings = settings(kind, installation, engine)
         clusterOperator = settings
-        let (subject, gaps) = (kind.operatorName, Self.gaps(settings))
+        let subject = kind.operatorName
+        let gaps = Self.gaps(settings)
         report(
             "\(subject) is only partly simulated", "the forecast leaves out \(gaps)", at: owner.location,
             instead: "see docs/operators.md for the actions that are simulated")

@@ -43,7 +43,9 @@ package struct OperatorResource {
     /// Nil if the object is not such a resource.
     package init?(_ node: YAMLNode) {
         guard let kind = node["kind"]?.text.flatMap(Kind.init), Kind(groupOf: node) == kind else { return nil }
-        (self.kind, self.node, release) = (kind, node, OperatorRelease(kind.controller, tag: nil))
+        self.kind = kind
+        self.node = node
+        release = OperatorRelease(kind.controller, tag: nil)
     }
 
     /// The operator, with the version that is simulated.
@@ -134,7 +136,8 @@ package struct OperatorResource {
     func configMap(
         _ name: String, file: String, lines: [YAMLDraft], others: [(key: String, value: YAMLDraft)] = []
     ) -> YAMLNode {
-        var (text, data) = ("", others)
+        var text = ""
+        var data = others
         for (index, line) in lines.enumerated() {
             if case .text(let directive) = line {
                 text += directive + "\n"
@@ -165,7 +168,8 @@ extension ManifestFields {
     /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change
     /// the pods, so each gets a warning.
     func finishResource() {
-        let (ignored, warnings) = (notes.all.ignored.count, notes.all.warnings.count)
+        let ignored = notes.all.ignored.count
+        let warnings = notes.all.warnings.count
         finish()
         let suspected = notes.all.warnings.dropFirst(warnings).map(\.location)
         for field in notes.all.ignored.dropFirst(ignored) where !suspected.contains(field.first) {

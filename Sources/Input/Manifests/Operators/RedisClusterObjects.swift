@@ -13,7 +13,8 @@ struct RedisClusterObjects {
     private static let webhookAnnotation: String = "redisclusters.redis.redis.opstreelabs.in/role-anti-affinity"
 
     init(_ resource: OperatorResource, _ spec: ManifestFields, running: [YAMLNode]) {
-        (self.resource, self.spec) = (resource, spec)
+        self.resource = resource
+        self.spec = spec
         spec.require("clusterSize", example: "3")
         spec.require("kubernetesConfig", example: "{image: quay.io/opstree/redis:v7.0.15}")
         size = spec.integer("clusterSize", in: 1...WorkloadManifest.replicaLimit) ?? 0
@@ -23,7 +24,8 @@ struct RedisClusterObjects {
     }
 
     func objects() -> [YAMLNode] {
-        let (leader, follower) = (spec.child("redisLeader"), spec.child("redisFollower"))
+        let leader = spec.child("redisLeader")
+        let follower = spec.child("redisFollower")
         // rediscluster_types.go, GetReplicaCounts.
         let leaders = leader?.integer("replicas", in: 1...WorkloadManifest.replicaLimit) ?? size
         let followers = follower?.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? size
@@ -81,7 +83,8 @@ struct RedisClusterObjects {
     private func budget(_ name: String, _ role: String, _ fields: ManifestFields?) -> [YAMLNode] {
         guard let fields else { return [] }
         defer { fields.finishResource() }
-        let (most, least) = (fields.integer("maxUnavailable"), fields.integer("minAvailable"))
+        let most = fields.integer("maxUnavailable")
+        let least = fields.integer("minAvailable")
         guard fields.boolean("enabled") else { return [] }
         let limit: (key: String, value: YAMLDraft) =
             if let most { ("maxUnavailable", .number(most)) } else { ("minAvailable", .number(least ?? size / 2 + 1)) }

@@ -23,7 +23,9 @@ struct RedisClusterPod {
 
     init(_ cluster: ManifestFields, _ kubernetes: ManifestFields?, _ release: OperatorRelease, running: YAMLNode?) {
         self.release = release
-        (self.cluster, self.kubernetes, self.running) = (cluster, kubernetes, running)
+        self.cluster = cluster
+        self.kubernetes = kubernetes
+        self.running = running
         port = cluster.integer("port", in: 1...55_535) ?? 6379
         hasTLS = cluster.has("TLS")
         kubernetes?.require("image", example: "quay.io/opstree/redis:v7.0.15")
@@ -89,7 +91,8 @@ struct RedisClusterPod {
     /// getEnvironmentVariables, GenerateTLSEnvironmentVariables; tls_keys.go, getTLSSecretKeys.
     private mutating func readAccess() {
         if let secret = kubernetes?.child("redisSecret") {
-            let (name, key) = (secret.name(), secret.name("key"))
+            let name = secret.name()
+            let key = secret.name("key")
             variables.append(.variable("REDIS_PASSWORD", secret: name, key: key))
             hasPassword = true
             secret.finishResource()

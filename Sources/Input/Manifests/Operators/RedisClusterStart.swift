@@ -33,7 +33,9 @@ struct RedisClusterStart {
         guard let server = pod?["containers"]?.elements?.first,
             Self.variable("SETUP_MODE", of: server)?["value"]?.text == "cluster"
         else { return nil }
-        (self.resource, self.set, self.server) = (resource, set, server)
+        self.resource = resource
+        self.set = set
+        self.server = server
         isGateAssumed = running == nil
         usesAgent = running.map(Self.hasAgent) ?? Self.lacksScript(server)
         let name = pod?["volumes"]?.elements?.first { $0["name"]?.text == "external-config" }?["configMap"]?["name"]

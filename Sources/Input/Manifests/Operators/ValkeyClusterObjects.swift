@@ -25,7 +25,9 @@ struct ValkeyClusterObjects {
     private let claim: YAMLDraft?
 
     init(_ resource: OperatorResource, _ spec: ManifestFields, running: [YAMLNode]) {
-        (self.resource, self.spec, self.running) = (resource, spec, running)
+        self.resource = resource
+        self.spec = spec
+        self.running = running
         workloadType = spec.value("workloadType", WorkloadType.self) ?? .statefulSet
         scheduling = ValkeyScheduling(spec, of: resource)
         tlsSecret = Self.tlsSecret(spec)

@@ -46,7 +46,8 @@ struct ValkeyScheduling {
             ["affinity", "nodeSelector", "tolerations"].map { (key: $0, value: .taken(fields?.value($0))) }
             + [(key: key, value: constraints)]
         guard let fields, hasSection else { return }
-        let (node, zone) = (fields.child("node"), fields.child("zone"))
+        let node = fields.child("node")
+        let zone = fields.child("zone")
         spreads = Self.spreads(node?.child("spread"), Self.hostname) + Self.spreads(zone?.child("spread"), Self.zone)
         if let pinning = zone?.child("pinning") {
             pinning.require("zones", example: "[ZONE, ZONE]")

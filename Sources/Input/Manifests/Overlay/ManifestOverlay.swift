@@ -70,11 +70,13 @@ package struct ManifestOverlay {
         for index in objects.indices {
             if let isWritten = isWritten(objects[index].node.location) { objects[index].isLive = !isWritten }
         }
-        let (live, written) = (objects.filter(\.isLive), objects.filter { !$0.isLive })
+        let live = objects.filter(\.isLive)
+        let written = objects.filter { !$0.isLive }
         let home = Self.namespace(for: written, in: live)
         var edits: [ListedObject.Position: YAMLNode?] = [:]
         for object in written {
-            var (key, node) = (object.key, object.node)
+            var key = object.key
+            var node = object.node
             if key.isNamespaced, key.namespace == nil, let home {
                 key.namespace = home
                 node = node.setting(["metadata", "namespace"], to: home)

@@ -15,7 +15,9 @@ package struct ObjectKey: Hashable, Sendable {
     private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
 
     package init(_ kind: String, _ namespace: String?, _ name: String) {
-        (self.kind, self.namespace, self.name) = (kind, namespace, name)
+        self.kind = kind
+        self.namespace = namespace
+        self.name = name
     }
 
     /// - Parameter list: the kind of the list that holds it; the items of a PodList need not state theirs.

@@ -18,7 +18,8 @@ enum LooseConfiguration {
             // This file may be the effective one, and --set overrides any file.
             let counted = conf.given.last { $0.name == given.name }?.location
             if let counted, counted.file == nil || counted.file == given.location.file { continue }
-            let (written, counting) = (directive.text(own.conf), directive.text(conf.conf))
+            let written = directive.text(own.conf)
+            let counting = directive.text(conf.conf)
             guard written != counting else { continue }
             return [
                 Diagnostic(

@@ -104,8 +104,10 @@ struct ProcessModelReader {
             listing.describe(member, in: &servers[member])
             structure.listed[member] = listing.members[member]
         }
-        (structure.listing, evidence.roles) = (listing, listing.roles)
-        (evidence.placement, evidence.workers) = (.file, .file)
+        structure.listing = listing
+        evidence.roles = listing.roles
+        evidence.placement = .file
+        evidence.workers = .file
         warnOfUnknowns(listing)
         if file.hosts.isEmpty {
             resolvePlacement(byAddressesOf: listing)
@@ -126,7 +128,8 @@ struct ProcessModelReader {
         if file.hasTopology {
             guard let laidOut = laidOut(listing.shape) else { return nil }
             deployment.hosts = laidOut.hosts
-            (deployment.placement, deployment.domains) = (laidOut.placement, laidOut.domains)
+            deployment.placement = laidOut.placement
+            deployment.domains = laidOut.domains
             evidence.placement = .unknown
             notes.warn(
                 at: listing.location, "the listed servers are assigned to zones automatically",
@@ -159,7 +162,8 @@ struct ProcessModelReader {
         let isStated = file.isResized || (directory.compose?.statesReplicas ?? statesShape)
         evidence.roles = RoleKnowledge(isStated ? .stated : .assumed)
         let statesHosts = !file.hosts.isEmpty || file.hasTopology || directory.compose != nil
-        (evidence.placement, evidence.workers) = (statesHosts ? .file : .assumed, .file)
+        evidence.placement = statesHosts ? .file : .assumed
+        evidence.workers = .file
         structure.isHypothetical = file.isResized
         guard let listing = directory.listing else { return }
         if !statesHosts { resolvePlacement(byAddressesOf: listing) }

@@ -40,8 +40,10 @@ package struct PlannedChange {
     ///   - isPartial: the new manifests have only the objects that change.
     package init?(on shared: ModelInput, old: [String], new: [String], isPartial: Bool = false) throws(ModelError) {
 
-        let (live, files) = (shared.paths, shared.files)
-        let (before, after) = (try Side(old, in: files), try Side(new, in: files))
+        let live = shared.paths
+        let files = shared.files
+        let before = try Side(old, in: files)
+        let after = try Side(new, in: files)
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
         guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
         guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
@@ -143,7 +145,8 @@ package struct PlannedChange {
         -> LoadedModel
     {
         var input = shared
-        (input.paths, input.overrides) = (live + written, overrides)
+        input.paths = live + written
+        input.overrides = overrides
         input.context = ReadingContext(
             written: written.map(shared.files.path), removed: removed, retired: retired, ignoresServers: ignoresServers)
         return try reader(input)

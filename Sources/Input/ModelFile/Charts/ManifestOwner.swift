@@ -67,7 +67,8 @@ extension ManifestOwner.Resource {
         apiVersion = owner["apiVersion"]?.text ?? ""
         let kind = (isNested ? operatorKind?.rawValue : owner["kind"]?.text) ?? ""
         let name = (isNested ? cluster : owner["name"]?.text) ?? ""
-        (self.kind, self.name) = (kind, name)
+        self.kind = kind
+        self.name = name
         node = loaded.editable.listed.last { $0.key.kind == kind && $0.key.name == name }?.node
         var release: OperatorRelease?
         if case .kubernetes(let deployment) = loaded.model.deployment { release = deployment.resource?.release }
@@ -77,7 +78,8 @@ extension ManifestOwner.Resource {
 
 extension ManifestOwner.Chart {
     fileprivate init?(rendering workload: YAMLNode, in file: SourceFile?) {
-        let (labels, annotations) = (workload["metadata"]?["labels"], workload["metadata"]?["annotations"])
+        let labels = workload["metadata"]?["labels"]
+        let annotations = workload["metadata"]?["annotations"]
         let label = (labels?["helm.sh/chart"] ?? labels?["chart"])?.text
         let folders = Self.sourceFolders(of: workload, in: file)
         let releaseName = annotations?["meta.helm.sh/release-name"]?.text

@@ -37,7 +37,8 @@ package struct UnusedValues {
     /// Descends as far as the chart's own values have keys.
     private static func keys(of values: YAMLNode, _ defaults: YAMLNode, below parent: [String]) -> [Key] {
         (values.entries ?? []).flatMap { entry -> [Key] in
-            let (path, standard) = (parent + [entry.key], defaults[entry.key])
+            let path = parent + [entry.key]
+            let standard = defaults[entry.key]
             guard let standard, standard.entries?.isEmpty == false, entry.value.entries != nil else {
                 return [Key(path: path, location: entry.keyLocation, isUnknown: standard == nil)]
             }

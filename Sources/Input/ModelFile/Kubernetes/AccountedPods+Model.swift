@@ -57,7 +57,8 @@ extension AccountedPods {
         if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name {
             return name
         }
-        let (names, namespace) = (deployment.roster.sets.map(\.name), deployment.roster.namespace)
+        let names = deployment.roster.sets.map(\.name)
+        let namespace = deployment.roster.namespace
         let workloads =
             names.count <= 3 || isPicked ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
         return namespace == "default" ? workloads : "\(namespace)/\(workloads)"

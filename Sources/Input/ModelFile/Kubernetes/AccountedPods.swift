@@ -55,7 +55,8 @@ struct AccountedPods: ClusterStage {
 
     private mutating func readOperator() {
         let reader = OperatorReader(deployment, manifests, file.engine)
-        (deployment.resource, deployment.clusterOperator) = (reader.resource, reader.clusterOperator)
+        deployment.resource = reader.resource
+        deployment.clusterOperator = reader.clusterOperator
         if deployment.login.user == "_operator", reader.resource?.release.has(.roleCommand) == false {
             deployment.login.unavailableCommands["role"] = "the operator's user may not run ROLE before version 0.4"
         }

@@ -44,8 +44,11 @@ package struct ScenarioSummary: Sendable, Equatable {
         package var description: String
 
         package init(name: String, type: String, value: String, choices: [String], description: String) {
-            (self.name, self.type, self.value) = (name, type, value)
-            (self.choices, self.description) = (choices, description)
+            self.name = name
+            self.type = type
+            self.value = value
+            self.choices = choices
+            self.description = description
         }
     }
 
@@ -54,6 +57,8 @@ package struct ScenarioSummary: Sendable, Equatable {
     package var parameters: [Parameter]
 
     package init(name: String, question: String, parameters: [Parameter]) {
-        (self.name, self.question, self.parameters) = (name, question, parameters)
+        self.name = name
+        self.question = question
+        self.parameters = parameters
     }
 }

@@ -47,7 +47,8 @@ extension LoadedModel {
     /// `demand.writes` and `environment.load` state the same rate. `--set` wins, and otherwise the higher one. If
     /// neither is known, a cluster with keys is assumed to take some writes.
     private func originOfWrites(in demand: Demand) -> OriginOfWrites {
-        let (load, loadSource) = (model.environment.load, source(of: .load) ?? Environment.Provenance.defaultSource)
+        let load = model.environment.load
+        let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
         if loadSource == "--set" { return .environment }
         if let source = demand.source(of: "writes") {
             return source == "--set" || demand.writes.value > load * Double(model.shape.masters)

@@ -29,7 +29,8 @@ extension LoadedModel {
             deployment.domains.isEmpty, model.shape.nodes >= HostLayout.minServers
         else { return nil }
         var (model, spread) = (model, HostLayout.usual(model.shape).deployment(model.shape, deployment.storage))
-        (spread.names, spread.restartPolicy) = (deployment.names, deployment.restartPolicy)
+        spread.names = deployment.names
+        spread.restartPolicy = deployment.restartPolicy
         model.deployment = .processes(spread)
         return model
     }

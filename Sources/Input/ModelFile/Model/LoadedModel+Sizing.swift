@@ -46,7 +46,8 @@ extension LoadedModel {
     /// The same files with another workload. Call it before the times are derived.
     package func replacingDemand(by demand: Demand) -> LoadedModel {
         var loaded = self
-        (loaded.demand, loaded.workloadReports) = (demand, [])
+        loaded.demand = demand
+        loaded.workloadReports = []
         return loaded
     }
 

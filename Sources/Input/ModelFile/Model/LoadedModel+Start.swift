@@ -47,17 +47,20 @@ extension LoadedModel {
 
     /// Whether both start their servers with the same images, commands, variables and files.
     package func startsServers(like other: LoadedModel) -> Bool {
-        let (own, others) = (editable.workloads.map(\.node), other.editable.workloads.map(\.node))
+        let own = editable.workloads.map(\.node)
+        let others = other.editable.workloads.map(\.node)
         return own.count == others.count && zip(own, others).allSatisfy(Self.haveSameStart)
             && hasSameData(as: other) && other.hasSameData(as: self)
     }
 
     private static func haveSameStart(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
-        let (first, second) = (one.value(at: WorkloadPath.podSpec), other.value(at: WorkloadPath.podSpec))
+        let first = one.value(at: WorkloadPath.podSpec)
+        let second = other.value(at: WorkloadPath.podSpec)
         let fields = ["image", "command", "args", "env", "envFrom", "volumeMounts"]
         return AppliedForm.isSame("volumes", in: first, second)
             && ["initContainers", "containers"].allSatisfy { list in
-                let (own, others) = (first?[list]?.elements ?? [], second?[list]?.elements ?? [])
+                let own = first?[list]?.elements ?? []
+                let others = second?[list]?.elements ?? []
                 return own.count == others.count
                     && zip(own, others).allSatisfy { pair in
                         fields.allSatisfy { AppliedForm.isSame($0, in: pair.0, pair.1) }

@@ -85,7 +85,8 @@ package struct LoadedModel: Sendable {
         generatedTexts = modelFiles.compactMap { directory.inputFiles.generatedText(at: $0.path) }
 
         replacedObjects = directory.overlay.replacements.map(\.key.reference)
-        (directoryPath, location) = (directory.path, directory.location)
+        directoryPath = directory.path
+        location = directory.location
         isDirectory = directory.isFolder
         let savePoints = conf.given.filter { $0.name == "save" }.map {
             (name: $0.name, arguments: [$0.value], location: $0.location)

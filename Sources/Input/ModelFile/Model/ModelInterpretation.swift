@@ -132,7 +132,8 @@ enum ModelInterpretation {
             }
         }
         for (sets, text) in alike {
-            let (first, last) = (sets[0], sets[sets.count - 1])
+            let first = sets[0]
+            let last = sets[sets.count - 1]
             let pods = "\(first.replicas) pod\(first.replicas == 1 ? "" : "s")"
             lines.append(
                 sets.count < 3

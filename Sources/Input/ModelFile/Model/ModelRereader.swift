@@ -16,12 +16,14 @@ package struct ModelRereader: Sendable {
         let change: FileChange
 
         package init(_ change: FileChange, of loaded: LoadedModel) {
-            (cluster, self.change) = (loaded.model.name, change)
+            cluster = loaded.model.name
+            self.change = change
         }
     }
 
     package init(rendersChart: Bool = false, read: @escaping @Sendable (ModelPatch) -> LoadedModel?) {
-        (self.rendersChart, self.read) = (rendersChart, read)
+        self.rendersChart = rendersChart
+        self.read = read
     }
 
     /// Whether the last of some edits has its effect. `check` runs once for them, because many plans begin alike.

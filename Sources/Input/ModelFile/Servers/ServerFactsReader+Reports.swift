@@ -191,7 +191,8 @@ extension ServerFactsReader {
     /// a file.
     private mutating func markUnqueried(_ matched: [Int: [ServerReport]]) {
         let isNamed = directory.redisConf?.isNamed == true || conf.origin == .server
-        var (silent, refusing): ([Int], [Int]) = ([], [])
+        var silent: [Int] = []
+        var refusing: [Int] = []
         for server in servers {
             let reports = matched[server] ?? []
             if reports.contains(where: { $0.hasWholeConfig || $0.listsDifferences }) { continue }

@@ -163,7 +163,8 @@ struct ServerFactsReader {
             if directory.overlay.replacement(ofWorkload: set.name, in: set.namespace)?.changesTemplate == true {
                 continue
             }
-            let (name, template) = (deployment.roster.name(of: server), deployment.container(of: server))
+            let name = deployment.roster.name(of: server)
+            let template = deployment.container(of: server)
             let pod = deployment.objects.pods.first { $0.name == name && $0.namespace == deployment.roster.namespace }
             guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,
                 own.words != template.words

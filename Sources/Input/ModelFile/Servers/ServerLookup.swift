@@ -31,7 +31,8 @@ struct ServerLookup {
                 server.pod = name
                 hosts += podAddresses[name] ?? []
             } else if let (host, port) = Self.split(name) {
-                (hosts, server.port) = (hosts + [host], port)
+                hosts = hosts + [host]
+                server.port = port
             }
             if let address = listed[number]?.address, !address.ip.isEmpty {
                 server.port = address.port

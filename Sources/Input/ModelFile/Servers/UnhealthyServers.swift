@@ -12,7 +12,9 @@ struct UnhealthyServers {
 
     /// - Parameter isExplained: whether another finding explains why servers don't respond.
     init(of model: SystemModel, at location: InputLocation, isExplained: Bool) {
-        (self.model, self.location, replicaProblems) = (model, location, model.impairedReplicas)
+        self.model = model
+        self.location = location
+        replicaProblems = model.impairedReplicas
         if !isExplained { describeServersThatAreDown() }
         for replicaProblem in ReplicaProblem.allCases where !isExplained || replicaProblem != .outOfSync {
             describe(replicaProblem)

@@ -60,7 +60,10 @@ struct ListedPods {
             names[unmatched[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
             unmatched = []
         }
-        (self.listing, self.pods, self.names, self.unmatched) = (listing, pods, names, unmatched)
+        self.listing = listing
+        self.pods = pods
+        self.names = names
+        self.unmatched = unmatched
     }
 
     /// Gives each member without a pod of its own one of the remaining pods. Nil unless there are as many pods as
@@ -78,7 +81,8 @@ struct ListedPods {
             let seat = known ?? free.removeFirst()
             return sets[seat.set].podName(ordinal: seat.ordinal)
         }
-        (completed.unmatched, completed.isArbitrary) = ([], true)
+        completed.unmatched = []
+        completed.isArbitrary = true
         return completed
     }
 

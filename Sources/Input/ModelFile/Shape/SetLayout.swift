@@ -71,7 +71,10 @@ struct SetLayout {
         guard hasRoleHints || isSharded else {
             // With one StatefulSet per zone, masters are assumed to be spread over all zones.
             let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
-            (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
+            basis = .none
+            order = isZoned ? spread : seats
+            masters = 0
+            pairing = []
             return
         }
         basis = hasRoleHints ? .roles(Self.phrase(roleHint.compactMap(\.self))) : .shards
@@ -164,7 +167,8 @@ struct SetLayout {
             return scaled
         }
         let roles = sets.map { SetRole.roleHint(by: $0)?.role }
-        let (leading, following) = (roles.count { $0 == .master }, roles.count { $0 == .replica })
+        let leading = roles.count { $0 == .master }
+        let following = roles.count { $0 == .replica }
         if leading > 0, following > 0, leading + following == sets.count, shape.masters % leading == 0,
             (shape.nodes - shape.masters) % following == 0
         {

@@ -147,7 +147,8 @@ struct ShapeReader {
     }
 
     private mutating func take(_ matched: ListedPods) {
-        (creation, listed) = (matched.creation, matched)
+        creation = matched.creation
+        listed = matched
         notes += matched.listing.notes
     }
 
@@ -178,7 +179,8 @@ struct ShapeReader {
         case .shards where !created.isByName: return nil
         case .shards, .none: break
         }
-        let (masters, replicas) = (written("masters"), written("replicasPerMaster"))
+        let masters = written("masters")
+        let replicas = written("replicasPerMaster")
         let agrees =
             masters ?? created.shape.masters == created.shape.masters
             && replicas ?? created.shape.replicasPerMaster == created.shape.replicasPerMaster

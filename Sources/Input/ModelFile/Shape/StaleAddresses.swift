@@ -28,7 +28,10 @@ struct StaleAddresses {
         guard pods.count > 1, let address = addresses[pods[0]]?.first, peers.allSatisfy(\.isUnreachable),
             peers.contains(where: { $0.flags.has([.pfail, .fail, .noAddress]) }), 2 * stale.count > peers.count
         else { return nil }
-        (self.set, self.pods, self.address, location) = (sets[0], pods, address, listing.location)
+        self.set = sets[0]
+        self.pods = pods
+        self.address = address
+        location = listing.location
     }
 
     func notes(_ cli: RedisCLI) -> Notes {

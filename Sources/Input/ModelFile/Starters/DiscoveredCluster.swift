@@ -22,7 +22,10 @@ package struct DiscoveredCluster: Sendable {
     package var environment = Environment()
 
     package init(name: String, engine: Engine, view: ClusterView, observer: String) {
-        (self.name, self.engine, self.view, self.observer) = (name, engine, view, observer)
+        self.name = name
+        self.engine = engine
+        self.view = view
+        self.observer = observer
     }
 
     /// The file's text, and remarks on how the cluster was interpreted.

@@ -18,7 +18,8 @@ extension StarterEnvironment {
     }
 
     private static func pods(of deployment: KubernetesDeployment) -> [String] {
-        let (roster, objects) = (deployment.roster, deployment.objects)
+        let roster = deployment.roster
+        let objects = deployment.objects
         var lines = ["  kubernetes:", "    version: \(Scalars.quoted(deployment.version.rawValue))"]
         // A placement that the Pod objects give is not pinned, so that newer listings take effect.
         let told = roster.names.map { name in
@@ -37,7 +38,8 @@ extension StarterEnvironment {
     }
 
     static func cluster(of model: SystemModel) -> [String] {
-        let (shape, initialState) = (model.shape, model.initialState)
+        let shape = model.shape
+        let initialState = model.initialState
         var lines = ["  cluster:", "    masters: \(shape.masters)"]
         // If masters have different numbers of replicas, no single number is right.
         if shape.nodes == shape.masters * (1 + shape.replicasPerMaster) {

@@ -42,7 +42,8 @@ extension SourceFile {
 
     /// The first line of another redis.conf that this one lacks, ignoring per-server directives.
     func difference(_ other: SourceFile) -> Int? {
-        let (own, others) = (directives, other.directives)
+        let own = directives
+        let others = other.directives
         if let line = others.first(where: { one in !own.contains { $0.words == one.words } }) { return line.line }
         return own.contains { one in !others.contains { $0.words == one.words } } ? 1 : nil
     }

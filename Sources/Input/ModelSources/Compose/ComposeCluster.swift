@@ -26,7 +26,8 @@ package struct ComposeCluster {
     /// Nil if none of the services is a cluster server.
     init?(_ root: YAMLNode, at path: String) {
         guard Self.isOne(root) else { return nil }
-        (self.root, self.path) = (root, path)
+        self.root = root
+        self.path = path
         let services = Self.services(root, at: path)
         self.services = services
         let candidates = services.filter(\.isServer).map { (service: $0, mode: $0.isInClusterMode) }

@@ -29,7 +29,10 @@ struct ComposeService {
             let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
             if parts.count == 2 { settings[parts[0]] = parts[1] }
         }
-        (name, self.node, self.settings, image) = (entry.key, node, settings, node["image"]?.text ?? "")
+        name = entry.key
+        self.node = node
+        self.settings = settings
+        image = node["image"]?.text ?? ""
         self.words = words(node["entrypoint"]) + words(node["command"])
         count = min(max(1, replicas?.text.flatMap { Int($0) } ?? 1), ModelLimits.processes)
         let folder = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""

@@ -98,7 +98,8 @@ extension FoundFiles {
 
     /// Whether most of a text's lines are directives.
     static func isRedisConf(_ file: SourceFile) -> Bool {
-        var (known, others) = (0, 0)
+        var known = 0
+        var others = 0
         // In a YAML file a colon is normal syntax, not a mistyped directive.
         let joints = PathText.isYAML(file.path) ? "=" : ":="
         for line in file.lines {

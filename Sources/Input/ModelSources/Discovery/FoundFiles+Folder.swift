@@ -64,7 +64,8 @@ extension FoundFiles {
         var all: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(PathText.name(of: file).lowercased()) {
             let path = tree.path(file)
-            let (node, source) = (texts.documents(at: path, log).first, texts.files[path])
+            let node = texts.documents(at: path, log).first
+            let source = texts.files[path]
             let kustomization = Kustomization(node, at: file, tree)
             all.append(kustomization)
             texts.recordSkipped(path)

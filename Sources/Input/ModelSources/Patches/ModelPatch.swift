@@ -26,6 +26,7 @@ package struct ModelPatch: Sendable {
     package init(values: String? = nil) { self.values = values }
 
     package init(patches: [Fragment], objects: [Fragment] = [], at location: InputLocation) {
-        (self.patches, self.objects) = (patches.map { $0.node(at: location) }, objects.map { $0.node(at: location) })
+        self.patches = patches.map { $0.node(at: location) }
+        self.objects = objects.map { $0.node(at: location) }
     }
 }

@@ -41,7 +41,8 @@ struct OverlaidFiles {
         usesReportedSettings = false
         reports.removeAll(where: \.isForAllServers)
         for index in reports.indices {
-            (reports[index].config, reports[index].listsDifferences) = (nil, false)
+            reports[index].config = nil
+            reports[index].listsDifferences = false
             for field in ["aof_enabled", "maxmemory", "maxmemory_policy"] { reports[index].info[field] = nil }
         }
         notes.assume("settings", "they are read from the changed manifests, not from the running servers")

@@ -209,7 +209,9 @@ package struct PatchOutcome: Sendable {
     private func addWorkers(to deployment: inout KubernetesDeployment) {
         for worker in workers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
             guard var node = deployment.objects.nodes.first(where: { $0.name == worker.like }) else { continue }
-            (node.name, node.podCIDR, node.address) = (worker.name, nil, nil)
+            node.name = worker.name
+            node.podCIDR = nil
+            node.address = nil
             for label in worker.labels { node.labels[label.key] = label.value.text }
             deployment.objects.nodes.append(node)
         }

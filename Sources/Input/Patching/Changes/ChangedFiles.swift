@@ -48,7 +48,8 @@ package struct ChangedFiles: Sendable {
     @Indirect private var loaded: LoadedModel
 
     package init(_ change: FileChange, of loaded: LoadedModel, rereader: ModelRereader? = nil) {
-        (self.loaded, owner) = (loaded, loaded.owner)
+        self.loaded = loaded
+        owner = loaded.owner
         direct = ObjectEditor(loaded)
         indirect = direct
         for case .file(let name, let lines) in change.edits { added[name] = lines.joined(separator: "\n") + "\n" }
@@ -212,7 +213,8 @@ package struct ChangedFiles: Sendable {
     }
 
     private mutating func write() throws(UnsafeEdit) {
-        (texts, applicable) = ([:], [])
+        texts = [:]
+        applicable = []
         let first = direct.workloads.first?.node
         let home = first.flatMap(ownFile)
         let changed = direct.changed

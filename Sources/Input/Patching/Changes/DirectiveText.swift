@@ -153,7 +153,8 @@ struct DirectiveText {
             guard let found = Self.anchor.occurrences(in: line).first, !found.value.isEmpty else {
                 continue
             }
-            let (head, tail) = (line[..<found.whole.upperBound], line[found.whole.upperBound...])
+            let head = line[..<found.whole.upperBound]
+            let tail = line[found.whole.upperBound...]
             switch found.style {
             case .option: lines[index] = "\(head) --\(name) \(value)\(tail)"
             case .printed where tail.hasPrefix("\\n"): lines[index] = "\(head)\\n\(name) \(value)\(tail)"

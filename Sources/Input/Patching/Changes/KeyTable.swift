@@ -46,7 +46,9 @@ struct KeyTable: Sendable {
         let suffix: String?
 
         init(_ path: String, _ source: Source = .whole, of suffix: String? = nil) {
-            (self.path, self.source, self.suffix) = (path.split(separator: ".").map(String.init), source, suffix)
+            self.path = path.split(separator: ".").map(String.init)
+            self.source = source
+            self.suffix = suffix
         }
     }
 

@@ -10,7 +10,10 @@ struct ManifestEditor {
     /// If false, the whole entry of a changed scalar is replaced, which works for any style.
     private let editsScalars: Bool
 
-    init(_ file: SourceFile, editsScalars: Bool) { (patch, self.editsScalars) = (TextPatch(file.lines), editsScalars) }
+    init(_ file: SourceFile, editsScalars: Bool) {
+        patch = TextPatch(file.lines)
+        self.editsScalars = editsScalars
+    }
 
     /// Makes a value equal to the target. False if its text can't be edited in place.
     mutating func change(_ node: YAMLNode, to target: Fragment) -> Bool {
@@ -63,10 +66,8 @@ struct ManifestEditor {
             return true
         }
         let end = patch.end(ofKeyAt: key)
-        let (kept, lines) = (
-            comments(from: key, to: end, besides: old.value),
-            Fragment.map([entry]).readable.yaml(indent: key.column - 1)
-        )
+        let kept = comments(from: key, to: end, besides: old.value)
+        let lines = Fragment.map([entry]).readable.yaml(indent: key.column - 1)
         let text = (beginsLine(key) ? kept + lines : lines + kept).joined(separator: "\n").dropFirst(key.column - 1)
         patch.replace(
             key, .init(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1), by: String(text))
@@ -207,7 +208,8 @@ struct ManifestEditor {
         func lines(_ text: String) -> [String] {
             (text.hasSuffix("\n") ? String(text.dropLast()) : text).components(separatedBy: "\n")
         }
-        let (before, after) = (lines(old), lines(new))
+        let before = lines(old)
+        let after = lines(new)
         guard patch.sign(at: header) == "|", let sample = before.firstIndex(where: { !$0.isEmpty }),
             header.line + before.count <= patch.lines.count
         else { return false }

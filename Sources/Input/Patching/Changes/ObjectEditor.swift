@@ -9,7 +9,10 @@ struct UnsafeEdit: Error {
     /// The user can't make it by hand either.
     let isFinal: Bool
 
-    init(_ reason: String, isFinal: Bool = false) { (self.reason, self.isFinal) = (reason, isFinal) }
+    init(_ reason: String, isFinal: Bool = false) {
+        self.reason = reason
+        self.isFinal = isFinal
+    }
 }
 
 /// Makes edits in copies of a model's objects. It knows nothing of files, charts or operators.
@@ -19,7 +22,11 @@ struct ObjectEditor {
         let before: Fragment
         var after: Fragment
 
-        init(_ node: YAMLNode) { (self.node, before, after) = (node, Fragment(node), Fragment(node)) }
+        init(_ node: YAMLNode) {
+            self.node = node
+            before = Fragment(node)
+            after = Fragment(node)
+        }
 
         var isChanged: Bool { !before.isSame(as: after) }
         var patch: Fragment { MergePatch.between(before, after) }
@@ -214,15 +221,18 @@ struct ObjectEditor {
     /// Every place that sets the directive gets the value, so it does not matter which of them wins.
     private mutating func set(_ directive: DirectiveText) throws(UnsafeEdit) {
         let isSet = directive.count(in: configuringTexts).all > 0
-        var (isWritten, isVariable) = (isSet, false)
+        var isWritten = isSet
+        var isVariable = false
         editTexts { part, key in
             if isSet {
                 guard let changed = directive.replacing(in: part) else { return isVariable = true }
                 part = changed
             } else if let key, key.contains("conf"), let text = part.text, DirectiveText.configuresCluster(text) {
-                (part, isWritten) = (.string(directive.appended(to: text)), true)
+                part = .string(directive.appended(to: text))
+                isWritten = true
             } else if let changed = directive.inserted(in: part) {
-                (part, isWritten) = (changed, true)
+                part = changed
+                isWritten = true
             }
         }
         if isVariable { throw UnsafeEdit("its value comes from a variable") }

@@ -113,7 +113,8 @@ struct SettingChange {
             guard let path = setting.field else { return nil }
             return (path.count == 1 ? editor.container(of: workload, in: object) : object)?[at: path]
         }
-        let (before, after) = (field(editor.workloads[workload].before), field(editor.workloads[workload].after))
+        let before = field(editor.workloads[workload].before)
+        let after = field(editor.workloads[workload].after)
         let pods = podCount(editor)
         switch key.source {
         case .literal(let value): return value

@@ -46,11 +46,13 @@ struct TextPatch {
             .map(\.element)
         for (one, next) in zip(ordered, ordered.dropFirst()) where one.to > next.from { return nil }
         var text = ""
-        var (line, column) = (1, 1)
+        var line = 1
+        var column = 1
         func copy(to end: Position) {
             while line < end.line, line <= lines.count {
                 text += String(lines[line - 1].unicodeScalars.dropFirst(column - 1)) + "\n"
-                (line, column) = (line + 1, 1)
+                line = line + 1
+                column = 1
             }
             guard line <= lines.count, column < end.column else { return }
             text += String(lines[line - 1].unicodeScalars.dropFirst(column - 1).prefix(end.column - column))
@@ -59,7 +61,8 @@ struct TextPatch {
         for piece in ordered {
             copy(to: piece.from)
             text += piece.text
-            (line, column) = (piece.to.line, piece.to.column)
+            line = piece.to.line
+            column = piece.to.column
         }
         copy(to: Position(line: lines.count, column: .max))
         return text

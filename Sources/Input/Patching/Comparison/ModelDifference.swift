@@ -25,7 +25,8 @@ package struct ModelDifference: Sendable, Equatable {
     /// The differences between two models, by name: topology, deployment, effective redis.conf, and the environment's
     /// numbers.
     package static func all(_ first: LoadedModel, _ second: LoadedModel) -> [ModelDifference] {
-        let (one, other) = (first.model, second.model)
+        let one = first.model
+        let other = second.model
         let directives = compare(.directive, one.conf.texts, other.conf.texts)
         let numbers = compare(.environment, numbers(one), numbers(other))
         // Prefer the familiar directive names, and fall back to the model's property names.

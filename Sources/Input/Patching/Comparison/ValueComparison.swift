@@ -64,7 +64,8 @@ struct ValueComparison {
 
     private mutating func compare(_ first: Any, _ second: Any, _ path: ValuePath) {
         guard differences.count < Self.most, !passed.contains(path.path), !Self.areEqual(first, second) else { return }
-        let (one, other) = (Mirror(reflecting: first), Mirror(reflecting: second))
+        let one = Mirror(reflecting: first)
+        let other = Mirror(reflecting: second)
         switch one.displayStyle {
         case .optional:
             if let first = one.children.first?.value, let second = other.children.first?.value {
@@ -75,7 +76,8 @@ struct ValueComparison {
         case .collection, .set, .dictionary:
             compareElements(one.children.map(\.value), other.children.map(\.value), path)
         case .enum:
-            let (chosen, another) = (one.children.first, other.children.first)
+            let chosen = one.children.first
+            let another = other.children.first
             guard let chosen, let another, chosen.label == another.label else { return note(first, second, path) }
             compare(chosen.value, another.value, path)
         case .struct, .class, .tuple:
@@ -90,7 +92,8 @@ struct ValueComparison {
     /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
     private mutating func compareElements(_ first: [Any], _ second: [Any], _ path: ValuePath) {
         guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, path) }
-        let (names, others) = (Self.names(first), Self.names(second))
+        let names = Self.names(first)
+        let others = Self.names(second)
         let known = Dictionary(zip(others, second)) { one, _ in one }
         for (name, element) in zip(names, first) {
             if let match = known[name] {
@@ -117,7 +120,8 @@ struct ValueComparison {
 
     private mutating func note(_ first: Any?, _ second: Any?, _ path: ValuePath) {
         guard differences.count < Self.most else { return }
-        let (one, other) = (first.map { Self.phrase($0) }, second.map { Self.phrase($0) })
+        let one = first.map { Self.phrase($0) }
+        let other = second.map { Self.phrase($0) }
         guard one != other else { return }
         let (from, to) = Self.distinct(one, other)
         let mayHold = Self.private.contains { path.path.contains($0) }

@@ -14,7 +14,8 @@ package struct NewRelease: Sendable {
     /// Nil if the model does not come from such a chart.
     package init?(of loaded: LoadedModel) {
         guard case .chart(let chart) = loaded.owner, let table = chart.table else { return nil }
-        (self.table, path) = (table, chart.valuesPath)
+        self.table = table
+        path = chart.valuesPath
     }
 
     package mutating func add(_ more: Fragment) { values = values.overlaid(with: more) }

@@ -23,7 +23,8 @@ struct ACLUser {
         var isInSelector = false
         for rule in rules {
             if isInSelector || rule.hasPrefix("(") {
-                (hasSelectors, isInSelector) = (true, !rule.hasSuffix(")"))
+                hasSelectors = true
+                isInSelector = !rule.hasSuffix(")")
             } else {
                 apply(rule, credential)
             }
@@ -37,16 +38,21 @@ struct ACLUser {
     ]
 
     private mutating func apply(_ rule: String, _ credential: (String) -> Credential) {
-        let (word, rest) = (rule.lowercased(), String(rule.dropFirst()))
+        let word = rule.lowercased()
+        let rest = String(rule.dropFirst())
         let hashed = ShellText.isKnown(rest) ? Credential.digest(rest) : .reference(rule)
         switch (word, rule.first) {
         case ("on", _), ("off", _): isEnabled = word == "on"
-        case ("nopass", _), ("resetpass", _): (needsPassword, passwords) = (word == "resetpass", [])
+        case ("nopass", _), ("resetpass", _):
+            needsPassword = word == "resetpass"
+            passwords = []
         case ("reset", _): self = ACLUser(rules: [], credential: credential)
         case ("allcommands", _): commandRules.append("+@all")
         case ("nocommands", _): commandRules.append("-@all")
         case (_, ">"): (needsPassword, passwords) = (true, passwords + [credential(rest)])
-        case (_, "#"): (needsPassword, passwords) = (true, passwords + [hashed])
+        case (_, "#"):
+            needsPassword = true
+            passwords = passwords + [hashed]
         case (_, "<"): passwords.removeAll { $0 == credential(rest) }
         case (_, "!"): passwords.removeAll { $0 == hashed }
         case (_, "+"), (_, "-"):

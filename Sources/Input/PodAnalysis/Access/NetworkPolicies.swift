@@ -25,7 +25,8 @@ package struct NetworkPolicies {
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, in other: String? = nil) {
         let own = deployment.roster.namespace
         policies = objects.filter { Self.isOne($0) && $0.key.namespace ?? own == other ?? own }
-        (self.deployment, namespace) = (deployment, other ?? own)
+        self.deployment = deployment
+        namespace = other ?? own
     }
 
     /// Calico and Antrea have other objects of the same kind.

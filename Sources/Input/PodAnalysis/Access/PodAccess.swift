@@ -95,7 +95,8 @@ extension PodConfigurationReader {
     func answer(to call: ClientCall, password: String?) -> (connection: AccessResult, reply: AccessResult) {
         let access = access
         if hasManagedUsers { return (.works, .all(call.commandNames.map(access.availability))) }
-        let (connection, reply) = (access.connection(of: call), access.reply(to: call, password: password))
+        let connection = access.connection(of: call)
+        let reply = access.reply(to: call, password: password)
         guard showsAllSettings else { return (connection.doubted, reply.doubted) }
         // A Secret in envFrom may set REDISCLI_AUTH.
         return (connection, password == nil && !variables.isComplete ? reply.doubted : reply)

@@ -45,7 +45,9 @@ package struct ServerAccess {
         _ conf: RedisConfReader, aclFile: [String]? = nil,
         credential: @escaping (String) -> Credential = { Credential($0) }
     ) {
-        (settings, version, self.credential) = (conf.settings, conf.engine.version, credential)
+        settings = conf.settings
+        version = conf.engine.version
+        self.credential = credential
         plainPort = conf.isUnknown("port") ? nil : conf.conf.port
         var definitions = settings.all("user").map(\.arguments)
         var password = settings["requirepass"].map { credential($0.value) }
@@ -117,7 +119,8 @@ package struct ServerAccess {
 
     /// - Parameter command: in lower case, such as `psync` or `cluster|failover`.
     func running(_ command: String, as name: String?) -> AccessResult {
-        let (shown, user) = (command.uppercased().replacing("|", with: " "), YAMLNode.shortened(name ?? "default"))
+        let shown = command.uppercased().replacing("|", with: " ")
+        let user = YAMLNode.shortened(name ?? "default")
         let permission: AccessResult =
             switch users?[name ?? "default"]?.permits(command, hasSubcommands: version.major >= 7) {
             case true?: .works

@@ -146,7 +146,8 @@ package struct PodAccount {
     }
 
     private mutating func read(sidecar node: YAMLNode, _ container: Container?) {
-        let (name, image) = (node["name"]?.text ?? "", node["image"]?.text ?? "")
+        let name = node["name"]?.text ?? ""
+        let image = node["image"]?.text ?? ""
         let run = container.flatMap { $0.command.isEmpty ? nil : pods.trace($0.command + $0.arguments, in: $0) }
         let repository = image.split(separator: "/").last?.prefix { !":@".contains($0) } ?? ""
         let isListed = Self.harmlessImages.contains { $0.names.contains(where: repository.contains) }

@@ -15,7 +15,9 @@ struct ProbeAccount {
 
     /// - Parameter command: nil if the probe's handler is not exec.
     init(_ name: String, _ node: YAMLNode, _ command: ProbeCommand?, _ pods: PodConfigurationReader) {
-        (self.name, self.node, self.pods) = (name, node, pods)
+        self.name = name
+        self.node = node
+        self.pods = pods
         // valkey-operator's own scripts were read from its source.
         guard pods.set.replicas > 0, !(pods.hasManagedUsers && node.mentions("-check.sh")) else { return }
         switch command.map(result(of:)) ?? resultOfRequest {

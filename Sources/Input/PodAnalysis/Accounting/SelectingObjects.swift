@@ -102,7 +102,8 @@ extension LabelSelector {
 extension ListedObject {
     /// Whether it applies to the servers, whose pods have these labels.
     package func selectsServers(of deployment: KubernetesDeployment, labels: [Labels]) -> Bool {
-        let (spec, namespace) = (self.node["spec"], deployment.roster.namespace)
+        let spec = self.node["spec"]
+        let namespace = deployment.roster.namespace
         let reach =
             spec?["selector"]?["namespaces"]?.elements?.compactMap(\.text) ?? [self.key.namespace ?? namespace]
         guard reach.contains(namespace) else { return false }

@@ -22,7 +22,9 @@ package struct AnnouncedAddressReader {
     private let hasOwnPort: Bool
 
     package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
-        (set, container, port) = (pods.set, pods.container, pods.listeningPort)
+        set = pods.set
+        container = pods.container
+        port = pods.listeningPort
         announcedPort = pods.announcedPort
         busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + 10_000
         services = pods.choice.manifests.objects.services

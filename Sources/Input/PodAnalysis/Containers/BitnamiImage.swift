@@ -27,7 +27,9 @@ struct BitnamiImage {
                 && (isOriginal || variables.isSet(layout.variable("NODES")))
         }
         guard let layout else { return nil }
-        (self.layout, self.variables, self.isOriginal) = (layout, variables, isOriginal)
+        self.layout = layout
+        self.variables = variables
+        self.isOriginal = isOriginal
         arguments = Array(start.unseenWords.drop { $0 != layout.runScript }.dropFirst())
         version = ImageVersion(of: container.image).written
     }

@@ -118,6 +118,8 @@ package struct ClusterCreation {
     }
 
     private init(steps: [Step] = [], location: InputLocation, source: String) {
-        (self.steps, self.location, self.source) = (steps, location, source)
+        self.steps = steps
+        self.location = location
+        self.source = source
     }
 }

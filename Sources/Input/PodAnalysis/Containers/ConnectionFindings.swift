@@ -12,7 +12,8 @@ struct ConnectionFindings {
     private let isConfigKnown: Bool
 
     init(_ pods: PodConfigurationReader, isConfigKnown: Bool) {
-        (self.pods, self.isConfigKnown) = (pods, isConfigKnown)
+        self.pods = pods
+        self.isConfigKnown = isConfigKnown
     }
 
     var all: [Finding] {

@@ -95,7 +95,10 @@ private struct Use {
             ($0["name"]?.text ?? "") == container.name && $0["image"]?.text == container.image
         }
         guard let template, let image = found?["image"] else { return nil }
-        (self.image, self.template, object, self.container) = (image, template, source.node, container.name)
+        self.image = image
+        self.template = template
+        object = source.node
+        self.container = container.name
     }
 
     /// The product and version in the labels that charts write.

@@ -12,7 +12,8 @@ package struct ContainerStopReader {
     package private(set) var stop: ContainerStop
 
     package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
-        let (set, hook) = (pods.set, PreStopHook(pods))
+        let set = pods.set
+        let hook = PreStopHook(pods)
         let isDaemon = pods.conf.others.last { $0.name == "daemonize" }?.arguments.first?.lowercased() == "yes"
         let runsInBackground = pods.start.runsInBackground || isDaemon && pods.start.pid1Shell != nil
         stop = ContainerStop(

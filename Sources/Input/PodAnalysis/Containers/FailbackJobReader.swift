@@ -21,7 +21,8 @@ package struct FailbackJobReader {
         listsLostNodes: Bool
     ) {
         // The same job may appear twice, as a manifest and as the live object. Both must be valid.
-        var (working, broken): ([String: FailbackJob], Set<String>) = ([:], [])
+        var working: [String: FailbackJob] = [:]
+        var broken: Set<String> = []
         self.deployment = deployment
         self.port = port
         for object in documents.flatMap({ $0["items"]?.elements ?? $0.elements ?? [$0] }) {

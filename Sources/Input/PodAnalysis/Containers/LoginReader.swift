@@ -23,13 +23,15 @@ package struct LoginReader {
     ]
 
     package init(_ pods: PodConfigurationReader) {
-        (self.pods, access) = (pods, pods.access)
+        self.pods = pods
+        access = pods.access
         asksForPassword = access.isOpen == false
         isUnknown = access.isOpen == nil || !pods.showsAllSettings
         let last = Dictionary(access.settings.lines.map { ($0.name, ShellText.plain($0.value)) }) { $1 }
         takePorts(last, hasPlainPort: access.plainPort != 0)
         if pods.hasManagedUsers, pods.variables.isSet("VALKEYCLI_AUTH") {
-            (login.user, login.password) = ("_operator", .variable("VALKEYCLI_AUTH"))
+            login.user = "_operator"
+            login.password = .variable("VALKEYCLI_AUTH")
         } else {
             chooseLogin()
         }
@@ -56,7 +58,8 @@ package struct LoginReader {
         let probes = pods.probeLogins
         let mayHavePassword = isUnknown || asksForPassword || pods.entrypointPassword != nil
         if mayHavePassword || !probes.isEmpty, let password = suggestedPassword(probes) {
-            (asksForPassword, login.password) = (mayHavePassword, password)
+            asksForPassword = mayHavePassword
+            login.password = password
         } else if asksForPassword {
             login.obstacle = "no variable or file in the container is known to have the servers' password"
         } else if !probes.isEmpty {
@@ -68,7 +71,8 @@ package struct LoginReader {
     }
 
     private func password(of user: String?) -> ServerLogin.Password? {
-        let (settings, variables) = (access.settings, pods.variables)
+        let settings = access.settings
+        let variables = pods.variables
         // The texts of the user's passwords, each with the file in the container that has it.
         var written: [(text: String, file: ServerLogin.Password?)] = []
         let file = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
@@ -134,7 +138,8 @@ package struct LoginReader {
         login.clusterPort = directives["cluster-port"].flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         guard let text = directives["tls-port"], text != "0" else { return }
         guard hasPlainPort else {
-            (login.tlsPort, login.tlsOptions) = (Int(text), Self.tls(directives))
+            login.tlsPort = Int(text)
+            login.tlsOptions = Self.tls(directives)
             return
         }
         func isOn(_ name: String) -> Bool { directives[name]?.lowercased() == "yes" }

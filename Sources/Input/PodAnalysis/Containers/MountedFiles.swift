@@ -218,7 +218,9 @@ extension RedisConfText {
     /// - Parameter directives: the names of all known directives.
     fileprivate func matchScore(to directives: Set<String>) -> Int {
         guard lines.count <= Self.longest else { return 0 }
-        var (known, unknown, enabled) = (0, 0, 0)
+        var known = 0
+        var unknown = 0
+        var enabled = 0
         for line in lines {
             // Like redis-server, skip comments before splitting words: they may have unpaired quotes.
             if line.text.trimmed.hasPrefix("#") { continue }

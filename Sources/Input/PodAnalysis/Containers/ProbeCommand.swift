@@ -44,7 +44,8 @@ struct ProbeCommand {
         }
         run.run(container: command.map(variables.substituted))
         text = texts.map(Self.withoutComments).joined(separator: "\n")
-        (commands, denial) = (run.commands, run.denial)
+        commands = run.commands
+        denial = run.denial
         let names = run.commands.map(\.name)
         waitsForAnswer = !text.contains("timeout ")
         if text.contains("cluster_state") {

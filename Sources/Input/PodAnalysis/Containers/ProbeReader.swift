@@ -30,7 +30,8 @@ package struct ProbeReader {
 
     /// Nil if the probe's handler is not exec.
     private static func command(of name: String, _ pods: PodConfigurationReader) -> ProbeCommand? {
-        let (set, choice) = (pods.set, pods.choice)
+        let set = pods.set
+        let choice = pods.choice
         let words = choice.node(of: pods.container, in: set)?[name]?["exec"]?["command"]?.elements
         guard let command = words?.compactMap(\.text) else { return nil }
         return ProbeCommand(

@@ -28,7 +28,8 @@ package struct ServerStartup {
             }
         }
         let spec = pods.set.template.spec
-        let (first, main) = (rights(spec.initContainers, "initContainers"), rights(spec.containers, "containers"))
+        let first = rights(spec.initContainers, "initContainers")
+        let main = rights(spec.containers, "containers")
         if !isOnOpenShift { checkAdmission(of: first + main) }
         for container in first { run(container) }
         for container in main {
@@ -72,7 +73,9 @@ package struct ServerStartup {
 
     @discardableResult
     private mutating func run(_ rights: ContainerRights) -> ScriptOutcome {
-        let (container, choice, set) = (rights.container, pods.choice, pods.set)
+        let container = rights.container
+        let choice = pods.choice
+        let set = pods.set
         add(rights.creation, at: rights.node.location)
         let outcome = ScriptOutcome(
             of: container, variables: choice.variables(of: container, set.namespace),
@@ -129,7 +132,8 @@ package struct ServerStartup {
             files.append((name, PathText.joined(paths.dataset, path), path.hasPrefix("/")))
         }
         for (name, path, isAbsolute) in files where isAbsolute || paths.knowsDirectory {
-            let (id, location) = ("directive/\(name)", pods.conf.settings[name]?.location ?? pods.commandLocation)
+            let id = "directive/\(name)"
+            let location = pods.conf.settings[name]?.location ?? pods.commandLocation
             if let obstacle = server.obstacle(to: .file(path)) {
                 let result = AccessResult.fails(
                     "the server can't write the path of \(name) (\(obstacle.clause))",

@@ -14,10 +14,8 @@ struct MissingServers {
     func refuse() -> Bool {
         if !directory.unrendered.isEmpty {
             // There are usually many templates, and one command renders them all.
-            let (templates, others) = (
-                directory.unrendered.filter { $0.name.hasPrefix("template") },
-                directory.unrendered.filter { !$0.name.hasPrefix("template") }
-            )
+            let templates = directory.unrendered.filter { $0.name.hasPrefix("template") }
+            let others = directory.unrendered.filter { !$0.name.hasPrefix("template") }
             (others.isEmpty ? Array(templates.prefix(1)) : others).forEach { log.add($0.refusal) }
             return true
         }

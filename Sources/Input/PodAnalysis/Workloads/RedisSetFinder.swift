@@ -12,7 +12,9 @@ package struct RedisSetFinder {
     let secrets: SecretKeys
 
     package init(manifests: ManifestSet, directory: ModelDirectory, log: DiagnosticLog) {
-        (self.manifests, self.directory, self.log) = (manifests, directory, log)
+        self.manifests = manifests
+        self.directory = directory
+        self.log = log
         secrets = SecretKeys(directory.manifests)
     }
 

@@ -96,7 +96,8 @@ struct StatefulSetGroup {
             return map?.data.entries.map(\.value) ?? []
         }
         if let said = Self.enablesCluster(mounted) { return said }
-        let (metadata, template) = (source(set)?["metadata"], source(set)?["spec"]?["template"])
+        let metadata = source(set)?["metadata"]
+        let template = source(set)?["spec"]?["template"]
         return [
             metadata?["name"], metadata?["ownerReferences"], template?["metadata"]?["labels"],
             template?["spec"]?["containers"],

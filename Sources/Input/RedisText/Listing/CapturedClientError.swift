@@ -19,7 +19,8 @@ package struct CapturedClientError {
         }.first
         if let (entry, line) = known {
             what = "an error message from \(entry.client): \(PrintableText.line(of: line))"
-            (why, instead) = (entry.why, entry.instead)
+            why = entry.why
+            instead = entry.instead
         } else if lines.prefix(3).contains(where: { $0.hasPrefix("redis_version:") || $0.hasPrefix("cluster_state:") })
         {
             what = "the output of INFO"

@@ -56,7 +56,8 @@ package struct ClusterListing {
             return nil
         }
         members = roles.masters + roles.replicas
-        (leftOut, silentMasters) = (roles.leftOut, roles.silentMasters(in: view))
+        leftOut = roles.leftOut
+        silentMasters = roles.silentMasters(in: view)
         initialState = Self.initialState(members, slots, view, masters: roles.masters.count)
         addresses = ListedAddresses(members)
         hosts = addresses.hosts
@@ -174,7 +175,8 @@ package struct ClusterListing {
                 InitialClusterState.Endpoint(ip: $0.address.ip, port: $0.address.port)
             }
         }
-        (initialState.slots, initialState.renumberedSlots) = (slots.ranges, slots.renumbered)
+        initialState.slots = slots.ranges
+        initialState.renumberedSlots = slots.renumbered
         initialState.unownedSlots = slots.unowned
         let epochs = members.prefix(masters).map(\.configEpoch)
         let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)

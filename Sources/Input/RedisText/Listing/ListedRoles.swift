@@ -152,7 +152,8 @@ struct ListedSlots {
         unowned = SlotLayout.slotCount - all.reduce(0) { $0 + $1.count }
         let nextStarts = all.dropFirst().map(\.lowerBound) + [SlotLayout.slotCount]
         let widths = Dictionary(uniqueKeysWithValues: zip(all, nextStarts).map { ($0.lowerBound, $1 - $0.lowerBound) })
-        var (first, next) = (0, all.first?.lowerBound ?? 0)
+        var first = 0
+        var next = all.first?.lowerBound ?? 0
         for master in masters {
             for range in master.slots {
                 renumbered.append(InitialClusterState.RenumberedSlots(real: range, start: next))

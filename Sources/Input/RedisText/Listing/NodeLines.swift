@@ -94,7 +94,8 @@ struct NodeLines {
         let plain = lines.map { line in line.hasPrefix("> ") ? line.dropFirst(2) : line }
         let starts = plain.indices.filter { beginsNode(plain[$0...]) }
         guard !starts.isEmpty else { return nil }
-        var (nodes, taken): ([Int: String], Set<Int>) = ([:], [])
+        var nodes: [Int: String] = [:]
+        var taken: Set<Int> = []
         var isWrapped = false
         let ends = zip(starts, starts.dropFirst() + [plain.count]).map { start, next in
             plain[start..<next].firstIndex {

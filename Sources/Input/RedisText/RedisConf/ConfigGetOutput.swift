@@ -13,7 +13,8 @@ package enum ConfigGetOutput {
         }
         guard !file.lines.contains(where: { $0.utf8.starts(with: "apiVersion:".utf8) }) else { return nil }
         var lines = Array(repeating: "", count: file.lines.count)
-        var (known, others) = (0, 0)
+        var known = 0
+        var others = 0
         var index = 0
         while index < file.lines.count {
             let (text, _) = plain(file.lines[index])

@@ -132,7 +132,9 @@ extension ServerReport {
         guard let fields = Fields(document, "a \(Self.kind)", log) else { return nil }
         location = document.location
         FileHeader.check(fields, kind: Self.kind)
-        (address, pod, error) = (fields.text("address"), fields.text("pod"), fields.text("error"))
+        address = fields.text("address")
+        pod = fields.text("pod")
+        error = fields.text("error")
         if let written = fields.take("node") {
             node = (try? ClusterView(parsing: written.text ?? ""))?.nodes.first
             if node == nil {
@@ -227,7 +229,8 @@ extension ServerReport {
             guard isKept(name) || isNumbered(name, "slave") else { continue }
             if reports.isEmpty || address != nil || reports[reports.count - 1].info[name] != nil {
                 var report = ServerReport()
-                (report.address, report.isDocument) = (address, false)
+                report.address = address
+                report.isDocument = false
                 report.location = .file(file.path, line: reports.isEmpty ? 1 : number + 1, column: 1)
                 reports.append(report)
                 address = nil

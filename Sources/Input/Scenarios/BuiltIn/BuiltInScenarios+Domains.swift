@@ -10,7 +10,8 @@ extension BuiltInScenarios {
     /// - Parameter layout: a description of the assumed layout, if the files give none.
     func topologyScenarios(taking layout: String? = nil) -> [ScenarioFile] {
         let taken = layout.map { " Assumed: \($0)." } ?? ""
-        let (zones, racks) = (names.domains("zone"), names.domains("rack"))
+        let zones = names.domains("zone")
+        let racks = names.domains("rack")
         var files: [ScenarioFile] = []
         if racks.count > 1 { files.append(loss("rack", of: racks, taken)) }
         let large = zones.filter { $0.nodes.count > 1 }

@@ -82,7 +82,9 @@ package struct Factor: Sendable, Equatable {
         var instead: String
 
         init(_ what: String, _ why: String, _ instead: String) {
-            (self.what, self.why, self.instead) = (what, why, instead)
+            self.what = what
+            self.why = why
+            self.instead = instead
         }
     }
 
@@ -113,14 +115,16 @@ package struct Factor: Sendable, Equatable {
         guard let dots = text.firstRange(of: ".."), let colon = text.lastIndex(of: ":"), colon > dots.upperBound else {
             throw Refusal("\"\(YAMLNode.shortened(text))\" as a range", "its step is missing", example)
         }
-        let (low, high) = (text[..<dots.lowerBound].trimmed, text[dots.upperBound..<colon].trimmed)
+        let low = text[..<dots.lowerBound].trimmed
+        let high = text[dots.upperBound..<colon].trimmed
         let step = text[text.index(after: colon)...].trimmed
         let isMultiple = step.first == "*"
         if let from = number(low), let to = number(high) {
             guard let by = number(isMultiple ? String(step.dropFirst()) : step) else { throw refusal(ofStep: step) }
             return try steps(from, to, by, isMultiple) { plain($0) }
         }
-        let (from, to) = (try duration(low), try duration(high))
+        let from = try duration(low)
+        let to = try duration(high)
         let by = isMultiple ? number(String(step.dropFirst())) : DurationText.nanoseconds(step).map(Double.init)
         guard let by else { throw refusal(ofStep: step) }
         return try steps(from, to, by, isMultiple) { DurationText.text(ofNanoseconds: $0) }

@@ -73,7 +73,8 @@ struct DomainReader {
         guard let name = Scalars.text(node, kind, log) else { return nil }
         let known = names.domains(kind).map(\.name)
         if known.contains(name) { return name }
-        let (label, shown) = (kind == "zone" ? KubernetesNode.zoneKeys[0] : kind, YAMLNode.shortened(name))
+        let label = kind == "zone" ? KubernetesNode.zoneKeys[0] : kind
+        let shown = YAMLNode.shortened(name)
         guard !known.isEmpty else {
             log.error(
                 at: node.location, "no \(kind) \(shown)",

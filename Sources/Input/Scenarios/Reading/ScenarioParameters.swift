@@ -119,7 +119,8 @@ struct ScenarioParameters {
     }
 
     private func check(_ parameter: Parameter) {
-        let (value, name) = (parameter.value, parameter.name)
+        let value = parameter.value
+        let name = parameter.name
         switch parameter.kind {
         case .duration:
             if !Self.endless.contains(value.text ?? "") { _ = Scalars.duration(value, name, log) }

@@ -62,7 +62,8 @@ struct Corefile {
 extension Environment {
     /// Takes the DNS cache from the Corefiles among the ConfigMaps, unless the user states it.
     package mutating func setDNSCache(from configMaps: [ConfigMap]) {
-        let (path, open) = ("kubernetesTimings.dnsCache", SettingsReader.builtIn)
+        let path = "kubernetesTimings.dnsCache"
+        let open = SettingsReader.builtIn
         guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
         guard let seconds = Corefile.lifetime(in: configMaps.compactMap { $0.data["Corefile"] }.map(Corefile.init))
         else { return kubernetes.isDNSCacheAssumed = true }

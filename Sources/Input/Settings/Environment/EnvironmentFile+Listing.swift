@@ -28,9 +28,12 @@ extension EnvironmentFile {
         let hasOtherRoles = written.map { $0 != listed } ?? false
         if let follows, follows.masters != listing.shape.pairing, !hasOtherRoles { return self }
         var file = self
-        (file.masters, file.replicasPerMaster, file.follows) = (nil, nil, nil)
+        file.masters = nil
+        file.replicasPerMaster = nil
+        file.follows = nil
         guard let written else { return file }
-        (file.created, file.hostsFollowNodeIDs) = (nil, true)
+        file.created = nil
+        file.hostsFollowNodeIDs = true
         // Masters are numbered first, so a failover changes the numbers.
         for host in hosts.indices {
             file.hosts[host].processes = hosts[host].processes?.map { number in

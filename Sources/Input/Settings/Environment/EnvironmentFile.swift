@@ -164,7 +164,8 @@ package struct EnvironmentFile {
             let name = fields.require("name", "scenarios refer to hosts by name", instead: "add name: a")
                 .flatMap { Scalars.text($0, "name", log) }
             let processes = fields.take("processes").flatMap { readIndices($0, log) }
-            let (zone, rack) = (fields.text("zone"), fields.text("rack"))
+            let zone = fields.text("zone")
+            let rack = fields.text("rack")
             let resources = readResources(fields, log)
             fields.finish()
             guard let name else { continue }

@@ -34,7 +34,8 @@ package struct HostLayout {
         let rackOfEach = racks(of: shape)
         var deployment = ProcessDeployment(
             hosts: [], placement: Array(repeating: 0, count: shape.nodes), storage: storage)
-        var (zonesWithHosts, racksWithHosts): ([FaultDomain], [FaultDomain]) = ([], [])
+        var zonesWithHosts: [FaultDomain] = []
+        var racksWithHosts: [FaultDomain] = []
         for zone in 0..<zones {
             let first = deployment.hosts.count
             for rack in 0..<racks {
@@ -82,7 +83,8 @@ package struct HostLayout {
         var heirs = [Int](repeating: 0, count: count * count)
         for replica in shape.masters..<shape.nodes {
             let master = shape.master(of: replica) ?? 0
-            let (home, shard) = (found[master], members[master])
+            let home = found[master]
+            let shard = members[master]
             var best = (rank: [Int.max], rack: 0)
             for step in racks..<(count + racks) {
                 // Ties go to the next zone first.

@@ -56,7 +56,8 @@ package enum HostTopology {
     }
 
     private static func range(_ counts: [Int]) -> String {
-        let (least, most) = (counts.min() ?? 0, counts.max() ?? 0)
+        let least = counts.min() ?? 0
+        let most = counts.max() ?? 0
         return least == most ? "\(least)" : "\(least) \(most == least + 1 ? "or" : "to") \(most)"
     }
 }

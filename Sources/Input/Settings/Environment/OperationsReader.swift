@@ -118,7 +118,8 @@ struct OperationsReader {
         if parts == ["never"] { return 0 }
         guard let count = try? NumberText.value(parts[0]), count >= 0 else { return nil }
         guard parts.count == 2 else { return parts.count == 1 && count == 0 ? 0 : nil }
-        let (digits, unit) = (parts[1].prefix { !$0.isLetter }.trimmed, String(parts[1].drop { !$0.isLetter }))
+        let digits = parts[1].prefix { !$0.isLetter }.trimmed
+        let unit = String(parts[1].drop { !$0.isLetter })
         guard let periods = periodsPerYear[unit] ?? periodsPerYear[String(unit.dropLast(unit.hasSuffix("s") ? 1 : 0))],
             let length = digits.isEmpty ? 1 : try? NumberText.value(digits), length > 0
         else { return nil }

@@ -20,13 +20,15 @@ package struct WorkerCount {
                 instead: "write --set \(Self.key)=3")
             return nil
         }
-        (self.count, self.option) = (count, option)
+        self.count = count
+        self.option = option
     }
 
     package func apply(to model: inout SystemModel) -> Notes {
         var notes = Notes()
         guard var deployment = model.kubernetes else { return notes }
-        let (present, before) = (deployment.usableWorkers.count, deployment.placement ?? [])
+        let present = deployment.usableWorkers.count
+        let before = deployment.placement ?? []
         for number in 0..<max(0, count - present) { deployment.addWorker(named: "added-worker-\(number + 1)") }
         let removed = deployment.spareWorkers(count: max(0, present - count))
         deployment.remove(workers: removed)

@@ -51,7 +51,10 @@ final class ApplicationRun: Sendable {
     }
 
     private init(_ tap: RequestTap, _ process: ChildProcess, _ masters: [Int], _ output: String) {
-        (self.tap, self.process, self.masters, self.output) = (tap, process, masters, output)
+        self.tap = tap
+        self.process = process
+        self.masters = masters
+        self.output = output
     }
 
     private func awaitFirstRequest() async throws {

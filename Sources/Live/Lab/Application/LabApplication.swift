@@ -6,7 +6,8 @@ package struct LabApplication: Sendable {
     package var environment: [String]
 
     package init(command: [String], environment: [String]) {
-        (self.command, self.environment) = (command, environment)
+        self.command = command
+        self.environment = environment
     }
 
     /// The cluster's address, under the variable names that programs expect.

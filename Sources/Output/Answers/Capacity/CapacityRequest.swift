@@ -57,7 +57,8 @@ package struct CapacityRequest {
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
             study: study)
         var result = report.result
-        (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
+        result.breakingPoints = report.eventLimits
+        result.notes = report.notes
         result.failingEvents = report.failingEvents
         if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary

@@ -42,7 +42,10 @@ package struct DiffSurvey {
     package var shards: Int?
     private var renderings: FieldAccount.Renderings?
 
-    package init(_ options: StudyOptions, sides: [String]) { (self.options, self.sides) = (options, sides) }
+    package init(_ options: StudyOptions, sides: [String]) {
+        self.options = options
+        self.sides = sides
+    }
 
     package func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
         var survey = self
@@ -62,7 +65,8 @@ package struct DiffSurvey {
     }
 
     private func result(of comparison: DiffSurvey.Comparison) -> DiffResult {
-        let (on, overviews) = (options.input.paths, comparison.overviews)
+        let on = options.input.paths
+        let overviews = comparison.overviews
         let chart = chart.map { " \($0.word)" } ?? ""
         let gone = comparison.gone.map { "\($0): only in the old files." }
         var result = DiffResult(
@@ -82,7 +86,8 @@ package struct DiffSurvey {
 
     private func comparison(of arguments: [String]) throws -> Comparison {
         let live = options.input.paths
-        var (old, new) = (Array(arguments.dropLast()), Array(arguments.suffix(1)))
+        var old = Array(arguments.dropLast())
+        var new = Array(arguments.suffix(1))
         let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
         let plan = ChangeFolder.plan(in: new[0])
         let isChange = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])
@@ -107,7 +112,8 @@ package struct DiffSurvey {
         }
         var comparison = try pairing(sides[0].1, sides[1].1) { diff, before, after in
             guard !isPatch, !after.isOtherDump(than: before) else {
-                (diff.affectsServers, diff.rollout) = (nil, plan.map(RolloutResult.init))
+                diff.affectsServers = nil
+                diff.rollout = plan.map(RolloutResult.init)
                 return
             }
             let fields = fields(from: before, to: after)
@@ -162,7 +168,8 @@ package struct DiffSurvey {
         var side = options
         side.input.paths = paths
         var survey = OverviewSurvey(options: side, scope: .events)
-        (survey.isStrict, survey.gate) = (isStrict, gate.vouching)
+        survey.isStrict = isStrict
+        survey.gate = gate.vouching
         survey.gate.clientLimit = gate.clientLimit
         survey.clients = gate.clients
         return survey

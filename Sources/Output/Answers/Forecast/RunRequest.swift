@@ -28,7 +28,9 @@ package struct RunRequest {
     private let runCounts: RunCountPlan
 
     package init(_ options: StudyOptions, scenario: String?, plan: RunCountPlan) {
-        (self.options, scenarioName, runCounts) = (options, scenario, plan)
+        self.options = options
+        scenarioName = scenario
+        runCounts = plan
     }
 
     private var input: ClusterInput { options.input }
@@ -52,7 +54,8 @@ package struct RunRequest {
             precision: runCounts.reached(by: table),
             envelope: envelope(of: loaded, scenario, runCount: table.count),
             sensitivity: try studySensitivity(table, scenario, of: loaded))
-        (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
+        report.keys = loaded.demand?.keys.value
+        report.writes = loaded.demand?.writes.value
         report.forcedSteps = goal?.forced.map(\.traits.id).sorted() ?? []
         if let details { examineRuns(&report, loaded, scenario, details) }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
@@ -69,7 +72,8 @@ package struct RunRequest {
     private func examineRuns(
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ details: RunEndDetails
     ) {
-        let (model, table) = (loaded.model, report.table)
+        let model = loaded.model
+        let table = report.table
         report.remainingProblem = details.remains
         report.finalStates = details.endings
         report.drift = details.drift

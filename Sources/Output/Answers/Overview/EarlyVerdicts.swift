@@ -7,7 +7,8 @@ enum EarlyVerdicts {
     /// - Parameter estimate: nil if the wait is short, or depends on the results.
     static func lines(_ state: ClusterState, name: String, estimate: TimeEstimate?) -> [String] {
         let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
-            let (faults, phrase) = (state.faults(of: kind), kind.phrase(in: state))
+            let faults = state.faults(of: kind)
+            let phrase = kind.phrase(in: state)
             switch state.verdict(of: kind) {
             case .survives: return "  \(phrase): OK" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
             case .undecided(let needs):

@@ -44,7 +44,10 @@ package struct OverviewSurvey: Sendable {
     var onlyEvents: [FaultKind]?
     var findsBreakingPoints: Bool = true
 
-    package init(options: StudyOptions, scope: Scope) { (self.options, self.scope) = (options, scope) }
+    package init(options: StudyOptions, scope: Scope) {
+        self.options = options
+        self.scope = scope
+    }
 
     /// More runs would take too long to change a figure.
     private static let maxRuns = 25_600
@@ -119,7 +122,8 @@ package struct OverviewSurvey: Sendable {
             var report = OverviewReport(
                 loaded: loaded, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort).using(limits)))
-            (report.accepted, report.acceptedLostKeys) = (request.accepted, gate.acceptedLostKeys)
+            report.accepted = request.accepted
+            report.acceptedLostKeys = gate.acceptedLostKeys
             report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)
             report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
             report.isGateOnly = scope == .gate
@@ -131,7 +135,8 @@ package struct OverviewSurvey: Sendable {
     }
 
     func result(of reports: [OverviewReport]) -> OverviewResult {
-        let (clusters, conditions) = (reports.map(\.overview), reports.flatMap(\.conditions))
+        let clusters = reports.map(\.overview)
+        let conditions = reports.flatMap(\.conditions)
         let isComplete = reports.allSatisfy(\.isComplete)
         let passed = isComplete && conditions.allSatisfy { $0.verdict == .passed }
         return OverviewResult(

@@ -35,7 +35,9 @@ final class FilePatchReader: PatchReader {
         _ loaded: LoadedModel, _ rereader: ModelRereader, namedClients: [String] = [],
         adjust: @escaping @Sendable (LoadedModel) -> SystemModel
     ) {
-        (self.loaded, self.rereader, self.adjust) = (loaded, rereader, adjust)
+        self.loaded = loaded
+        self.rereader = rereader
+        self.adjust = adjust
         self.namedClients = namedClients
     }
 

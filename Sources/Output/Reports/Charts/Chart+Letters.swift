@@ -6,7 +6,8 @@ extension Chart {
     /// A text version of a chart of rows in seconds: bars from low to high, and points beside them.
     var asText: [String] {
         let names = (y.ticks ?? []).map(\.text)
-        var (bars, points): ([Bar], [Point]) = ([], [])
+        var bars: [Bar] = []
+        var points: [Point] = []
         for mark in marks {
             switch mark {
             case .horizontalBars(let more, _, _): bars += more

@@ -71,7 +71,8 @@ struct ChartScript {
 
     /// Where the marks lie on each axis.
     private var positions: (x: [Double], y: [Double]) {
-        var (x, y): ([Double], [Double]) = ([], [])
+        var x: [Double] = []
+        var y: [Double] = []
         for mark in chart.marks {
             switch mark {
             case .line(let points, _, _, _), .points(let points, _, _):

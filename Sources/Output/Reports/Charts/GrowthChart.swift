@@ -29,7 +29,8 @@ struct GrowthChart {
     /// Empty if nothing grows towards a known limit.
     func markup(marking limit: CapacityLimit?) -> String {
         guard let first = curves.first else { return "" }
-        let (shown, span) = (Array(zip(curves, Chart.Ink.impartial)), first.last.months)
+        let shown = Array(zip(curves, Chart.Ink.impartial))
+        let span = first.last.months
         let top = 1.4 * curves.map { $0.points[0].use / ($0.points[0].limit ?? 1) }.reduce(1, max)
         func path(_ points: [ResourceTrend.Point], _ use: (ResourceTrend.Point) -> Double) -> String {
             points.map { point in

@@ -70,9 +70,11 @@ extension AdviseResult {
         } else if tone == .unknown {
             verdict = "The input does not show whether the cluster survives every single failure"
         } else if tone == .warn || faults.contains(where: { $0.aftermath.recovered.value != 1 }) {
-            (tone, verdict) = (.warn, "The cluster does not always survive a single failure")
+            tone = .warn
+            verdict = "The cluster does not always survive a single failure"
         } else if !steps.isEmpty || plan?.meetsGoal == false {
-            (tone, verdict) = (.warn, "\(verdict), but other risks remain")
+            tone = .warn
+            verdict = "\(verdict), but other risks remain"
         }
         tiles.append(Tile(count: steps.count, "changes are advised", .neutral))
         let rows = faults.map { fault in
@@ -116,7 +118,8 @@ extension PlaceResult {
         var tone = tiles.map(\.tone).max() ?? .unknown
         var verdict = "The scheduler spreads the masters and their replicas across workers"
         if today.map(PlacementMap.init(placement:))?.remarks.isEmpty == false {
-            (tone, verdict) = (.down, "The current placement puts a quorum, or a master and its replica, on one worker")
+            tone = .down
+            verdict = "The current placement puts a quorum, or a master and its replica, on one worker"
         } else if tone == .warn {
             verdict = "If the pods are recreated, the scheduler may place them unsafely"
         }

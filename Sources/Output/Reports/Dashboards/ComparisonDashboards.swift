@@ -9,15 +9,20 @@ extension DiffResult {
         let undecided = conditions.count { $0.verdict == .undecided }
         let stillDown = clusters.reduce(0.0) { $0 + Double($1.stillDown) }
         let gains = clusters.flatMap(\.changes).count { $0.verdict == .better }
-        var (tone, verdict) = (Tone.ok, "The change makes nothing worse")
+        var tone = Tone.ok
+        var verdict = "The change makes nothing worse"
         if regressions > 0 {
-            (tone, verdict) = (.down, "The change causes \(Phrase.count(regressions, "regression"))")
+            tone = .down
+            verdict = "The change causes \(Phrase.count(regressions, "regression"))"
         } else if undecided > 0 || clusters.isEmpty {
-            (tone, verdict) = (.unknown, "It is undecided whether the change makes anything worse")
+            tone = .unknown
+            verdict = "It is undecided whether the change makes anything worse"
         } else if stillDown > 0 {
-            (tone, verdict) = (.warn, "\(verdict), but some events are still DOWN")
+            tone = .warn
+            verdict = "\(verdict), but some events are still DOWN"
         } else if roles?.notice != nil {
-            (tone, verdict) = (.unknown, "\(verdict), if the roles are as assumed")
+            tone = .unknown
+            verdict = "\(verdict), if the roles are as assumed"
         }
         let tiles = [
             Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),

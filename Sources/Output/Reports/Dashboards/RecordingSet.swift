@@ -11,10 +11,12 @@ struct RecordingSet: Equatable {
 
     /// Compares the time of the recovery, or else of the last stage. Without a failover, there are only transitions.
     init(_ result: ReplayResult, fault: String) {
-        (engines, count) = (Set(result.recordings.map(\.engine)), result.recordings.count)
+        engines = Set(result.recordings.map(\.engine))
+        count = result.recordings.count
         row = BarChart.Row(label: ([fault] + engines.sorted()).joined(separator: ", "), value: "no times", marks: [])
         let stages = result.stages.filter { $0.observedMedian != nil }
-        let (stage, kind) = (stages.first { $0.stage == "healed" } ?? stages.last, result.transitions.last)
+        let stage = stages.first { $0.stage == "healed" } ?? stages.last
+        let kind = result.transitions.last
         let timings = result.recordings.filter { $0.repeatable != false }.flatMap { recording in
             guard let stage else { return recording.transitions.filter { $0.kind == kind?.kind }.map(\.timing) }
             return recording.stages.filter { $0.stage == stage.stage }.map(\.timing)

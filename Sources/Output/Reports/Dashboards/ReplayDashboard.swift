@@ -94,7 +94,8 @@ struct ReplayDashboard {
     }
 
     private func row(_ stage: ReplayedRecording.Stage) -> BarChart.Row {
-        let (timing, forecast) = (stage.timing, stage.timing.predicted)
+        let timing = stage.timing
+        let forecast = stage.timing.predicted
         var row = BarChart.Row(label: stage.words ?? Amounts.phrase(for: stage.stage), value: "not seen", marks: [])
         row.detail = "forecast \(forecast.text)"
         if let low = forecast.p5, let median = forecast.p50, let high = forecast.p95 {

@@ -26,7 +26,9 @@ struct RunLanes {
         // An axis up to the horizon would leave no room for the stages.
         let edges = run.unserved.flatMap { [$0.low, $0.high] } + Self.stages.map { run.milestones[$0.end.name] }
         let last = edges.compactMap(\.self).filter { $0 < result.horizon }.max() ?? result.picture?.changes.last?.time
-        (self.result, self.run, end) = (result, run, min(result.horizon, max(10_000, 1.4 * (last ?? 0))))
+        self.result = result
+        self.run = run
+        end = min(result.horizon, max(10_000, 1.4 * (last ?? 0)))
         scenes = result.picture.map(SceneHistory.init)?.scenes(until: end) ?? []
     }
 

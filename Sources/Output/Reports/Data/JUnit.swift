@@ -52,7 +52,8 @@ package enum JUnit {
 
     private static func test(_ outcome: ExpectationOutcome) -> Test {
         let cells = VerdictTable.cells(outcome)
-        let (name, found) = (outcome.expectation, "\(cells[2]) \(cells[3])".withoutTrailingBlanks)
+        let name = outcome.expectation
+        let found = "\(cells[2]) \(cells[3])".withoutTrailingBlanks
         return switch outcome.verdict {
         case .met: Test(name: name, outcome: .passed, text: found)
         case .missed: Test(name: name, outcome: .failed, text: found)

@@ -19,7 +19,8 @@ struct EventBars {
         let note =
             "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
             + "maintenance, and 3 node timeouts for a failure."
-        var (open, passed): ([String], [String]) = ([], [])
+        var open: [String] = []
+        var passed: [String] = []
         for (index, event) in cluster.eventsByStatus.enumerated() {
             let row = row(event, id: "\(id)-\(index)")
             if event.status == .ok, !event.isUndecided { passed.append(row) } else { open.append(row) }

@@ -17,7 +17,8 @@ package struct OverviewScreen {
     ///   - width: characters per line.
     ///   - patch: the folder to which the fixes are written.
     package init(_ cluster: ClusterOverview, width: Int, patch: String? = nil) {
-        (self.cluster, self.patch) = (cluster, patch)
+        self.cluster = cluster
+        self.patch = patch
         self.width = min(max(width, 60), 110)
     }
 

@@ -39,9 +39,8 @@ package struct OverviewText {
     /// The conditions, their limits and their results.
     private var gate: [StyledLine] {
         guard let conditions = result.gate?.conditions, !conditions.isEmpty else { return [] }
-        let (met, undecided) = (
-            conditions.count { $0.verdict == .passed }, conditions.count { $0.verdict == .undecided }
-        )
+        let met = conditions.count { $0.verdict == .passed }
+        let undecided = conditions.count { $0.verdict == .undecided }
         let summary =
             "\(met) of \(Phrase.count(conditions.count, "condition")) met"
             + (undecided > 0 ? ", \(undecided) unknown" : "")

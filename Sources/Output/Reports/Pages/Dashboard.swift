@@ -51,7 +51,8 @@ struct Dashboard: Sendable, Equatable {
     func depending(on roles: RoleSource?) -> Dashboard {
         guard tone == .ok, roles?.notice != nil else { return self }
         var dashboard = self
-        (dashboard.tone, dashboard.verdict) = (.unknown, "\(verdict), if the roles are as assumed")
+        dashboard.tone = .unknown
+        dashboard.verdict = "\(verdict), if the roles are as assumed"
         return dashboard
     }
 }
@@ -106,7 +107,9 @@ struct Tile: Sendable, Equatable {
     var tone: Tone
 
     init(_ value: String, _ meaning: String, _ tone: Tone = .neutral) {
-        (self.value, self.meaning, self.tone) = (value, meaning, tone)
+        self.value = value
+        self.meaning = meaning
+        self.tone = tone
     }
 
     /// A count, which is grey if it is zero.
@@ -132,7 +135,9 @@ struct Card: Sendable, Equatable {
     var content: [String]
 
     init(_ title: String, width: Width = .full, tone: Tone = .neutral, _ content: [String]) {
-        (self.title, self.width, self.tone) = (title, width, tone)
+        self.title = title
+        self.width = width
+        self.tone = tone
         self.content = content.filter { !$0.isEmpty }
     }
 

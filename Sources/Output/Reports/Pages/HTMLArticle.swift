@@ -13,7 +13,8 @@ struct HTMLArticle {
     var tone: Tone { dashboards.map(\.tone).max() ?? .unknown }
 
     func markup(_ blocks: inout HTMLBlocks) throws(Gnuplot.Failure) -> String {
-        var (open, folded): ([Card], [Card]) = ([], [answer])
+        var open: [Card] = []
+        var folded: [Card] = [answer]
         for section in sections {
             let heading = section.topic == nil ? "" : Markup.text("h3", class: "part", section.heading)
             let content = try blocks.markup(section.blocks, below: section.heading)

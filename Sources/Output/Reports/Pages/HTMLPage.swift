@@ -10,7 +10,9 @@ package struct HTMLPage {
     private let date: String?
 
     package init(_ reports: [Report], gnuplot: Gnuplot?, date: String? = nil) {
-        (self.reports, self.gnuplot, self.date) = (reports, gnuplot, date)
+        self.reports = reports
+        self.gnuplot = gnuplot
+        self.date = date
     }
 
     private var sets: [RecordingSet] { reports.compactMap(\.recordings) }

@@ -130,7 +130,8 @@ struct AdvicePage {
     }
 
     private func safety(_ row: PermanentLoss) -> [String] {
-        let (left, quorum) = (row.votersLeft, row.quorum)
+        let left = row.votersLeft
+        let quorum = row.quorum
         return [
             row.name, names(row.mastersLost), "\(left) left, \(quorum) needed: \(left >= quorum ? "yes" : "no")",
             names(row.shardsWithoutCopy), row.recovers ? "yes" : "only manually",

@@ -30,7 +30,8 @@ struct AvailabilityPage {
 
     /// The range is omitted if its ends are formatted the same.
     private func ranged(_ range: RateRange, _ phrase: (Double) -> String) -> String {
-        let (low, high) = (phrase(range.low), phrase(range.high))
+        let low = phrase(range.low)
+        let high = phrase(range.high)
         return phrase(range.value) + (low == high ? "" : " (\(low) to \(high))")
     }
 
@@ -59,7 +60,8 @@ struct AvailabilityPage {
     private var causes: Report.Block {
         guard result.downtimeMinutes.value > 0 else { return .paragraph("No simulated year had any write downtime.") }
         // A terminal shows this table before the plan is known.
-        let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil && room != .narrow)
+        let hasBudget = result.slo != nil
+        let hasFixes = result.withFixes != nil && room != .narrow
         let rows = result.causes.filter { hasFixes || $0.perYear > 0 || $0.minutes > 0 }.map { cause in
             let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
             return [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
@@ -144,7 +146,8 @@ extension AvailabilityResult {
     /// The beginning of the narrow report, which does not depend on the plan.
     package var reportBeforePlan: Report {
         var report = AvailabilityPage(result: self, room: .narrow).report
-        (report.sections, report.closing) = (Array(report.sections.prefix(1)), [])
+        report.sections = Array(report.sections.prefix(1))
+        report.closing = []
         return report
     }
 }

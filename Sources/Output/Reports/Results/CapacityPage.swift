@@ -125,7 +125,8 @@ struct CapacityPage {
     /// Keys and writes when a limit is reached.
     private func load(at limit: CapacityLimit) -> String {
         guard let factor = limit.factor else { return "-" }
-        let (keys, writes) = (result.demand.keys, result.demand.writesPerSecond)
+        let keys = result.demand.keys
+        let writes = result.demand.writesPerSecond
         let rate = "\(Phrase.amount(writes * factor)) writes/s"
         return limit.unit == .seconds ? rate : "\(Phrase.amount(keys * factor)) keys, \(rate)"
     }

@@ -24,7 +24,9 @@ struct ClientsFigure {
             longest > 0
         else { return nil }
         let edge = known.contains(nil) ? max(horizon, longest) : longest * 1.05
-        var (halves, most, endless): ([Chart.Box], [Chart.Box], [Chart.Box]) = ([], [], [])
+        var halves: [Chart.Box] = []
+        var most: [Chart.Box] = []
+        var endless: [Chart.Box] = []
         for (index, row) in rows.enumerated() {
             let height = (Double(index) + 0.7)...(Double(index) + 1.3)
             let half = seconds(row.back, .p50)

@@ -52,7 +52,8 @@ struct PlacementMap {
         var marks: [Chart.Mark] = []
         for (column, worker) in workers.enumerated() {
             for (row, server) in worker.servers.enumerated() {
-                let (x, y) = (Double(column), Double(row))
+                let x = Double(column)
+                let y = Double(row)
                 boxes[server.shard, default: []].append(
                     Chart.Box(x: (x - 0.45)...(x + 0.45), y: (y - 0.42)...(y + 0.42)))
                 let role = server.isMaster ? "M" : "R"

@@ -52,7 +52,8 @@ struct RarePage {
         guard hits > 0, let value = result.probability?.value, value > 0 else {
             return "never happened, not even with extreme delays."
         }
-        let (low, high) = (result.interval.first??.value ?? 0, result.interval.last??.value)
+        let low = result.interval.first??.value ?? 0
+        let high = result.interval.last??.value
         let interval = high.map { "\(RarePage.share(low)) to \(RarePage.share($0))" } ?? "unknown"
         let cases = (1 / value).rounded()
         return "a probability of \(RarePage.share(value)) (95 %: \(interval))"
@@ -87,8 +88,12 @@ struct RarePage {
     /// Two significant digits, in scientific notation if the value is small.
     private static func share(_ value: Double) -> String {
         guard value > 0, value < 0.001 else { return Phrase.percent(value) }
-        var (digits, power) = (value, 0)
-        while digits < 0.995 { (digits, power) = (digits * 10, power - 1) }
+        var digits = value
+        var power = 0
+        while digits < 0.995 {
+            digits = digits * 10
+            power = power - 1
+        }
         return "\(Digits.fixed(digits, 1))e\(power)"
     }
 }

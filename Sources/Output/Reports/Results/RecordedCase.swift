@@ -70,7 +70,8 @@ struct RecordedCase {
     }
 
     private func stage(_ stage: ReplayedRecording.Stage) -> Stage {
-        let (timing, predicted) = (stage.timing, stage.timing.predicted)
+        let timing = stage.timing
+        let predicted = stage.timing.predicted
         let ends = [timing.after, timing.before].compactMap(\.self)
         let observed = ends.count == 2 ? ends[0] / 2 + ends[1] / 2 : nil
         let quantiles = [predicted.p5, predicted.p50, predicted.p95]
@@ -91,7 +92,8 @@ struct RecordedCase {
         let numbers = Report.Table(
             header: ["after the fault", "observed", "p5", "p50", "p95", "percentile", "happens in"],
             rows: stages.map(\.cells))
-        var (bars, points): ([Chart.Bar], [Chart.Point]) = ([], [])
+        var bars: [Chart.Bar] = []
+        var points: [Chart.Point] = []
         for (index, stage) in stages.reversed().enumerated() {
             if var bar = stage.predicted {
                 bar.at = Double(index + 1)

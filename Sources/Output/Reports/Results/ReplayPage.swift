@@ -24,7 +24,8 @@ struct ReplayPage {
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
         report.opening = opening
-        let (isFew, isOne) = (recordings.count <= ReplayPage.maxShown, recordings.count == 1)
+        let isFew = recordings.count <= ReplayPage.maxShown
+        let isOne = recordings.count == 1
         report.sections =
             ((isFew ? recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } : [])
             + (isFew && !isFile ? [] : [Report.Section("Failover stages", stageBlocks)])
@@ -179,7 +180,8 @@ struct ReplayPage {
             return bar
         }
         // Include zero, the reference for the differences.
-        let (low, high) = (min(0, bars.map(\.low).min() ?? 0), max(0, bars.map(\.high).max() ?? 0))
+        let low = min(0, bars.map(\.low).min() ?? 0)
+        let high = max(0, bars.map(\.high).max() ?? 0)
         let margin = max(1, high - low) * 0.05
         return Report.Picture(
             title: "Prediction error by stage",

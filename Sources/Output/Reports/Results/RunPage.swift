@@ -191,7 +191,8 @@ struct RunPage {
 
     var workText: String? {
         guard let work = result.work else { return nil }
-        let (name, takes) = (work.name.capitalizedFirst, work.takes)
+        let name = work.name.capitalizedFirst
+        let takes = work.takes
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
         let most = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(limit) in 10 % of runs"
         let isNeverDone = takes.unended == takes.count

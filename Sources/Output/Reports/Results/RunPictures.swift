@@ -12,7 +12,8 @@ struct RunPictures {
     var all: [ScenePicture] {
         guard let course = result.picture.map(SceneHistory.init) else { return [] }
         let moment = endsWithProblem ? horizon : course.worst(until: horizon) ?? horizon
-        let (before, after) = (course.before, course.scene(at: moment))
+        let before = course.before
+        let after = course.scene(at: moment)
         guard after != before else { return [] }
         let title =
             moment < horizon

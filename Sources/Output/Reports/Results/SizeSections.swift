@@ -11,7 +11,8 @@ struct SizeSections {
     /// Results of earlier releases have no `sizes`, but may have `later`.
     var sizes: [ResourceSize] {
         guard result.sizes == nil, let later = result.later else { return result.sizes ?? [] }
-        let (server, worker) = (later.server, later.worker)
+        let server = later.server
+        let worker = later.worker
         let rows: [(String, ResourceSize.Unit, Double?)] = [
             ("memory request", .bytes, server.memoryRequest), ("memory limit", .bytes, server.memoryLimit),
             ("maxmemory", .bytes, server.maxmemory), ("CPU request", .cores, server.cores),
@@ -140,7 +141,8 @@ struct SizeSections {
     }
 
     private func remarks(on loss: LoadAfterLoss) -> String {
-        let (unplaced, shards) = (loss.podsWithoutWorker, loss.shardsLost)
+        let unplaced = loss.podsWithoutWorker
+        let shards = loss.shardsLost
         let pending = isOnHosts ? "Servers that stay down: \(unplaced)." : "Pods that stay Pending: \(unplaced)."
         let sentences = [
             unplaced > 0 ? pending : nil, shards > 0 ? "Shards that lose all their servers: \(shards)." : nil,

@@ -75,7 +75,8 @@ struct StatisticValue {
         guard let value else { return "both infinite" }
         let difference = StatisticValue(value, unit: unit)
         if difference.number == 0, value.identical != false { return "the same in every run" }
-        let (ends, isVisible) = (value.interval, value.visible)
+        let ends = value.interval
+        let isVisible = value.visible
         if !isVisible, ends?.low == nil || ends?.high == nil { return "unknown: too few runs" }
         let interval = unit.signed(
             low: (ends?.low ?? -.infinity) * difference.scale, high: (ends?.high ?? .infinity) * difference.scale)
@@ -84,7 +85,9 @@ struct StatisticValue {
 
     /// The precision that was reached, in words.
     static func precision(_ precision: PrecisionOutcome, replications: Int) -> String {
-        let (unit, goal, statistic) = (precision.unit, precision.goal, precision.statisticName)
+        let unit = precision.unit
+        let goal = precision.goal
+        let statistic = precision.statisticName
         let half =
             precision.halfWidth.map { width in
                 unit == .share

@@ -51,7 +51,8 @@ struct SweepCurves {
 
     func chart(_ measure: Chart.Axis) -> Chart {
         let positions = axis.ticks.map(\.at)
-        let (low, high) = (positions.min() ?? 0, positions.max() ?? 1)
+        let low = positions.min() ?? 0
+        let high = positions.max() ?? 1
         let isLogarithmic = low > 0 && high / low > 8
         var marks: [Chart.Mark] = []
         for (index, curve) in curves.enumerated() {

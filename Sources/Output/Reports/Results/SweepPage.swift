@@ -53,7 +53,8 @@ struct SweepPage {
     /// The heading, which says how the alternatives are compared.
     private var heading: Report.Section {
         let counts = alternatives.map { $0.replications }
-        let (least, most) = (counts.min() ?? 0, counts.max() ?? 0)
+        let least = counts.min() ?? 0
+        let most = counts.max() ?? 0
         let replications =
             least == most
             ? "\(Phrase.count(most, "run")) each"

@@ -54,7 +54,8 @@ struct TradeoffPage {
         let points = points
         guard points.count > 1 else { return nil }
         let positions = points.map { Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.least)) }
-        let (x, y) = (positions.map(\.x), positions.map(\.y))
+        let x = positions.map(\.x)
+        let y = positions.map(\.y)
         let axes = (
             Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
             Chart.Axis(

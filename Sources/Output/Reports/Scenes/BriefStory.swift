@@ -46,7 +46,8 @@ struct BriefStory {
 
     /// A rank is shown in full or not at all, unless the screen would stay half empty. It then gets its earliest lines.
     private static func choose(_ ranks: [Rank], heights: [Int]) -> [Int] {
-        var (shown, room) = ([Int](), maxLines)
+        var shown = [Int]()
+        var room = maxLines
         for rank in Rank.allCases {
             let candidates = ranks.indices.filter { ranks[$0] == rank }
             guard candidates.map({ heights[$0] }).reduce(0, +) <= room || room > maxLines / 2 else { continue }

@@ -44,7 +44,8 @@ struct SceneHistory {
         until end: Double, _ missing: (ClusterScene) -> [Int], _ weight: (ClusterScene, Int) -> Int
     ) -> Double? {
         var reader = beginning
-        var (gone, since) = (missing(reader.scene), 0.0)
+        var gone = missing(reader.scene)
+        var since = 0.0
         var worst: (cost: Double, moment: Double)?
         func weigh(until moment: Double) {
             let all = gone.reduce(0) { $0 + weight(reader.scene, $1) }
@@ -56,7 +57,8 @@ struct SceneHistory {
             let now = missing(reader.scene)
             guard now != gone else { continue }
             weigh(until: change.time)
-            (gone, since) = (now, change.time)
+            gone = now
+            since = change.time
         }
         weigh(until: end)
         return worst?.moment

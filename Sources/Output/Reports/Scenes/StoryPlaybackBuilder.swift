@@ -87,7 +87,8 @@ struct StoryPlaybackBuilder {
 
     /// The changes that clients notice and no server reports.
     private func service(since unserved: [Int]) -> [StoryPlayback.Line] {
-        let (scene, now) = (reader.scene, reader.scene.unserved)
+        let scene = reader.scene
+        let now = reader.scene.unserved
         let lost = now.filter { !unserved.contains($0) }
         let found = unserved.filter { !now.contains($0) }
         var texts: [String] = []
@@ -119,7 +120,8 @@ struct StoryPlaybackBuilder {
     private mutating func changed(_ touched: Set<ScenePart>) -> [StoryPlayback.Cue] {
         var cues: [StoryPlayback.Cue] = []
         for part in touched.isEmpty ? [] : parts where touched.contains(part) {
-            let (old, new) = (seen[part] ?? [], reader.scene.traits(of: part))
+            let old = seen[part] ?? []
+            let new = reader.scene.traits(of: part)
             seen[part] = new
             for (index, trait) in new.enumerated() where !old.indices.contains(index) || old[index] != trait {
                 cues.append(StoryPlayback.Cue(part: part, trait: trait))

@@ -15,7 +15,8 @@ extension Report.Table {
 
     /// Nil if the shortened names would be ambiguous.
     private var withShortNames: Report.Table? {
-        var (table, names) = (self, [String: String]())
+        var table = self
+        var names = [String: String]()
         func short(_ word: Substring) -> String {
             let name = Phrase.shortened(String(word), to: Self.longestName)
             if name.count < word.count { names[String(word)] = name }

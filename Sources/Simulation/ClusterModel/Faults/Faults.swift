@@ -42,7 +42,12 @@ struct Faults {
         targets.removeAll(keepingCapacity: true)
         partners.removeAll(keepingCapacity: true)
         parts.removeAll(keepingCapacity: true)
-        for p in victims.indices { (victims[p], wereMasters[p], refusing[p], fatalUntil[p]) = (false, false, 0..<0, 0) }
+        for p in victims.indices {
+            victims[p] = false
+            wereMasters[p] = false
+            refusing[p] = 0..<0
+            fatalUntil[p] = 0
+        }
         hasMaster = false
     }
 

@@ -17,7 +17,8 @@ extension ClusterSimulation {
         guard let target, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
         else { return note(-1, "no slots move: the source and target masters must be running") }
-        let (key, id) = (shardKey(of: target), processes[target].nodeID)
+        let key = shardKey(of: target)
+        let id = processes[target].nodeID
         var orders: [AdminCommands.AdminCommand] = []
         let sizes = sources.map { bus.slots.slotCount(of: nodes[$0].table.peers[0].slots) }
         let total = sizes.reduce(0, +)
@@ -63,7 +64,8 @@ extension ClusterSimulation {
 
     /// Takes a master's first remaining slots, splitting a part if necessary.
     private func take(_ amount: Int, from source: Int, _ key: UInt64, after earlier: SlotSetID) -> SlotSetID {
-        var (left, set) = (amount, SlotSets.empty)
+        var left = amount
+        var set = SlotSets.empty
         for part in bus.slots.layout.order where left > 0 && isLeft(part, at: source, earlier) {
             let size = bus.slots.layout.parts[part].count
             let taken = size > left ? cutSlots(part, first: left) : part

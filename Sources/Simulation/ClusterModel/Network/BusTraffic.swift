@@ -45,14 +45,20 @@ struct BusTraffic: ~Copyable {
     ///
     /// - Parameter restBegins: the start of the steady state.
     mutating func reset(restBegins: Int64, faultTime: Int64) {
-        (self.restBegins, self.faultTime) = (restBegins, faultTime)
+        self.restBegins = restBegins
+        self.faultTime = faultTime
         end = faultTime % Self.second
         for p in 0..<count { sent[p] = 0 }
-        (rest, highest, busiest) = (AtRest(), 0, 0)
+        rest = AtRest()
+        highest = 0
+        busiest = 0
     }
 
     /// Takes the figures of a shared warm-up in place of this run's.
-    mutating func adopt(_ shared: AtRest) { (rest, restBegins) = (shared, .max) }
+    mutating func adopt(_ shared: AtRest) {
+        rest = shared
+        restBegins = .max
+    }
 
     /// A message leaves.
     @inline(__always)
@@ -65,7 +71,9 @@ struct BusTraffic: ~Copyable {
     @inline(never)
     private mutating func beginSecond(at now: Int64) {
         let isAtRest = end <= faultTime
-        var (all, most, senders) = (0, 0, 0)
+        var all = 0
+        var most = 0
+        var senders = 0
         for p in 0..<count where sent[p] > 0 {
             all += sent[p]
             most = max(most, sent[p])

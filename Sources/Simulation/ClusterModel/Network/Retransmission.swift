@@ -11,7 +11,8 @@ enum KernelTimer {
     static func end(of delay: Int64, setAt time: Int64) -> Int64 {
         let now = time / jiffy
         let wanted = now + (delay + jiffy - 1) / jiffy
-        var (stepBits, reach): (Int64, Int64) = (0, 63)
+        var stepBits: Int64 = 0
+        var reach: Int64 = 63
         while wanted - now >= reach {
             stepBits += 3
             reach *= 8

@@ -23,7 +23,8 @@ struct ServerTraits {
         let record = model.servers[server]
         let outdated = isUpdated ? nil : model.outdatedRevision(of: server)
         conf = outdated?.conf ?? model.updatedConf(of: server)
-        (engine, isOutdated) = (outdated?.engine ?? model.engine, outdated != nil)
+        engine = outdated?.engine ?? model.engine
+        isOutdated = outdated != nil
         format = outdated?.dataFormat ?? DataFormat(engine.version, conf: conf, options: model.formatOptions)
         isDown = record.health.value == .down
         refusesWrites = model.writeRefusal(of: server) != nil

@@ -173,7 +173,8 @@ extension ClusterSimulation {
             }
             return Int64(rng[p].loop.uniform() * Double(cronPeriods.period))
         }
-        var (tick, passed) = (-age, Int32(0))
+        var tick = -age
+        var passed = Int32(0)
         while tick < 0 {
             tick += costs.tick.sample(&rng[p].loop) + cronPeriods.period + costs.wakeUp.sample(&rng[p].loop)
             passed += 1

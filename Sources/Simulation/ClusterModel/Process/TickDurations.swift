@@ -27,7 +27,9 @@ struct TickDurations: ~Copyable {
 
     /// - Parameter period: the time from the end of a tick to the timeout for the next, ns.
     init(processes: Int, cost: Distribution, wakeUp: Distribution, period: Int64) {
-        (self.cost, self.wakeUp, self.period) = (cost, wakeUp, period)
+        self.cost = cost
+        self.wakeUp = wakeUp
+        self.period = period
         ticks = .allocate(capacity: processes * Self.room)
         ticks.initialize(repeating: Tick(), count: processes * Self.room)
         positions = .allocate(capacity: processes)

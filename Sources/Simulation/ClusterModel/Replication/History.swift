@@ -28,7 +28,10 @@ struct History: BitwiseCopyable {
     // MARK: Transitions
 
     /// A full resync: the previous history is discarded (clearReplicationId2).
-    mutating func adopt(_ source: History) { (id, previous) = (source.id, 0) }
+    mutating func adopt(_ source: History) {
+        id = source.id
+        previous = 0
+    }
 
     /// A partial resynchronisation: the old history stays valid up to here (slaveTryPartialResynchronization).
     mutating func `continue`(from source: History, at offset: Int64) {

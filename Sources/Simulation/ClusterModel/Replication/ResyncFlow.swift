@@ -25,8 +25,10 @@ extension ClusterSimulation {
     func beginFlow(to r: Int, from time: Int64, until end: Int64) {
         guard shardLoad.snapshotBytes > 0 else { return }
         let rate = shardLoad.snapshotBytes / Double(max(1, end - time)) * 1e9
-        (links[r].flow.remaining, links[r].flow.time) = (shardLoad.snapshotBytes, time)
-        (links[r].flow.rate, links[r].flow.fullRate) = (rate, rate)
+        links[r].flow.remaining = shardLoad.snapshotBytes
+        links[r].flow.time = time
+        links[r].flow.rate = rate
+        links[r].flow.fullRate = rate
         links[Int(links[r].source)].flow.isSource = true
     }
 
@@ -55,17 +57,21 @@ extension ClusterSimulation {
     private func setRate(_ rate: Double, of r: Int, at time: Int64) {
         let flow = links[r].flow
         let remaining = max(0, flow.remaining - flow.rate * Double(time - flow.time) / 1e9)
-        (links[r].flow.remaining, links[r].flow.time, links[r].flow.rate) = (remaining, time, rate)
+        links[r].flow.remaining = remaining
+        links[r].flow.time = time
+        links[r].flow.rate = rate
         links[r].step &+= 1
         guard rate > 0 else { return }
-        let (q, end) = (Int(links[r].source), time + Int64(min(remaining / rate, 86_400) * 1e9))
+        let q = Int(links[r].source)
+        let end = time + Int64(min(remaining / rate, 86_400) * 1e9)
         scheduleStep(r, at: end)
         if nodes[q].conf.disklessSync { links[q].copies.childEnds = max(links[q].copies.childEnds, end) }
     }
 
     /// Once a second, a source checks the replicas that it serves.
     func checkResyncs(from q: Int, at time: Int64) {
-        var (isServing, isSending) = (false, false)
+        var isServing = false
+        var isSending = false
         for r in 0..<count where Int(links[r].source) == q && hasSource(r) {
             guard links[r].state == .transfer || links[r].state == .loading else { continue }
             let isStalled = links[r].state == .transfer && links[r].flow.rate == 0
@@ -90,7 +96,8 @@ extension ClusterSimulation {
 
     /// False if the source has reached a limit, which ends the resync.
     func survivesLimits(_ r: Int, from q: Int, at time: Int64) -> Bool {
-        let (pending, limits) = (pendingStream(of: r, from: q, at: time), shardLoad.limits)
+        let pending = pendingStream(of: r, from: q, at: time)
+        let limits = shardLoad.limits
         if min(pending, limits.outputBuffer) > (links[r].state == .transfer ? limits.masterWithChild : limits.master) {
             fail(r, .masterMemory)
             events.schedule(.starved(Int16(q), generation: processes[q].generation), at: max(time, events.now))

@@ -59,7 +59,8 @@ package final class SharedWarmUps: Sendable {
     /// Nil if `shouldStop` became true.
     func state(ofRun run: Int, _ model: SystemModel, seed: UInt64, shouldStop: @escaping @Sendable () -> Bool) -> State?
     {
-        let (turn, conf) = (run / Self.interleaved, model.conf)
+        let turn = run / Self.interleaved
+        let conf = model.conf
         let key = Key(
             servers: model.shape.nodes, engine: model.engine, nodeTimeout: conf.nodeTimeout,
             pingInterval: conf.pingInterval, gossipPercentage: conf.gossipPercentage, hz: conf.hz, seed: seed,
@@ -102,8 +103,10 @@ extension SharedWarmUps.Key {
     /// Masters on hosts of their own, with the default latencies, which are negligible beside the ages of pongs.
     fileprivate var idleModel: SystemModel {
         var conf = RedisConf()
-        (conf.nodeTimeout, conf.pingInterval) = (nodeTimeout, pingInterval)
-        (conf.gossipPercentage, conf.hz) = (gossipPercentage, hz)
+        conf.nodeTimeout = nodeTimeout
+        conf.pingInterval = pingInterval
+        conf.gossipPercentage = gossipPercentage
+        conf.hz = hz
         let hosts = ProcessDeployment(
             hosts: (0..<servers).map(String.init), placement: Array(0..<servers), storage: .local)
         return SystemModel(

@@ -46,7 +46,8 @@ extension Storage {
     mutating func drawFsyncPhase(_ p: Int) {
         guard appends, countsFromLastFsync else { return }
         logs[p].fsyncOrigin = -Int64(rng[p].uniform() * Double(Self.second))
-        (logs[p].fsyncSecond, logs[p].appendSecond) = (1, 1)
+        logs[p].fsyncSecond = 1
+        logs[p].appendSecond = 1
     }
 
     private func second(_ p: Int, at time: Int64) -> Int64 {
@@ -151,7 +152,8 @@ extension Storage {
         guard start < ClusterSimulation.never else { return }
         if countsFromLastFsync {
             logs[p].fsyncOrigin = start
-            (logs[p].fsyncSecond, logs[p].appendSecond) = (1, 1)
+            logs[p].fsyncSecond = 1
+            logs[p].appendSecond = 1
         }
         let span = min(max(start - logs[p].fsyncBegan, 0), 60_000_000_000)
         logs[p].fsyncBefore = logs[p].fsyncBegan

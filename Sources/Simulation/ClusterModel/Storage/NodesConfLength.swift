@@ -46,7 +46,10 @@ extension ClusterSimulation {
         // Times have 13 digits, and comparisons are faster than divisions.
         let number = UInt64(value.magnitude)
         var (count, limit): (Int, UInt64) = number >= 1_000_000_000_000 ? (13, 10_000_000_000_000) : (1, 10)
-        while count < 20, number >= limit { (count, limit) = (count + 1, limit &* 10) }
+        while count < 20, number >= limit {
+            count = count + 1
+            limit = limit &* 10
+        }
         return count
     }
 }

@@ -30,7 +30,9 @@ struct Availability {
         servers = Array(repeating: -1, count: count)
         holders = servers
         found = Array(repeating: (-1, .none), count: count)
-        (any, reads, readsWithReplicas) = (Downtime(), Downtime(), Downtime())
+        any = Downtime()
+        reads = Downtime()
+        readsWithReplicas = Downtime()
         cuts.removeAll(keepingCapacity: true)
         shardHistory.reset(parts: count)
         for p in growing.indices { growing[p] = false }
@@ -85,7 +87,9 @@ struct Availability {
     func writer(of part: Int) -> Int { found[part].writer }
 
     mutating func endScan(at time: Int64) {
-        var (isAnyDown, isAnyUnread, isAnySilent) = (false, false, false)
+        var isAnyDown = false
+        var isAnyUnread = false
+        var isAnySilent = false
         for part in found.indices {
             let (writer, readers) = found[part]
             servers[part] = writer

@@ -53,7 +53,8 @@ extension ClusterSimulation {
     package var fatalWorkers: [Int] {
         var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, worker(of: $1)) })
         var masters = isFatal.map { _ in 0 }
-        var (voters, size) = (0, 0)
+        var voters = 0
+        var size = 0
         for server in 0..<count where ownsSlots(server) {
             let home = worker(of: server)
             guard home >= 0 else { continue }

@@ -72,7 +72,8 @@ extension ClusterSimulation {
     /// Counts the shards that are out of service now.
     func countShards(at time: Int64) {
         guard availability.shardHistory.hasBegun else { return }
-        var (unwritable, masterless) = (0, 0)
+        var unwritable = 0
+        var masterless = 0
         availability.shardHistory.beginCount()
         for part in availability.parts.indices
         where availability.parts[part].isDown && availability.shardHistory.isNewShard(part) {

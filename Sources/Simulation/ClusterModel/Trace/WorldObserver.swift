@@ -26,7 +26,10 @@ extension ClusterSimulation {
             runUnlessStopped(until: faultTime + time)
             if isAbandoned { return outcome }
             next = observer.observe(at: time, self).map { max($0, time + 1) }
-            if observer.canStop { (horizon, next) = (faultTime + time, nil) }
+            if observer.canStop {
+                horizon = faultTime + time
+                next = nil
+            }
         }
         runToHorizon()
         if !isAbandoned { finish(at: horizon) }

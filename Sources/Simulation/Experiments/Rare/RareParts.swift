@@ -84,7 +84,8 @@ extension RareEventSampler {
             var next = share.runs.lowerBound + known
             while next < share.runs.upperBound {
                 let end = min(next + RareEventSampler.chunk, share.runs.upperBound)
-                let (first, before) = (next, next - share.runs.lowerBound)
+                let first = next
+                let before = next - share.runs.lowerBound
                 let found = run(search.searched + next..<search.searched + end, search.proposal, threads) {
                     onProgress(search.searched + before + $0, search.searched + size)
                 }

@@ -49,7 +49,8 @@ extension RareEventSampler {
             let delay = model.environment[keyPath: $0.path]
             return delay.quantile(0.999) > delay.quantile(0.001)
         }
-        let (score, warmUps) = (EventScore(event), SharedWarmUps())
+        let score = EventScore(event)
+        let warmUps = SharedWarmUps()
         self.init(delays: varying.map(\.name), threshold: EventScore.threshold, shouldStop: shouldStop) { proposal in
             let meter = TailMeter()
             var tilted = model

@@ -105,7 +105,11 @@ package struct JournalError: Error, Sendable, Equatable, CustomStringConvertible
     private let joinAdvice: String?
 
     init(_ path: String, line: Int = 1, why: String, isOutput: Bool = false, joinAdvice: String? = nil) {
-        (self.path, self.line, self.why, self.isOutput, self.joinAdvice) = (path, line, why, isOutput, joinAdvice)
+        self.path = path
+        self.line = line
+        self.why = why
+        self.isOutput = isOutput
+        self.joinAdvice = joinAdvice
     }
 
     package var description: String {

@@ -33,7 +33,8 @@ package struct PartMerger {
     }
 
     private static func end(of lines: Int, linesFrom begin: Int, in data: Data) -> Int {
-        var (end, left) = (begin, lines)
+        var end = begin
+        var left = lines
         while left > 0, let feed = data[end...].firstIndex(of: 0x0A) {
             end = feed + 1
             left -= 1

@@ -39,7 +39,9 @@ package struct RunCountPlan: Sendable, Equatable {
         package init(_ goal: PrecisionGoal, _ values: [Double]) {
             self.goal = goal
             guard let estimate = goal.statistic.estimate(from: values), estimate.value.isFinite else {
-                (halfWidth, relative, isReached) = (.infinity, nil, false)
+                halfWidth = .infinity
+                relative = nil
+                isReached = false
                 return
             }
             let half = max(estimate.value - estimate.interval.low, estimate.interval.high - estimate.value)

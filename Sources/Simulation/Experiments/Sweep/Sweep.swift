@@ -156,7 +156,8 @@ package struct SweepResult: Sendable {
         _ statistic: Statistic, _ first: [Double], _ second: [Double], _ seed: UInt64
     ) -> Difference? {
         let pairs = min(first.count, second.count)
-        let (one, other) = (Array(first.prefix(pairs)), Array(second.prefix(pairs)))
+        let one = Array(first.prefix(pairs))
+        let other = Array(second.prefix(pairs))
         return statistic.difference(from: one, to: other, seed: seed).map {
             Difference(estimate: $0, isIdentical: one == other)
         }

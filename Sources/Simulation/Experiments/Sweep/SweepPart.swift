@@ -10,7 +10,8 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// Nil unless 1 <= number <= count.
     package init?(number: Int, of count: Int) {
         guard count >= 1, (1...count).contains(number) else { return nil }
-        (self.number, self.count) = (number, count)
+        self.number = number
+        self.count = count
     }
 
     /// `3/40`
@@ -19,7 +20,8 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// The part's runs, by alternative.
     func shares(alternatives: Int, runCount: Int) -> [(alternative: Int, runs: Range<Int>)] {
         let total = alternatives * runCount
-        let (begin, end) = (total * (number - 1) / count, total * number / count)
+        let begin = total * (number - 1) / count
+        let end = total * number / count
         return (0..<alternatives).compactMap { alternative in
             let first = alternative * runCount
             let range = max(begin, first)..<max(begin, first, min(end, first + runCount))
@@ -76,7 +78,8 @@ extension Sweep {
             }
         }
         let size = part.size(alternatives: alternatives.count, runCount: plan.maximum)
-        var (done, left) = (known, known)
+        var done = known
+        var left = known
         for share in part.shares(alternatives: alternatives.count, runCount: plan.maximum) {
             var next = share.runs.lowerBound + min(left, share.runs.count)
             left -= min(left, share.runs.count)
