@@ -6,8 +6,9 @@
 # start, because its argument parser validates every command first.
 export CONFIGURATION ?= release
 BUILT    := .build/$(CONFIGURATION)
-REHEARSE := .build/install/rehearse
-LIBRARY  := .build/install/libSlowStorage.so
+LINKED   := .build/install$(if $(filter debug,$(CONFIGURATION)),-debug)
+REHEARSE := $(LINKED)/rehearse
+LIBRARY  := $(LINKED)/libSlowStorage.so
 
 .PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
@@ -22,7 +23,7 @@ run: announcement dependencies
 ## The program as it is installed. It needs only glibc, and runs without Swift or GSL.
 build: announcement dependencies
 	@packaging/compile rehearse SlowStorage
-	packaging/link $(BUILT) .build/install/rehearse
+	packaging/link $(BUILT) $(LINKED)/rehearse
 	@install -m 644 $(BUILT)/libSlowStorage.so $(LIBRARY)
 
 announcement:
@@ -39,7 +40,7 @@ install: $(REHEARSE) $(LIBRARY)
 	@[ -n "$(DESTDIR)" ] || $(MAKE) --no-print-directory report-dependencies || echo "without gnuplot, reports have no charts"
 
 # Built only if it is missing or older than a source file, so `sudo make install` after `make build` needs no compiler.
-.build/install/rehearse $(LIBRARY) &: Package.swift $(shell find Sources -type f)
+$(LINKED)/rehearse $(LIBRARY) &: Package.swift $(shell find Sources -type f)
 	$(MAKE) --no-print-directory build
 
 uninstall:

@@ -59,6 +59,14 @@ package final class RunEndDetails: Sendable {
         observations.withLock { $0.remains[index] = sentence }
     }
 
+    /// Forgets the runs that had finished beyond an interrupted one, as the table of outcomes does.
+    package func keepFirst(_ count: Int) {
+        observations.withLock { known in
+            known.ends = known.ends.filter { $0.key < count }
+            known.remains = known.remains.filter { $0.key < count }
+        }
+    }
+
     /// Nil if nothing is wrong at the end.
     package var remains: EndState? {
         let found = observations.withLock { $0.remains }

@@ -85,6 +85,8 @@ package final class ClusterSimulation {
     package var shouldStop: @Sendable () -> Bool = { false }
     /// `shouldStop` has ended a run early. Its outcome, and that of any later run, is meaningless.
     package internal(set) var isAbandoned: Bool = false
+    /// The value of `eventCount` at which `shouldStop` is asked again.
+    private var nextStopCheck: Int = 0
 
     /// - Parameter warmUps: pass the same to simulations of similar clusters, to save time.
     package init(model: SystemModel, scenario: Scenario?, seed: UInt64, warmUps: SharedWarmUps = SharedWarmUps()) {
@@ -166,7 +168,13 @@ package final class ClusterSimulation {
 
     /// Like `run(until:)`, but abandons the run if `shouldStop` becomes true.
     func runUnlessStopped(until horizon: Int64) {
-        while !isAbandoned, !run(until: horizon, steps: Self.stepsBetweenStopChecks) { isAbandoned = shouldStop() }
+        var hasArrived = false
+        while !hasArrived, !isAbandoned {
+            hasArrived = run(until: horizon, steps: Self.stepsBetweenStopChecks)
+            guard eventCount >= nextStopCheck else { continue }
+            nextStopCheck = eventCount + Self.stepsBetweenStopChecks
+            isAbandoned = shouldStop()
+        }
     }
 
     /// These take less than 0.1 s in the largest cluster.

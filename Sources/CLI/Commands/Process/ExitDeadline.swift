@@ -35,6 +35,8 @@ enum ExitDeadline {
 
     /// Call before results are written, so that none is left half-written.
     static func lift() { isLifted.store(true, ordering: .relaxed) }
+
+    static func restore() { isLifted.store(false, ordering: .relaxed) }
 }
 
 /// Global, because a signal handler captures nothing.

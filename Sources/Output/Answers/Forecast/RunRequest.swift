@@ -44,6 +44,7 @@ package struct RunRequest {
             context: "It happened in scenario \(scenario.name) of \(input.name) with --seed \(seed).")
         let details = isDetailed ? RunEndDetails(loaded.model, scenario) : nil
         let table = simulate(loaded.model, scenario, details)
+        details?.keepFirst(table.count)
         guard let forecast = Forecast(table) else { throw Interrupted() }
         let verdicts = (expectations + scenario.expectations.filter { !expectations.contains($0) }).map {
             Experiments.Verdict($0, in: table)
@@ -77,12 +78,14 @@ package struct RunRequest {
         report.remainingProblem = details.remains
         report.finalStates = details.endings
         report.drift = details.drift
+        report.maintenanceDuration = details.restart
+        // The rest repeats runs, which takes long in a large cluster.
+        if effort.isInterrupted { return }
         report.exampleRuns = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
             .map { report.example($0.name, run: $0.runNumber, unserved: $0.unserved) }
         report.maintenanceDuration = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        // The picture needs one more run, which takes long in a large cluster.
         guard !effort.isInterrupted, let median = report.exampleRuns.first?.replication else { return }
         let typical = report.typicalRun(median: median)
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))

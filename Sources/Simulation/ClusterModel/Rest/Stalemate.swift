@@ -24,10 +24,16 @@ extension ClusterSimulation {
         for p in 0..<count where processes[p].state == .running {
             guard let group = group(of: p) else { return false }
             let isAloneAndDown = group.members.count == 1 && group.knownNodes > 1 && !nodes[p].stateIsOk
-            guard haveTimersExpired || isAloneAndDown else { return false }
+            guard haveTimersExpired || isAloneAndDown && !hasFailureReports(p) else { return false }
             groups[p] = group
         }
         return groups.allSatisfy { group in group?.members.allSatisfy { groups[$0] == group } ?? true }
+    }
+
+    private func hasFailureReports(_ p: Int) -> Bool {
+        nodes[p].table.peers.indices.contains { index in
+            nodes[p].table.peers[index].inUse && nodes[p].reportCount(PeerIndex(index), wall(now)) > 0
+        }
     }
 
     /// Nil if the server could still learn something about a peer, or mark it as FAIL.
