@@ -10,6 +10,7 @@ package struct ClientBehaviour: Sendable, Equatable {
 
     /// The real library ran with these settings in the Kubernetes case `clients`.
     package var wasRunOnKubernetes: Bool {
+        // That case runs every advised preset, the defaults of the same libraries, and those of Lettuce 6.
         advice != nil || name == "lettuce-6" || hasDefaultSettings && advised != nil
     }
     /// Only the preset with a library's advised settings has this.
@@ -70,15 +71,15 @@ package struct ClientBehaviour: Sendable, Equatable {
             case replaced
         }
 
-        /// The servers that it keeps from an answer.
+        /// The servers that the client keeps from the reply to a topology query.
         enum Listed: Sendable { case allNodes, shards, masters }
 
         var seeds: Seeds = .last
         var listed: Listed = .shards
         var shuffles: Bool = true
-        /// A server that MOVED names joins those that it asks.
+        /// The client also sends topology queries to any server that a MOVED reply has named.
         var asksRedirectionTargets: Bool = false
-        /// It updates the servers that it asks only this long after a refresh; see `DelayedServerList`.
+        /// The list of servers to query is updated only this long after a refresh; see `DelayedServerList`.
         var listDelay: Int64?
         /// The number of connects before it gives a server up.
         var connects: Int = 1
@@ -90,7 +91,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         var countsFromLast = false
         /// Refreshes after this many MOVED replies.
         var afterRedirections: Int?
-        /// That refresh asks the server that replied, so it needs no time.
+        /// A refresh after MOVED asks the server that replied, so it needs no time.
         var asksRedirectingServer: Bool = false
         var onRefusal = false
         /// Refreshes after this many consecutive failed attempts of one command.
@@ -123,9 +124,9 @@ package struct ClientBehaviour: Sendable, Equatable {
         }
     }
 
-    /// How long a connection may go unanswered before it is closed: if not even the host answers (TCP_USER_TIMEOUT),
-    /// and in any case.
+    /// A connection is closed if the server's host acknowledges no packet for this long (TCP_USER_TIMEOUT).
     var silentHostTimeout: Int64?
+    /// A connection is closed if the server does not reply for this long, even if its host is up.
     var silentServerTimeout: Int64?
 
     /// Presets of one library begin with its name; the name alone means the library's defaults.

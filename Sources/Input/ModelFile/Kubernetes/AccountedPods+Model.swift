@@ -27,6 +27,7 @@ extension AccountedPods {
     }
 
     private func model() -> SystemModel {
+        // As the user wrote it. `file` also has the values that were derived from the manifests.
         let stated: EnvironmentFile = cluster.serverSets.input.file
         let shape: ClusterShape = cluster.shape
         let observed: InitialClusterState? = cluster.listed?.initialState(cluster.roster, shape)
@@ -53,14 +54,14 @@ extension AccountedPods {
     /// A cluster is named after its workloads, so that the name is the same wherever its files are saved. `diff` pairs
     /// clusters by it. If there are too many workloads to list, the name in environment.yaml is better.
     private var name: String {
-        let isPicked = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
-        if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name {
+        let isChosenWithSet = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
+        if deployment.roster.sets.count > 3, directory.environment != nil, !isChosenWithSet, let name = file.name {
             return name
         }
         let names = deployment.roster.sets.map(\.name)
         let namespace = deployment.roster.namespace
         let workloads =
-            names.count <= 3 || isPicked ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
+            names.count <= 3 || isChosenWithSet ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
         return namespace == "default" ? workloads : "\(namespace)/\(workloads)"
     }
 
@@ -74,6 +75,7 @@ extension AccountedPods {
                 "kubernetesTimings.nodeMonitorGrace", "\(release.nodeMonitorGraceSeconds)s",
                 "the default of \(release)")
         }
+        // Newer kubelets remove a stopped pod at once, not at their next status sync.
         if !deployment.rhythm.removesAtStatusSync { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
         resolveStartTimes(&environment)
         environment.setDNSCache(from: manifests.objects.configMaps)
@@ -81,7 +83,7 @@ extension AccountedPods {
         if let kernel = manifests.objects.nodes.lazy.compactMap(\.kernelVersion).first {
             environment.setLinearSynTimeouts(of: kernel)
         }
-        // Pods communicate over virtual networks with frames of at most 1500 bytes.
+        // A bus message fills more than one frame of a pod network (1500 bytes), so TCP acknowledges it at once.
         environment.setDelayedAcknowledgements(byDefault: false)
         return environment
     }
@@ -96,6 +98,7 @@ extension AccountedPods {
         let runtime = name.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? rules)
         let defaults = StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
         defaults.fillIn(&environment, insteadOf: SettingsReader.builtIn)
+        // Measured times replace defaults, but not the values that the user has stated.
         ObservedPodTimings(manifests, deployment.roster, deployment.containers)
             .fillIn(&environment, asksRegistry: asksRegistry) {
                 $0 == SettingsReader.builtIn || $0 == defaults.source

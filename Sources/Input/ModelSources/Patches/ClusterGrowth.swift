@@ -4,9 +4,11 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The pods that a patch adds. Without this, environment.yaml and `--set` would contradict the scaled StatefulSets.
+/// The structure of a cluster after a patch has added pods. It replaces the values of environment.yaml and `--set`,
+/// which describe the smaller cluster.
 struct ClusterGrowth: Sendable {
-    /// The cluster's StatefulSets if it has several, because larger ones could each pass for a cluster.
+    /// The cluster's StatefulSets if it has several. They are named, because a set that has grown to three pods could
+    /// be mistaken for a cluster of its own.
     private var sets: [String] = []
     /// The master of each replica afterwards. Empty if the patch adds no pod.
     private var follows: [Int] = []
@@ -19,11 +21,13 @@ struct ClusterGrowth: Sendable {
         follows = after.shape.pairing
     }
 
+    /// Reads the fields that `lists` wrote.
     init(list: (String) -> [YAMLNode]) {
         sets = list("statefulSets").compactMap(\.text)
         follows = list("follows").compactMap { $0.text.flatMap { Int($0) } }
     }
 
+    /// The fields to save in the patch's folder, with their keys.
     var lists: [(String, [Fragment])] {
         [("statefulSets", sets.map(Fragment.string)), ("follows", pairing)]
     }

@@ -35,6 +35,7 @@ package struct CapacityRequest {
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
         let loaded = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
+        // This throws if a directive that sizing needs is invalid.
         _ = try loaded.sizingDirectives()
         guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true else {
             throw ModelError([
@@ -60,6 +61,7 @@ package struct CapacityRequest {
         result.breakingPoints = report.eventLimits
         result.notes = report.notes
         result.failingEvents = report.failingEvents
+        // A measured workload is today's, so it has not grown since a stated date.
         if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         result.cures = CapacityCures(report)?.all
@@ -91,6 +93,7 @@ package struct CapacityRequest {
         let loaded = try AlternativeReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
         guard let measure else { return loaded }
+        // A draft has the keys that relative words such as `traffic=10x` were turned into.
         if try input.draft()?.overrides.contains(where: { $0.hasPrefix("demand.") }) == true {
             throw UsageError(
                 "--from measures the workload only after --set is read, so write absolute keys such as "
