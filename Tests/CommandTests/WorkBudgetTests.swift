@@ -19,11 +19,25 @@ struct WorkBudgetTests {
     }
 
     private static let gke = "Tests/FixedModels/gke-sessions"
+    private static let cache = "Tests/FixedModels/twelve-pod-cache"
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
 
     static let budgets = [
         Budget("the reference", Tool.twoNodes, runs: 1630, events: 5_850_000),
         Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1580, events: 5_400_000),
+        Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1, events: 1),
+        Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1, events: 1),
+        Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1, events: 1),
+        Budget("clients", "clients \(Tool.twoNodes)", runs: 1, events: 1),
+        Budget(
+            "a full cache",
+            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 1,
+            events: 1),
+        Budget(
+            "a plan for a cache of 12 pods",
+            "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt --patch FOLDER",
+            runs: 1, events: 1),
+        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 1, events: 1),
         Budget("9 pods with a workload", loaded, runs: 1834, events: 22_100_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 21_210_000),
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 14_270_000),
@@ -43,7 +57,10 @@ struct WorkBudgetTests {
 
     @Test(arguments: budgets)
     func work(_ budget: Budget) throws {
-        let result = try Tool.run(budget.command.split(separator: " ").map(String.init) + ["--verbose"])
+        let scratch = try Scratch()
+        let folder = scratch.url.appending(path: "fix").path
+        let words = budget.command.split(separator: " ").map { $0 == "FOLDER" ? folder : String($0) }
+        let result = try Tool.run(words + ["--verbose"])
         let counts = try #require(result.errors.firstMatch(of: /simulated ([\d,]+) runs with ([\d,]+) events/))
         for (text, limit) in [(counts.1, budget.runs), (counts.2, budget.events)] {
             let count = try #require(Int(text.replacing(",", with: "")))

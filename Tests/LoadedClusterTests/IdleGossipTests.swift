@@ -19,6 +19,30 @@ struct IdleGossipTests {
         try compare(kind, ScratchModel(copyOf: "two-nodes-six-pods").read().model)
     }
 
+    @Test("The reference, with writes to its AOF on NFS", arguments: [FaultKind.deletePod, .storageStall])
+    func appending(kind: FaultKind) throws {
+        try compare(kind, ScratchModel(copyOf: "two-nodes-six-pods").read().model.underLoad)
+    }
+
+    @Test("A stalemate that ends when a worker has rebooted")
+    func stalemate() throws {
+        let model = try ScratchModel(copyOf: "two-nodes-six-pods").read().model
+        let steps = [
+            Scenario.Step(at: 0, action: .crashNode(.node("node1"), duration: 60_000_000_000))
+        ]
+        let scenario = StandardFaults(model).scenario("reboot", "", steps, horizon: 300_000_000_000)
+        let runs = Self.runs / 2
+        let samples = try [true, false].map { skips in
+            let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)
+            let effort = Effort(runCount: runs, seed: skips ? 1 : 2, pool: pool)
+            let outcomes = try #require(effort.settledOutcomes(model, scenario))
+            return (downtimes: outcomes.map(\.anySlotOutage), events: pool.work.events)
+        }
+        #expect(samples[0].downtimes.contains { $0.isFinite && $0 > 60e9 })
+        #expect(Self.distance(samples[0].downtimes, samples[1].downtimes) < 1.95 * (2 / Double(runs)).squareRoot())
+        #expect(2 * samples[0].events < samples[1].events)
+    }
+
     @Test("A rolling restart with a workload")
     func loadedRollout() throws { try compare(.rollingRestart, LoadedCluster(LoadedCluster.sized).model) }
 

@@ -16,7 +16,7 @@ let usage = """
     --nodes N simulates a few seconds of an idle cluster of N servers, and prints the CPU time per second.
 
     --overview times that build of rehearse on clusters of 6 to 300 pods instead. With --against and a build of
-    890ef6d9, the goals are fractions of that build's times.
+    02e8ed39, the goals are fractions of that build's times.
     --chart adds the overview of that Helm chart, which needs helm.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.

@@ -86,7 +86,7 @@ package struct DiffSurvey {
 
     private func comparison(of arguments: [String]) throws -> Comparison {
         let live = options.input.paths
-        var old = Array(arguments.dropLast())
+        let old = Array(arguments.dropLast())
         var new = Array(arguments.suffix(1))
         let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
         let plan = ChangeFolder.plan(in: new[0])
