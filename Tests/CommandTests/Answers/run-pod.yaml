@@ -42,90 +42,90 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 8767.64
-    p50: 8690.973
-    p90: 9541.942
-    p95: 9857.086
-    p99: 10328.756
+    mean: 8799.501
+    p50: 8930.019
+    p90: 9551.847
+    p95: 9693.102
+    p99: 9872.147
     intervals:
-      mean: [8537.636, 8997.645]
-      p50: [8454.441, 9071.393]
-      p90: [9360.772, 10626.128]
-      p95: [9518.429, null]
-      p99: [9856.742, null]
+      mean: [8583.194, 9015.809]
+      p50: [8548.201, 9150.66]
+      p90: [9313.561, 9982.381]
+      p95: [9500.359, null]
+      p99: [9692.753, null]
     distribution:
-      - [0, 6871.48]
-      - [0.01, 6938.28]
-      - [0.02, 7005.081]
-      - [0.05, 7989.04]
-      - [0.1, 8167.38]
-      - [0.15, 8181.244]
-      - [0.2, 8261.914]
-      - [0.25, 8330.54]
-      - [0.3, 8403.921]
-      - [0.35, 8454.65]
-      - [0.4, 8493.285]
-      - [0.45, 8592.374]
-      - [0.5, 8690.973]
-      - [0.55, 8873.254]
-      - [0.6, 8930.019]
-      - [0.65, 9047.336]
-      - [0.7, 9134.63]
-      - [0.75, 9199.271]
-      - [0.8, 9376.005]
-      - [0.85, 9473.932]
-      - [0.9, 9541.942]
-      - [0.91, 9587.194]
-      - [0.92, 9632.447]
-      - [0.93, 9703.171]
-      - [0.94, 9785.216]
-      - [0.95, 9857.086]
-      - [0.96, 9859.775]
-      - [0.97, 9862.463]
-      - [1, 10626.128]
+      - [0, 7071.115]
+      - [0.01, 7104.047]
+      - [0.02, 7136.98]
+      - [0.05, 7690.867]
+      - [0.1, 7887.644]
+      - [0.15, 8185.124]
+      - [0.2, 8246.674]
+      - [0.25, 8425.52]
+      - [0.3, 8459.446]
+      - [0.35, 8646.006]
+      - [0.4, 8744.362]
+      - [0.45, 8843.224]
+      - [0.5, 8930.019]
+      - [0.55, 9041.408]
+      - [0.6, 9083.401]
+      - [0.65, 9145.637]
+      - [0.7, 9193.11]
+      - [0.75, 9230.492]
+      - [0.8, 9329.451]
+      - [0.85, 9457.733]
+      - [0.9, 9551.847]
+      - [0.91, 9566.419]
+      - [0.92, 9580.991]
+      - [0.93, 9614.44]
+      - [0.94, 9656.279]
+      - [0.95, 9693.102]
+      - [0.96, 9695.823]
+      - [0.97, 9698.543]
+      - [1, 9982.381]
   worstSlot:
     unended: 0
-    mean: 8683.574
-    p50: 8643.004
-    p90: 9450.491
-    p95: 9833.402
-    p99: 10301.428
+    mean: 8730.356
+    p50: 8861.577
+    p90: 9473.194
+    p95: 9556.535
+    p99: 9814.665
     intervals:
-      mean: [8454.743, 8912.404]
-      p50: [8361.242, 8901.793]
-      p90: [9287.012, 10598.9]
-      p95: [9433.362, null]
-      p99: [9833.257, null]
+      mean: [8518.37, 8942.343]
+      p50: [8456.353, 9097.333]
+      p90: [9216.624, 9911.015]
+      p95: [9436.634, null]
+      p99: [9550.88, null]
     distribution:
-      - [0, 6820.602]
-      - [0.01, 6896.661]
-      - [0.02, 6972.721]
-      - [0.05, 7937.379]
-      - [0.1, 8089.752]
-      - [0.15, 8120.621]
-      - [0.2, 8189.997]
-      - [0.25, 8233.105]
-      - [0.3, 8330.878]
-      - [0.35, 8389.321]
-      - [0.4, 8441.235]
-      - [0.45, 8472.21]
-      - [0.5, 8643.004]
-      - [0.55, 8775.053]
-      - [0.6, 8800.942]
-      - [0.65, 8872.45]
-      - [0.7, 9018.962]
-      - [0.75, 9127.24]
-      - [0.8, 9289.723]
-      - [0.85, 9380.311]
-      - [0.9, 9450.491]
-      - [0.91, 9470.322]
-      - [0.92, 9490.153]
-      - [0.93, 9587.245]
-      - [0.94, 9718.676]
-      - [0.95, 9833.402]
-      - [0.96, 9834.531]
-      - [0.97, 9835.66]
-      - [1, 10598.9]
+      - [0, 7037.402]
+      - [0.01, 7060.379]
+      - [0.02, 7083.356]
+      - [0.05, 7635.08]
+      - [0.1, 7850.618]
+      - [0.15, 8147.3]
+      - [0.2, 8207.415]
+      - [0.25, 8324.12]
+      - [0.3, 8431.492]
+      - [0.35, 8554.717]
+      - [0.4, 8693.438]
+      - [0.45, 8803.437]
+      - [0.5, 8861.577]
+      - [0.55, 8924.845]
+      - [0.6, 9000.872]
+      - [0.65, 9090.387]
+      - [0.7, 9132.997]
+      - [0.75, 9165.528]
+      - [0.8, 9222.112]
+      - [0.85, 9330.282]
+      - [0.9, 9473.194]
+      - [0.91, 9494.484]
+      - [0.92, 9515.774]
+      - [0.93, 9530.035]
+      - [0.94, 9541.172]
+      - [0.95, 9556.535]
+      - [0.96, 9600.637]
+      - [0.97, 9644.739]
+      - [1, 9911.015]
 obstacles: []
 shards:
   of: 3
@@ -137,27 +137,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8787.969
-      p50: 8716.668
-      p90: 9628.696
-      p99: 10439.135
+      mean: 8905.454
+      p50: 8990.6
+      p90: 9649.364
+      p99: 11367.429
       intervals:
-        p50: [8507.437, 8980.987]
-        p90: [9417.446, 10741.617]
-        p99: [9916.767, null]
-        mean: [8554.188, 9021.751]
+        p50: [8542.506, 9230.792]
+        p90: [9395.133, 12216.074]
+        p99: [9788.428, null]
+        mean: [8628.044, 9182.864]
     allBack:
       count: 40
       unended: 0
-      mean: 9785.92
-      p50: 8977.399
-      p90: 13355.07
-      p99: 18545.192
+      mean: 9090.856
+      p50: 9080.997
+      p90: 9792.3
+      p99: 12659.249
       intervals:
-        p50: [8601.696, 9511.441]
-        p90: [9701.94, 19694.763]
-        p99: [16625.893, null]
-        mean: [8930.686, 10641.153]
+        p50: [8697.996, 9265.817]
+        p90: [9553.079, 12941.036]
+        p99: [10040.606, null]
+        mean: [8762.544, 9419.168]
   withoutMaster:
     most:
       value: 1
@@ -165,34 +165,46 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8684.396
-      p50: 8715.596
-      p90: 9563.284
-      p99: 9946.535
+      mean: 8755.605
+      p50: 8990.32
+      p90: 9534.161
+      p99: 9941.585
       intervals:
-        p50: [8424.901, 8974.392]
-        p90: [9291.66, 9965.722]
-        p99: [9669.715, null]
-        mean: [8440.13, 8928.661]
+        p50: [8542.159, 9198.476]
+        p90: [9301.595, 10039.759]
+        p99: [9644.688, null]
+        mean: [8507.319, 9003.892]
     allBack:
       count: 40
       unended: 0
-      mean: 8684.396
-      p50: 8715.596
-      p90: 9563.284
-      p99: 9946.535
+      mean: 8755.605
+      p50: 8990.32
+      p90: 9534.161
+      p99: 9941.585
       intervals:
-        p50: [8424.901, 8974.392]
-        p90: [9291.66, 9965.722]
-        p99: [9669.715, null]
-        mean: [8440.13, 8928.661]
+        p50: [8542.159, 9198.476]
+        p90: [9301.595, 10039.759]
+        p99: [9644.688, null]
+        mean: [8507.319, 9003.892]
   moments:
     -
       time: 0
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 500
+      time: 200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 800
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 0]
     -
@@ -200,15 +212,39 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 1]
     -
-      time: 1500
+      time: 1200
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 1, 1]
+    -
+      time: 1400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 1600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 1800
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
     -
       time: 2000
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 2500
+      time: 2200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 2800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -216,7 +252,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 3500
+      time: 3200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 3800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -224,7 +272,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 4500
+      time: 4200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 4800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -232,7 +292,19 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 5500
+      time: 5200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 5800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -240,91 +312,87 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 6500
+      time: 6200
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6400
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6600
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 6800
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
       time: 7000
-      withoutWrites: [1, 1, 1]
+      withoutWrites: [1, 1, 3]
       withoutMaster: [1, 1, 1]
     -
-      time: 7500
+      time: 7200
       withoutWrites: [1, 1, 3]
       withoutMaster: [0, 1, 1]
     -
-      time: 8000
-      withoutWrites: [1, 3, 3]
+      time: 7400
+      withoutWrites: [1, 1, 3]
       withoutMaster: [0, 1, 1]
     -
-      time: 8500
+      time: 7600
+      withoutWrites: [1, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 7800
       withoutWrites: [0, 1, 3]
       withoutMaster: [0, 1, 1]
     -
+      time: 8000
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8200
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8400
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8600
+      withoutWrites: [0, 3, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8800
+      withoutWrites: [0, 3, 3]
+      withoutMaster: [0, 1, 1]
+    -
       time: 9000
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 0, 1]
+    -
+      time: 9200
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
     -
-      time: 9500
+      time: 9400
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
+    -
+      time: 9600
+      withoutWrites: [0, 0, 3]
+      withoutMaster: [0, 0, 1]
+    -
+      time: 9800
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
     -
       time: 10000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 10500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 11000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 11500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 12000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 12500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 13000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 13500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 14000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 14500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 15000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 15500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 16000
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 16500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 17000
+      time: 10200
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
   fullCoverage: true
@@ -413,53 +481,53 @@ fatalMachines:
     p95: [2, null]
     p99: [2, null]
 stalledServers:
-  mean: 0.625
+  mean: 0.475
   p50: 0
   p90: 2
   p95: 2.05
   p99: 3.61
   intervals:
-    mean: [0.304, 0.946]
-    p50: [0, 1]
+    mean: [0.176, 0.774]
+    p50: [0, 0]
     p90: [1, 4]
-    p95: [2, null]
+    p95: [1, null]
     p99: [2, null]
 longestStall:
-  mean: 46.529
+  mean: 36.66
   p50: 0
-  p90: 138.001
-  p95: 153.737
-  p99: 174.978
+  p90: 136.653
+  p95: 147.516
+  p99: 183.603
   intervals:
-    mean: [25.567, 67.491]
-    p50: [0, 104.198]
-    p90: [126.243, 187.827]
-    p95: [134.914, null]
-    p99: [153.677, null]
+    mean: [16.826, 56.494]
+    p50: [0, 0]
+    p90: [103.77, 187.754]
+    p95: [129.306, null]
+    p99: [145.958, null]
 readOutage:
-  mean: 7681.216
-  p50: 7645.151
-  p90: 8436.134
-  p95: 8571.977
-  p99: 8967.663
+  mean: 7713.264
+  p50: 7724.629
+  p90: 8507.034
+  p95: 8568.752
+  p99: 8771.744
   intervals:
-    mean: [7482.593, 7879.84]
-    p50: [7426.028, 7887.585]
-    p90: [8174.241, 9098.297]
-    p95: [8363.668, null]
-    p99: [8561.905, null]
+    mean: [7503.622, 7922.905]
+    p50: [7560.219, 8018.935]
+    p90: [8277.49, 8878.769]
+    p95: [8491.277, null]
+    p99: [8566.878, null]
 readOutageWithReplicas:
-  mean: 925.814
-  p50: 943.202
-  p90: 1148.363
-  p95: 1166.721
-  p99: 1232.421
+  mean: 923.15
+  p50: 924.198
+  p90: 1158.528
+  p95: 1177.667
+  p99: 1321.453
   intervals:
-    mean: [856.125, 995.503]
-    p50: [878.035, 1022.747]
-    p90: [1118.759, 1247.616]
-    p95: [1139.576, null]
-    p99: [1164.514, null]
+    mean: [852.539, 993.762]
+    p50: [853.16, 985.785]
+    p90: [1078.027, 1356.607]
+    p95: [1148.015, null]
+    p99: [1172.993, null]
 busAtRest:
   mean: 9325.141
   p50: 9303.556
@@ -485,199 +553,199 @@ busHighestAtRest:
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 15341.947
-  p50: 14736
-  p90: 17928.533
-  p95: 18838.72
-  p99: 19649.763
+  mean: 14861.853
+  p50: 14543.333
+  p90: 17153.04
+  p95: 18559.333
+  p99: 19502.68
   intervals:
-    mean: [14766.046, 15917.847]
-    p50: [14360, 15408]
-    p90: [16291.2, 20086.667]
-    p95: [17763.2, null]
-    p99: [18832, null]
+    mean: [14311.075, 15412.632]
+    p50: [13696, 15169.6]
+    p90: [15864, 19628]
+    p95: [16246.667, null]
+    p99: [18520, null]
 busHighest:
-  mean: 28434.2
-  p50: 28196
-  p90: 29814.4
-  p95: 34916.8
-  p99: 39243.04
+  mean: 29161.2
+  p50: 29516
+  p90: 34516.8
+  p95: 36411.2
+  p99: 39161.92
   intervals:
-    mean: [27414.733, 29453.667]
-    p50: [26896, 29152]
-    p90: [29568, 39424]
-    p95: [29568, null]
-    p99: [34704, null]
+    mean: [27937.457, 30384.943]
+    p50: [27000, 29568]
+    p90: [32032, 39424]
+    p95: [32136, null]
+    p99: [36288, null]
 milestones:
   firstSuspected:
     count: 39
-    mean: 6308.994
-    p50: 6235.555
-    p90: 7003.187
-    p95: 7071.353
-    p99: 7491.363
+    mean: 6409.826
+    p50: 6298.122
+    p90: 7126.254
+    p95: 7160.476
+    p99: 7491.233
     intervals:
-      mean: [6148.097, 6469.89]
-      p50: [6074.733, 6476.946]
-      p90: [6675.054, 7628.584]
-      p95: [6949.199, null]
-      p99: [7049.562, null]
+      mean: [6248.821, 6570.831]
+      p50: [6141.466, 6635.27]
+      p90: [6791.564, 7627.354]
+      p95: [7114.139, null]
+      p99: [7148.402, null]
   lastSuspected:
     count: 39
-    mean: 7552.66
-    p50: 7703.64
-    p90: 8225.031
-    p95: 8317.912
-    p99: 8562.097
+    mean: 7525.238
+    p50: 7764.122
+    p90: 8171.81
+    p95: 8247.324
+    p99: 8318.306
     intervals:
-      mean: [7346.682, 7758.638]
-      p50: [7259.123, 7924.105]
-      p90: [8059.302, 8696.267]
-      p95: [8162.451, null]
-      p99: [8315.104, null]
+      mean: [7325.108, 7725.369]
+      p50: [7257.887, 7917.246]
+      p90: [8020.783, 8344.19]
+      p95: [8074.175, null]
+      p99: [8244.129, null]
   failed:
     count: 39
-    mean: 7877.411
-    p50: 7787.091
-    p90: 8681.038
-    p95: 8787.612
-    p99: 9328.334
+    mean: 7926
+    p50: 8095.468
+    p90: 8614.625
+    p95: 8769.476
+    p99: 8905.946
     intervals:
-      mean: [7655.559, 8099.262]
-      p50: [7536.516, 8199.477]
-      p90: [8432.211, 9632.516]
-      p95: [8565.107, null]
-      p99: [8782.676, null]
+      mean: [7713.624, 8138.376]
+      p50: [7649.766, 8278.523]
+      p90: [8494.707, 8950.386]
+      p95: [8546.265, null]
+      p99: [8762.369, null]
   stateDown:
     count: 39
-    mean: 7877.414
-    p50: 7787.091
-    p90: 8681.038
-    p95: 8787.748
-    p99: 9328.334
+    mean: 7926
+    p50: 8095.468
+    p90: 8614.625
+    p95: 8769.476
+    p99: 8905.946
     intervals:
-      mean: [7655.561, 8099.268]
-      p50: [7536.516, 8199.477]
-      p90: [8432.211, 9632.516]
-      p95: [8565.107, null]
-      p99: [8782.827, null]
+      mean: [7713.624, 8138.376]
+      p50: [7649.766, 8278.523]
+      p90: [8494.707, 8950.386]
+      p95: [8546.265, null]
+      p99: [8762.369, null]
   electionScheduled:
     count: 39
-    mean: 7968.312
-    p50: 7887.722
-    p90: 8757.448
-    p95: 8942.086
-    p99: 9420.414
+    mean: 8013.359
+    p50: 8178.022
+    p90: 8687.284
+    p95: 8877.647
+    p99: 9012.069
     intervals:
-      mean: [7745.601, 8191.024]
-      p50: [7594.679, 8251.612]
-      p90: [8554.277, 9710.39]
-      p95: [8661.252, null]
-      p99: [8941.507, null]
+      mean: [7801.395, 8225.324]
+      p50: [7743.625, 8347.356]
+      p90: [8552.914, 9050.885]
+      p95: [8609.484, null]
+      p99: [8869.749, null]
   electionStarted:
     count: 39
-    mean: 8734.616
-    p50: 8691.227
-    p90: 9491.025
-    p95: 9863.006
-    p99: 10361.031
+    mean: 8780.801
+    p50: 8929.524
+    p90: 9491.639
+    p95: 9591.458
+    p99: 9879.565
     intervals:
-      mean: [8498.529, 8970.702]
-      p50: [8373.088, 9065.591]
-      p90: [9351.579, 10614.662]
-      p95: [9469.689, null]
-      p99: [9853.65, null]
+      mean: [8552.62, 9008.982]
+      p50: [8487.604, 9212.265]
+      p90: [9297.877, 9954.407]
+      p95: [9467.651, null]
+      p99: [9573.014, null]
   promoted:
     count: 39
-    mean: 8771.244
-    p50: 8709.987
-    p90: 9555.101
-    p95: 9901.037
-    p99: 10418.371
+    mean: 8817.655
+    p50: 8978.494
+    p90: 9558.613
+    p95: 9649.977
+    p99: 9905.74
     intervals:
-      mean: [8532.589, 9009.899]
-      p50: [8409.96, 9089.235]
-      p90: [9389.13, 10701.172]
-      p95: [9520.885, null]
-      p99: [9894.823, null]
+      mean: [8592.956, 9042.355]
+      p50: [8530.997, 9224.112]
+      p90: [9326.044, 9981.377]
+      p95: [9501.836, null]
+      p99: [9635.271, null]
   healed:
     count: 39
-    mean: 8791.757
-    p50: 8718.965
-    p90: 9570.631
-    p95: 9921.851
-    p99: 10447.275
+    mean: 8838.798
+    p50: 8990.668
+    p90: 9570.246
+    p95: 9659.383
+    p99: 9944.992
     intervals:
-      mean: [8553.019, 9030.494]
-      p50: [8425.295, 9100.525]
-      p90: [9417.569, 10741.853]
-      p95: [9552.788, null]
-      p99: [9916.873, null]
+      mean: [8615.136, 9062.46]
+      p50: [8542.77, 9234.41]
+      p90: [9340.107, 10040.606]
+      p95: [9522.891, null]
+      p99: [9644.982, null]
   demoted:
     count: 39
-    mean: 14032.304
-    p50: 13693.133
-    p90: 18802.946
-    p95: 19576.803
-    p99: 21813.207
+    mean: 14003.456
+    p50: 13704.546
+    p90: 18848.755
+    p95: 19548.012
+    p99: 21777.892
     intervals:
-      mean: [12906.156, 15158.451]
-      p50: [12190.644, 15422.007]
-      p90: [16581.57, 23039.683]
-      p95: [18598.675, null]
-      p99: [19550.658, null]
+      mean: [12865.548, 15141.365]
+      p50: [12216.034, 15427.016]
+      p90: [16575.594, 22997.656]
+      p95: [18704.639, null]
+      p99: [19521.374, null]
   resynchronised:
     count: 39
-    mean: 19843.137
-    p50: 19618.799
-    p90: 24652.642
-    p95: 26125.508
-    p99: 27915.417
+    mean: 19819.616
+    p50: 19604.216
+    p90: 24636.619
+    p95: 25245.909
+    p99: 27916.232
     intervals:
-      mean: [18688.466, 20997.807]
-      p50: [18182.207, 21499.45]
-      p90: [21794.134, 28876.767]
-      p95: [24541.696, null]
-      p99: [26100.909, null]
+      mean: [18675.285, 20963.948]
+      p50: [18403.85, 21506.944]
+      p90: [21800.565, 28869.049]
+      p95: [24537.656, null]
+      p99: [25121.939, null]
 cases:
   -
     case: "median"
-    replication: 2
-    anySlotUnserved: 8698.599
+    replication: 11
+    anySlotUnserved: 8944.426
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 6163.869
-      lastSuspected: 7579.942
-      failed: 7948.917
-      stateDown: 7948.917
-      electionScheduled: 8038.198
-      electionStarted: 8641.308
-      promoted: 8696.459
-      healed: 8718.965
-      demoted: 15207.163
-      resynchronised: 21767.775
+      firstSuspected: 6791.564
+      lastSuspected: 7917.246
+      failed: 8095.468
+      stateDown: 8095.468
+      electionScheduled: 8123.265
+      electionStarted: 8929.524
+      promoted: 8986.688
+      healed: 9012.257
+      demoted: 13029.165
+      resynchronised: 19454.942
     unserved:
-      - [69.356, 8767.955]
+      - [140.538, 9084.964]
   -
     case: "99th percentile"
-    replication: 33
-    anySlotUnserved: 10626.128
+    replication: 9
+    anySlotUnserved: 9982.381
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 7049.562
-      lastSuspected: 8696.267
-      failed: 9632.516
-      stateDown: 9632.516
-      electionScheduled: 9710.39
-      electionStarted: 10614.662
-      promoted: 10701.172
-      healed: 10741.853
-      demoted: 10741.424
-      resynchronised: 16039.785
+      firstSuspected: 7627.354
+      lastSuspected: 8074.175
+      failed: 8833.44
+      stateDown: 8833.44
+      electionScheduled: 8948.737
+      electionStarted: 9954.407
+      promoted: 9981.377
+      healed: 10040.606
+      demoted: 13704.546
+      resynchronised: 19685.563
     unserved:
-      - [142.424, 10768.552]
+      - [128.743, 10111.125]
 placement:
   probability: 1
   workers:
@@ -775,13 +843,13 @@ bestChange:
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
-    value: 8690.973131
-    interval: [8454.440941, 9071.39255]
+    value: 8930.019427
+    interval: [8548.200685, 9150.659682]
   after:
-    value: 152.802826
-    interval: [62.687689, 219.15073]
+    value: 108.726092
+    interval: [73.497033, 174.98074]
   apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v2", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || break; sleep 0.1; done", "            [ \"$(role)\" = slave ] || fail 'the replica did not take over'", "            # Clients learn of the new master from this server.", "            sleep 12", "          )", "          hand_over"]
-  outage: 152.803
+  outage: 108.726
   picture:
     machines:
       -
@@ -865,51 +933,51 @@ bestChange:
         clients: "OK"
     changes:
       -
-        time: 23.201
+        time: 69.991
         slots: "10923-16383"
         master: null
         clients: "no answer"
       -
-        time: 50.674
+        time: 106.967
         server: "redis-app-3"
         role: "master"
         shard: 1
       -
-        time: 77.167
+        time: 175.907
         slots: "10923-16383"
         master: "redis-app-3"
         clients: "OK"
       -
-        time: 77.376
+        time: 176.008
         server: "redis-app-0"
         role: "replica"
         shard: 1
       -
-        time: 12629.265
+        time: 12820.298
         server: "redis-app-0"
         state: "down"
       -
-        time: 23025.513
+        time: 19701.874
         server: "redis-app-0"
         machine: null
       -
-        time: 23038.157
+        time: 19705.123
         server: "redis-app-0"
         machine: "node1"
       -
-        time: 26050.626
+        time: 24469.509
         server: "redis-app-0"
         state: "loading"
       -
-        time: 26462.298
+        time: 24819.874
         server: "redis-app-0"
         state: "running"
       -
-        time: 32514.135
+        time: 31199.87
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 32592.145
+        time: 31277.88
         server: "redis-app-0"
         state: "running"
 picture:
@@ -995,81 +1063,76 @@ picture:
       clients: "OK"
   changes:
     -
-      time: 69.356
-      slots: "10923-16383"
-      master: null
-      clients: "no answer"
-    -
-      time: 1381.78
-      server: "redis-app-0"
-      state: "down"
-    -
-      time: 1381.78
+      time: 140.538
       slots: "10923-16383"
       master: null
       clients: "connection refused"
     -
-      time: 6163.869
+      time: 1027.699
+      server: "redis-app-0"
+      state: "down"
+    -
+      time: 6791.564
       slots: "10923-16383"
       master: null
       clients: "no route to host"
     -
-      time: 7961.61
-      slots: "5462-10922"
-      master: null
-      clients: "CLUSTERDOWN"
+      time: 7896.615
+      server: "redis-app-0"
+      machine: null
     -
-      time: 7961.663
+      time: 7899.863
+      server: "redis-app-0"
+      machine: "node1"
+    -
+      time: 8099.401
       slots: "0-5461"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 8696.459
+      time: 8100.087
+      slots: "5462-10922"
+      master: null
+      clients: "CLUSTERDOWN"
+    -
+      time: 8986.688
       server: "redis-app-3"
       role: "master"
       shard: 1
     -
-      time: 8717.065
+      time: 9011.632
       slots: "10923-16383"
       master: "redis-app-3"
       clients: "OK"
     -
-      time: 8751.569
-      slots: "5462-10922"
-      master: "redis-app-1"
-      clients: "OK"
-    -
-      time: 8767.955
+      time: 9032.713
       slots: "0-5461"
       master: "redis-app-2"
       clients: "OK"
     -
-      time: 11766.527
-      server: "redis-app-0"
-      machine: null
+      time: 9084.964
+      slots: "5462-10922"
+      master: "redis-app-1"
+      clients: "OK"
     -
-      time: 11779.171
-      server: "redis-app-0"
-      machine: "node1"
-    -
-      time: 14791.64
+      time: 12664.249
       server: "redis-app-0"
       state: "loading"
     -
-      time: 15203.55
+      time: 13010.904
       server: "redis-app-0"
       state: "running"
     -
-      time: 15207.163
+      time: 13029.165
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 21406.531
+      time: 19093.698
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 21484.541
+      time: 19171.708
       server: "redis-app-0"
       state: "running"
 intervention: null
@@ -1079,23 +1142,23 @@ keys:
   shards: 3
 command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"
 inputs:
-  digest: "14b9cb9120bd5516a60c2c31340becbbe1f3bbece68d66773f810200e902e86a"
+  digest: "177c6c8b2419f241e12d050dfa47d5dff13e92533a0f95e3be23455b6643e6e6"
   files:
     -
       path: "demand.yaml"
-      sha256: "9d7f752049685095b187b76641fd1a319d72e2936c004be71ddf5c351cd70bc4"
+      sha256: "01bdb67946a24461bfdae6ee10fb514c217897fa83859174df18927bc6400dab"
     -
       path: "environment.yaml"
-      sha256: "320d4170c11db8be78deac8b81deade4b17be8442d5606debbca00190d48dc04"
+      sha256: "caff385bd8ac302b096a575bd5381117a1e7d6cbb95d7a8010000764365939fc"
     -
       path: "kubernetes/nodes.yaml"
-      sha256: "981191b93faa8baa0a7681f7a60cfc4dd53f47c5fb268751a155aabc742cdeae"
+      sha256: "98e4d04ff5bb0a6e1487c60b614a6f26f7b1783ace797d521ccd19005299b8be"
     -
       path: "kubernetes/redis-access-service.yaml"
       sha256: "601ee30c2169de82723b3c1f2914c89932091b83bd584851774019f65297bd4c"
     -
       path: "kubernetes/redis-configmap.yaml"
-      sha256: "4c55576753b6a4e9e0d511752f107dac843d1bca0453570bf0b6ae1b8b810ae3"
+      sha256: "c7f0e323c8c37ecd9f148b71c2ae88f6df53723263118aba2f4d0106020ab525"
     -
       path: "kubernetes/redis-headless-service.yaml"
       sha256: "dc9adbfd92ba181c3aa9c9479c0d8064cf9ccf729f175c5977bae9404e4946d1"
@@ -1110,7 +1173,7 @@ inputs:
       sha256: "580317f4a64b78e9236bb25e934ee49c983323657b13e2b7dafb1d25a38be398"
     -
       path: "scenarios/delete-pod.yaml"
-      sha256: "fcaefc6bd58d50e390c84f3743b82e30d7ba36104cb70bc60b71649a0e599457"
+      sha256: "c23b3c934f8821f1757ad6e6c2e68d9d30d1a8d6aa879502a16786228f38ac3f"
 assumptions:
   -
     subject: "environment.network.withinHost"
@@ -1125,7 +1188,7 @@ assumptions:
   -
     subject: "environment.network.backend"
     value: "vxlan"
-    source: "guess: flannel's default; the guide doesn't say"
+    source: "guess: flannel's default"
     kind: "guess"
   -
     subject: "environment.process.startUp"

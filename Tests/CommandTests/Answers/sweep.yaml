@@ -13,7 +13,7 @@ vary:
   cluster-node-timeout: ["2000", "5000"]
 meanings:
   cluster-node-timeout: null
-digest: "3c414c1a4e90a2eb0a90f74f70f83021ab80e10b51c3bfc14ae538ab6858a954"
+digest: "d7fa384371fa38358d7e13ffd8e5a60b2631c1912b7da7f5f599b02fa57cb19a"
 complete: true
 baseline: "cluster-node-timeout=2000"
 alternatives:
@@ -36,13 +36,13 @@ alternatives:
         unit: "share"
         difference: null
       "outage.anySlot p50":
-        value: 3693.687
-        interval: [3512.795, 3837.491]
+        value: 3823.594
+        interval: [3613.774, 3960.125]
         unit: "ms"
         difference: null
       "outage.anySlot p99":
-        value: 4693.451
-        interval: [4392.272, null]
+        value: 4442.55
+        interval: [4212.137, null]
         unit: "ms"
         difference: null
       "elections mean":
@@ -80,19 +80,19 @@ alternatives:
           interval: [-0.161125, 0.161125]
           visible: false
       "outage.anySlot p50":
-        value: 7929.026
-        interval: [7520.027, 8112.805]
+        value: 7827.951
+        interval: [7524.644, 8037.385]
         unit: "ms"
         difference:
-          value: 4235.339
-          interval: [3942.214, 4434.113]
+          value: 4004.356
+          interval: [3728.2, 4230.424]
           visible: true
       "outage.anySlot p99":
-        value: 9640.836
-        interval: [9247.055, null]
+        value: 9522.508
+        interval: [8624.274, null]
         unit: "ms"
         difference:
-          value: 4947.386
+          value: 5079.958
           interval: [null, null]
           visible: false
       "elections mean":
@@ -113,11 +113,11 @@ alternatives:
           visible: false
 command: "rehearse sweep models/six-processes --scenario kill-master --vary cluster-node-timeout=2000,5000 --statistic probabilities.promoted --statistic probabilities.recovered --statistic 'outage.anySlot p50' --statistic 'outage.anySlot p99' --statistic 'elections mean' --statistic 'falseFailovers mean' --baseline cluster-node-timeout=2000 --replications 20 --seed 1"
 inputs:
-  digest: "9b1a8748c26c0b09f963605cbc9655923679c357910f9663dbbe24524851eb35"
+  digest: "5a6918b10ecf94bd0b2eb1ea780db257d464fabfc3a64b27cad3685e18b6af5d"
   files:
     -
       path: "environment.yaml"
-      sha256: "88f8a7df54f087a450e81fd4e5e22c0e69433b9fa42aab22f20584213dd07023"
+      sha256: "6333e2bd24528f202edd091bf43b67957b07bd457f63c2efed07983805c0a172"
     -
       path: "scenarios/kill-master.yaml"
       sha256: "8c14be21f2eb1a43044081939fea847567562d8d7eadd399def19b5f4d75383a"
