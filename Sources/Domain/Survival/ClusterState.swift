@@ -45,6 +45,9 @@ package final class ClusterState: Sendable {
     let placementRules: PlacementRules?
     /// The results of `likeliestHarm`, which may look at thousands of situations.
     private let knownHarms = Mutex<[Fault: Harm?]>([:])
+    /// Each verdict asks for these, and a large cluster has thousands of verdicts.
+    private let knownAssumptions = Mutex<[MissingEvidence]?>(nil)
+    let knownPresentHarm = Mutex<Harm??>(nil)
 
     package init(_ model: SystemModel, isStrict: Bool = false) {
         self.model = model
@@ -100,7 +103,7 @@ package final class ClusterState: Sendable {
     package var kubernetes: KubernetesDeployment? { model.kubernetes }
 
     /// Without replicas every server is a master, so there is nothing to know.
-    package var knowsRoles: Bool { servers.allSatisfy { $0.role.origin.isKnown } || !model.shape.isReplicated }
+    package var knowsRoles: Bool { model.evidence.roles.origin.isKnown || !model.shape.isReplicated }
 
     package var knowsPlacement: Bool { placementRules == nil }
 
@@ -135,6 +138,7 @@ package final class ClusterState: Sendable {
 
     /// The facts that the input can't show, and that are assumed to be normal.
     package var assumptions: [MissingEvidence] {
+        if let known = knownAssumptions.withLock({ $0 }) { return known }
         let running = servers.filter { $0.health.value != .down }
         let replicas = running.filter { $0.role.value != .master }
         let masters = running.filter { $0.role.value == .master }
@@ -145,6 +149,7 @@ package final class ClusterState: Sendable {
         if running.contains(where: { $0.writeRefusal.origin == .assumed }) { assumed.append(.writeHealth) }
         if masters.contains(where: { $0.blockingImports.origin == .assumed }) { assumed.append(.slotMigrations) }
         if kubernetes?.resource?.release.isKnown == false { assumed.append(.clusterOperator) }
+        knownAssumptions.withLock { [assumed] in $0 = assumed }
         return assumed
     }
 
@@ -187,5 +192,5 @@ extension RoleKnowledge {
 
 extension ClusterState {
     /// Whether some server's configuration could not be read.
-    package var hasUnknownConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
+    package var hasUnknownConfiguration: Bool { servers.indices.contains { servers[$0].conf.origin == .unknown } }
 }

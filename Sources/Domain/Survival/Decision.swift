@@ -208,8 +208,10 @@ extension ClusterState {
         if hasUnknownConfiguration { needs.append(.configuration) }
         if !unreadItems(affecting: fault.kind).isEmpty { needs.append(.notUnderstood) }
         if fault.kind == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
-        if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
-        if servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.append(.writeHealth) }
+        if servers.indices.contains(where: { servers[$0].health.origin == .unknown }) { needs.append(.replicaSync) }
+        if servers.indices.contains(where: { servers[$0].writeRefusal.origin == .unknown }) {
+            needs.append(.writeHealth)
+        }
         return needs
     }
 

@@ -1,4 +1,5 @@
 import RedisCluster
+import Synchronization
 package import SystemModel
 
 /// The exact result of permanently losing some servers, for one placement and one assignment of roles.
@@ -36,7 +37,7 @@ extension ClusterState {
                 harms.append(.writesRefused)
             }
             let replicas = members.count - 1
-            let needed = candidates.map(replicasNeeded).max() ?? 0
+            let needed = candidates.reduce(0) { max($0, replicasNeeded(by: $1)) }
             // Only one replica migrates, and only to a master that has had replicas and has none left.
             if replicas == 0, needed == 1, shard.count > 1 {
                 orphanedMasters += 1
@@ -85,9 +86,8 @@ extension ClusterState {
 
     /// Replicas that can migrate to a master that has lost all of its own (clusterHandleSlaveMigration).
     private func spareReplicas(among members: [Int], keeping needed: Int) -> Int {
-        let confs = members.map { servers[$0].conf.value }
-        guard confs.allSatisfy(\.allowReplicaMigration) else { return 0 }
-        let barrier = confs.map(\.migrationBarrier).max() ?? 1
+        guard members.allSatisfy({ servers[$0].conf.value.allowReplicaMigration }) else { return 0 }
+        let barrier = members.reduce(0) { max($0, servers[$1].conf.value.migrationBarrier) }
         let replicas = members.count - 1
         return max(0, replicas - max(barrier, needed))
     }
@@ -100,6 +100,13 @@ extension ClusterState {
 
     /// The harm before any fault, with the roles and placement that the simulation uses.
     package var presentHarm: Harm? {
+        if let known = knownPresentHarm.withLock({ $0 }) { return known }
+        let harm = findPresentHarm()
+        knownPresentHarm.withLock { $0 = .some(harm) }
+        return harm
+    }
+
+    private func findPresentHarm() -> Harm? {
         guard situations.isKnown || !model.servers.down.isEmpty else {
             // Pods that the scheduler can't place are a result of each run, not a state of the cluster. So each server
             // gets a worker of its own here.

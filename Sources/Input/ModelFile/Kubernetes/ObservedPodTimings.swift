@@ -23,10 +23,11 @@ struct ObservedPodTimings {
     init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
         var first: [String: (at: Int, took: Int)] = [:]
         var others: [Int] = []
+        let documents = manifests.podDocumentsByName(in: roster.namespace)
         for number in roster.seats.indices {
-            let source = manifests.source("Pod", roster.namespace, roster.name(of: number))
+            let source = documents[roster.name(of: number)]
             let container = containers[roster.seats[number].set].name
-            guard let status = source?.node["status"], let node = source?.node["spec"]?["nodeName"]?.text,
+            guard let status = source?["status"], let node = source?["spec"]?["nodeName"]?.text,
                 let own = status["containerStatuses"]?.elements?.first(where: { $0["name"]?.text == container })
             else { continue }
             let restartCount = own["restartCount"]?.text.flatMap { Int($0) } ?? 0

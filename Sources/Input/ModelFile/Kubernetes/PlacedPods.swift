@@ -16,6 +16,8 @@ struct PlacedPods: ClusterStage {
     private(set) var servers = ServerRecords()
     private(set) var structure = ServerFactsReader.Structure()
     private(set) var notes: Notes
+    private var podObjects: [String: Pod] = [:]
+    private var nodeNames: Set<String> = []
 
     /// The workers, from Node objects or inferred.
     private var nodes: [KubernetesNode] { deployment.objects.nodes }
@@ -27,6 +29,8 @@ struct PlacedPods: ClusterStage {
         notes = unplaced.notes
         structure.podAddresses = cluster.podAddresses
         structure.isHypothetical = file.isResized && (cluster.roles.source == .stated || directory.listing != nil)
+        podObjects = manifests.objects.podsByName(in: deployment.roster.namespace)
+        nodeNames = Set(nodes.map(\.name))
         placePods()
         resolveHealth(cluster.shape, cluster.listed)
     }
@@ -142,11 +146,11 @@ struct PlacedPods: ClusterStage {
 
     private func listedNode(ofPod number: Int, of roster: PodRoster) -> String? {
         let name = roster.name(of: number)
-        let pod = manifests.objects.pods.first { $0.name == name && $0.namespace == roster.namespace }
+        let pod = podObjects[name]
         return pod?.nodeName.flatMap { $0.isEmpty ? nil : $0 }
     }
 
-    private func isNode(_ name: String) -> Bool { nodes.contains { $0.name == name } }
+    private func isNode(_ name: String) -> Bool { nodeNames.contains(name) }
 
     /// Gives each added pod the scheduler's first choice, and returns the numbers of those that fit somewhere.
     private mutating func placeAddedPods(_ nodes: inout [String?]) -> Set<Int> {

@@ -156,6 +156,7 @@ struct ServerFactsReader {
     /// A pod may run another command than its template although no revision shows that.
     private mutating func readChangedCommands(except setsInRollout: Set<Int>) {
         guard case .kubernetes(let deployment) = model.deployment else { return }
+        let pods = deployment.objects.podsByName(in: deployment.roster.namespace)
         for server in servers where model.servers[server].configuration != .server {
             let set = deployment.roster.set(of: server)
             if setsInRollout.contains(deployment.roster.seats[server].set) { continue }
@@ -165,7 +166,7 @@ struct ServerFactsReader {
             }
             let name = deployment.roster.name(of: server)
             let template = deployment.container(of: server)
-            let pod = deployment.objects.pods.first { $0.name == name && $0.namespace == deployment.roster.namespace }
+            let pod = pods[name]
             guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,
                 own.words != template.words
             else { continue }

@@ -13,14 +13,14 @@ package struct DownPods {
 
     package init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
         self.roster = roster
+        let objects = manifests.objects.podsByName(in: roster.namespace)
+        let documents = manifests.podDocumentsByName(in: roster.namespace)
+        let unreadyNodes = manifests.objects.nodes.filter { !$0.ready }
         for number in roster.seats.indices {
             let name = roster.name(of: number)
-            guard
-                let pod = manifests.objects.pods.first(where: { $0.name == name && $0.namespace == roster.namespace }),
-                let source = manifests.source("Pod", roster.namespace, name)?.node, let status = source["status"]
-            else { continue }
+            guard let pod = objects[name], let source = documents[name], let status = source["status"] else { continue }
             let container = containers[roster.seats[number].set].name
-            if let why = Self.reason(pod, status, container, manifests.objects.nodes) {
+            if let why = Self.reason(pod, status, container, unreadyNodes) {
                 pods.append((number, why))
             } else if source["metadata"]?["deletionTimestamp"]?.text?.contains("T") == true {
                 pods.append((number, "Terminating"))
@@ -45,11 +45,11 @@ package struct DownPods {
     }
 
     private static func reason(
-        _ pod: Pod, _ status: YAMLNode, _ container: String, _ nodes: [KubernetesNode]
+        _ pod: Pod, _ status: YAMLNode, _ container: String, _ unreadyNodes: [KubernetesNode]
     ) -> String? {
         if pod.isFinished { return PrintableText.line(of: status["reason"]?.text ?? status["phase"]?.text ?? "ended") }
         guard let name = pod.nodeName, !name.isEmpty else { return pod.phase == .pending ? "Pending" : nil }
-        if nodes.contains(where: { $0.name == name && !$0.ready }) { return "\(name) is not Ready" }
+        if unreadyNodes.contains(where: { $0.name == name }) { return "\(name) is not Ready" }
         if let state = Self.status(of: container, in: status)?["state"] {
             let ended = state["waiting"] ?? state["terminated"]
             return ended.map { PrintableText.line(of: $0["reason"]?.text ?? "its container is not running") }

@@ -7,10 +7,7 @@ extension ManifestSet {
     /// The addresses of each pod that has not terminated, by name, in canonical form. A dual-stack pod has two.
     package func podAddresses(in namespace: String) -> [String: [String]] {
         var found: [String: [String]] = [:]
-        var documents: [String: YAMLNode] = [:]
-        for source in sources.reversed() where source.kind == "Pod" && source.namespace == namespace {
-            documents[source.name] = source.node
-        }
+        let documents = podDocumentsByName(in: namespace)
         for pod in objects.pods where pod.namespace == namespace && !pod.isFinished {
             let listed = documents[pod.name]?["status"]?["podIPs"]?.elements ?? []
             let addresses = ([pod.podIP] + listed.map { $0["ip"]?.text }).compactMap(\.self).filter { !$0.isEmpty }
