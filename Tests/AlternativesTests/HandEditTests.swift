@@ -54,14 +54,14 @@ struct HandEditTests {
         metadata: {name: node3}
         status: {allocatable: {cpu: "2", memory: 4Gi}}
         ---
-        # The three machines
+        # The three nodes
         """
 
     static let cases: [Case] = [
         Case(
             "workers=3", on: reference,
             [
-                Edit(nodes, "# The three machines", thirdWorker), Edit(environment, "app-2: node2", "app-2: node3"),
+                Edit(nodes, "# The three nodes", thirdWorker), Edit(environment, "app-2: node2", "app-2: node3"),
                 Edit(environment, "app-5: node1", "app-5: node3"),
                 Edit(environment, "    masters: 3", "    masters: 3\n    follows: [1, 2, 0]"),
             ]),

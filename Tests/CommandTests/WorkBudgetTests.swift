@@ -36,7 +36,8 @@ struct WorkBudgetTests {
             events: 1),
         Budget(
             "a plan for a cache of 12 pods",
-            "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt --patch FOLDER",
+            "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
+                + "--patch FOLDER",
             runs: 1, events: 1),
         Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 1, events: 1),
         Budget("9 pods with a workload", loaded, runs: 1834, events: 22_100_000),

@@ -86,7 +86,7 @@ package final class ClusterSimulation {
     /// `shouldStop` has ended a run early. Its outcome, and that of any later run, is meaningless.
     package internal(set) var isAbandoned: Bool = false
     /// The value of `eventCount` at which `shouldStop` is asked again.
-    private var nextStopCheck: Int = 0
+    var nextStopCheck: Int = 0
 
     /// - Parameter warmUps: pass the same to simulations of similar clusters, to save time.
     package init(model: SystemModel, scenario: Scenario?, seed: UInt64, warmUps: SharedWarmUps = SharedWarmUps()) {
@@ -170,15 +170,15 @@ package final class ClusterSimulation {
     func runUnlessStopped(until horizon: Int64) {
         var hasArrived = false
         while !hasArrived, !isAbandoned {
-            hasArrived = run(until: horizon, steps: Self.stepsBetweenStopChecks)
+            hasArrived = run(until: horizon, steps: stepsBetweenStopChecks)
             guard eventCount >= nextStopCheck else { continue }
-            nextStopCheck = eventCount + Self.stepsBetweenStopChecks
+            nextStopCheck = eventCount + stepsBetweenStopChecks
             isAbandoned = shouldStop()
         }
     }
 
-    /// These take less than 0.1 s in the largest cluster.
-    private static let stepsBetweenStopChecks: Int = 500
+    /// These take about 0.1 s at most. A usual run of a small cluster has fewer, so it is finished and counts.
+    var stepsBetweenStopChecks: Int { max(500, 1_000_000 / count) }
 
     /// Returns false if the horizon is not reached within this many events and ticks.
     private func run(until horizon: Int64, steps: Int) -> Bool {

@@ -7,6 +7,7 @@ import SystemModel
 extension ClusterSimulation {
     package func prepare(_ index: Int) {
         outcome = Outcome(runNumber: index)
+        nextStopCheck = eventCount + stepsBetweenStopChecks
         setClocks()
         reset()
         pods?.prepare(self)

@@ -61,7 +61,8 @@ extension AccountedPods {
         let names = deployment.roster.sets.map(\.name)
         let namespace = deployment.roster.namespace
         let workloads =
-            names.count <= 3 || isChosenWithSet ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
+            names.count <= 3 || isChosenWithSet
+            ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
         return namespace == "default" ? workloads : "\(namespace)/\(workloads)"
     }
 

@@ -1,0 +1,44 @@
+import RedisCluster
+
+/// Replication in which nothing happens but pings and acknowledgements. Its rounds of replicationCron can be skipped.
+extension ClusterSimulation {
+    /// No replication link is being set up, and none can time out.
+    var isReplicationSteady: Bool {
+        (0..<count).allSatisfy { p in
+            guard processes[p].state == .running else {
+                // With min-replicas-to-write, a master notices when such a replica's last acknowledgement is too old.
+                return links[p].acknowledgedTo < 0 || !wantsGoodReplicas(Int(links[p].acknowledgedTo))
+            }
+            return hasSteadyLink(p) && !links[p].flow.isSource
+        }
+    }
+
+    private func hasSteadyLink(_ p: Int) -> Bool {
+        switch links[p].state {
+        case .off: return true
+        case .connect: return !hasLiveServer(at: nodes[p].replication.following)
+        case .connected:
+            guard let master = source(of: p), processes[master].state == .running, links[master].state == .off,
+                nodes[master].isMaster, processes[master].writesPausedUntil <= now, !links[p].hasUnread
+            else { return false }
+            let pingPeriod = nodes[master].conf.replicationPingPeriodSeconds
+            return pingPeriod > 0 && 2 * pingPeriod < nodes[p].conf.replicationTimeoutSeconds
+        case .handshake, .failing, .waiting, .saving, .transfer, .loading, .ended: return false
+        }
+    }
+
+    /// Has the effect of the next rounds of a server's replicationCron.
+    ///
+    /// - Parameter start: the time of the first round, which is in the past.
+    func skipReplicationCron(_ p: Int, rounds: Int64, from start: Int64, every interval: Int64) {
+        guard rounds > 0 else { return }
+        let firstRound = processes[p].secondsRun
+        let lastRound = firstRound + rounds - 1
+        let period = nodes[p].conf.replicationPingPeriodSeconds
+        if period > 0, case let lastPing = lastRound - lastRound % period, lastPing >= firstRound {
+            let pings = (lastPing - firstRound) / period + 1
+            pingReplicas(p, times: pings, at: start + (lastPing - firstRound) * interval)
+        }
+        if links[p].state == .connected { links[p].acknowledgedAt = start + (rounds - 1) * interval }
+    }
+}
