@@ -1,14 +1,16 @@
 import RedisClient
 
-/// One application connection, relayed to its intended server. Use only on its queue.
+/// One application connection, relayed to its intended server. Servers' addresses in the replies are replaced by the
+/// proxy's. Use only on its queue.
 final class TapConnection {
     private var client: RelayedSocket?
     private var server: RelayedSocket?
     private var requests: RequestScanner
     private var replies: ReplyScanner
-    /// Unanswered requests, oldest first.
+    /// Recent requests, oldest first. Those from the index `answered` on still wait for their replies.
     private var open: [RequestScanner.Request] = []
     private var answered = 0
+    /// Each request gets one reply. That ends with a command such as SUBSCRIBE, and so does the counting.
     private var isPaired = true
     private var isOver = false
     private let report: (Event) -> Void

@@ -16,10 +16,11 @@ struct AvailabilityDashboard {
         ).gated(by: result.gate?.conditions).interrupted(if: !result.study.complete)
     }
 
-    /// An older result has no verdict. Its figures alone never make the page green, since they leave out lost keys.
     private var tone: Tone {
         guard let budget = result.slo?.budgetMinutes else { return .neutral }
         if let verdict = result.slo?.verdict { return Tone(verdict.status) }
+        // An older result has no `slo.verdict`. Its figures alone never make the page green, since they leave out
+        // lost keys.
         let gate = result.gate?.conditions.filter { $0.id == "availability" }.map { Tone($0.verdict.status) }.max()
         // If the zones are unknown, the downtime from their failures is only a worst case.
         let doubtful = result.causes.filter { $0.cause == "zoneFailure" && result.exposure.zone.value == nil }
@@ -37,7 +38,10 @@ struct AvailabilityDashboard {
     }
 
     private var toneAfterPlan: Tone {
-        result.withFixes?.downtimeMinutes ?? 0 > result.slo?.budgetMinutes ?? .infinity ? .down : .neutral
+        guard let downtime = result.withFixes?.downtimeMinutes, let budget = result.slo?.budgetMinutes else {
+            return .neutral
+        }
+        return downtime > budget ? .down : .neutral
     }
 
     private var tiles: [Tile] {

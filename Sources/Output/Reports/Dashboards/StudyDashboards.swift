@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-// The first screens of the studies that measure without a limit. None of them is ever green.
+// The first screens of the studies that have no goal to pass or fail, so none of them is ever green.
 
 extension Dashboard {
     /// A study's first screen, with its best fix after the cards. Its full answer is folded.
@@ -57,7 +57,11 @@ extension TradeoffResult {
         point.falseFailoversPerMonth.value.map(Phrase.small) ?? "unknown"
     }
 
-    private func tone(_ point: Point) -> Tone { point.timeout == knee ?? modelTimeout ? .neutral : .unknown }
+    /// The best timeout, or else today's, stands out. The others are grey, which is the colour of `.unknown`.
+    private func tone(_ point: Point) -> Tone {
+        let highlighted = knee ?? modelTimeout
+        return point.timeout == highlighted ? .neutral : .unknown
+    }
 
     private func label(_ point: Point) -> String {
         let timeout = Amounts.setting(Double(point.timeout))
@@ -183,7 +187,8 @@ extension LossesResult {
 
 extension ClientsResult {
     var dashboard: Dashboard {
-        // In a planned event, the time since its start is no downtime.
+        // After a failure, `back` is a client's time to recover. In a planned event, the time since its start is no
+        // downtime, so the chart shows the busy client's longest gap in its place.
         let event = planned?.first { $0.scenario == scenario }
         let servers = event?.downtime ?? self.servers
         var clients = self.clients
