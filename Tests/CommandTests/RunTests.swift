@@ -158,7 +158,7 @@ struct RunTests {
             "run", "models/incidents/redis62-5s", "--scenario", "nt-sweep-5s", "--replications", "20", "--quiet",
         ]
         let text = try Tool.run(command)
-        #expect(text.output.contains("Observed (file 56767381386"))
+        #expect(text.output.contains("Observed (the report that environment.yaml names"))
         #expect(text.output.contains("8.79 s") && text.output.contains("[+] yes"))
         #expect(!text.output.contains("its timeout is 300 ms"))
         #expect(try Tool.run(command + ["-o", "wide"]).output.contains("its timeout is 300 ms"))

@@ -26,20 +26,7 @@ extension ClusterSimulation {
         guard sleep.parksServers else { return }
         sleep.parksServers = false
         lastRounds.removeAll(keepingCapacity: true)
-        for p in 0..<count {
-            guard var due = processes[p].parkedTimer else { continue }
-            processes[p].parkedTimer = nil
-            if due <= now {
-                let skipped = (now - due) / roundInterval
-                skipReplicationCron(p, rounds: skipped, from: due, every: roundInterval)
-                processes[p].secondsRun += skipped
-                nodes[p].skipTicks(Int(skipped) * Int(cronPeriods.replication))
-                lastRounds.append((time: due + skipped * roundInterval, process: p))
-                due += (skipped + 1) * roundInterval
-            }
-            processes[p].timerDue = due
-            processes[p].tickAt = due
-        }
+        for p in 0..<count { restartTimer(p) }
         // The order decides whether a replica has acknowledged its master's last ping.
         lastRounds.sort { $0 < $1 }
         for (time, p) in lastRounds {
@@ -48,5 +35,28 @@ extension ClusterSimulation {
             processes[p].secondsRun += 1
             nodes[p].skipTicks(Int(cronPeriods.replication))
         }
+    }
+
+    /// Leaves a parked server's timer as it would be after all its rounds, and adds the last one to `lastRounds`.
+    private func restartTimer(_ p: Int) {
+        guard let due = processes[p].parkedTimer else { return }
+        let waitingSince = min(processes[p].busyUntil, due)
+        let firstRound = waitingSince + roundedUp(due - waitingSince)
+        processes[p].parkedTimer = nil
+        processes[p].timerDue = due
+        processes[p].tickAt = firstRound
+        guard firstRound <= now else { return }
+
+        let skipped = (now - firstRound) / roundInterval
+        let lastRound = firstRound + skipped * roundInterval
+        skipReplicationCron(p, rounds: skipped, from: firstRound, every: roundInterval)
+        processes[p].secondsRun += skipped
+        nodes[p].skipTicks(Int(skipped) * Int(cronPeriods.replication))
+        lastRounds.append((time: lastRound, process: p))
+        // `restoreSkippedTicks` schedules the ticks between now and the next round.
+        processes[p].skippedTicks = cronPeriods.replication - 1
+        processes[p].busyUntil = max(processes[p].busyUntil, lastRound)
+        processes[p].timerDue = lastRound + Int64(cronPeriods.replication) * costs.meanTickInterval
+        processes[p].tickAt = lastRound + roundInterval
     }
 }
