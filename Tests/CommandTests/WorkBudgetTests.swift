@@ -24,12 +24,12 @@ struct WorkBudgetTests {
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
 
     static let budgets = [
-        Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_460_000),
-        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1580, events: 3_350_000),
-        Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_490_000),
-        Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_570_000),
-        Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1452, events: 3_700_000),
-        Budget("clients", "clients \(Tool.twoNodes)", runs: 299, events: 590_000),
+        Budget("the reference", Tool.twoNodes, runs: 1621, events: 4_520_000),
+        Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1580, events: 3_360_000),
+        Budget("a deleted master", "run \(Tool.twoNodes) delete-master", runs: 1438, events: 3_520_000),
+        Budget("a drain", "run \(Tool.twoNodes) drain", runs: 1645, events: 5_620_000),
+        Budget("a restart of all pods", "run \(Tool.twoNodes) restart-all", runs: 1452, events: 3_710_000),
+        Budget("clients", "clients \(Tool.twoNodes)", runs: 299, events: 600_000),
         Budget(
             "a full cache",
             "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 255,
@@ -38,23 +38,23 @@ struct WorkBudgetTests {
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
                 + "--patch FOLDER",
-            runs: 1274, events: 8_250_000),
-        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 346, events: 53_800_000),
-        Budget("9 pods with a workload", loaded, runs: 1754, events: 15_250_000),
-        Budget("a year of the same", "availability \(loaded)", runs: 1758, events: 14_720_000),
-        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_040_000),
+            runs: 1217, events: 8_140_000),
+        Budget("60 pods", "Tests/FixedModels/sixty-pods", runs: 335, events: 52_370_000),
+        Budget("9 pods with a workload", loaded, runs: 1811, events: 17_500_000),
+        Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 16_960_000),
+        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 11_100_000),
         Budget(
             "manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes",
-            runs: 1446, events: 2_820_000),
+            runs: 1446, events: 2_840_000),
         Budget(
             "a new image",
             "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed/cluster.yaml --on \(gke)/fixed/nodes.txt "
                 + "--on \(gke)/demand.yaml --fail-on worse",
-            runs: 1337, events: 12_770_000),
+            runs: 1337, events: 12_610_000),
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 5187, events: 26_340_000),
+            runs: 7015, events: 42_470_000),
     ]
 
     @Test(arguments: budgets)

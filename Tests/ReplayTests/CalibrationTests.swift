@@ -10,7 +10,7 @@ import Testing
 /// Recordings of the simulated cluster itself must be found to agree with it, with the nominal coverage.
 @Suite(.slow)
 struct CalibrationTests {
-    static let recordings = 16
+    static let recordings = 64
 
     @Test("Many recordings of the model itself agree with it", arguments: ["kill-master", "freeze-master"])
     func itsOwnRecordingsAgree(_ name: String) throws {

@@ -42,90 +42,90 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 8799.501
-    p50: 8930.019
-    p90: 9551.847
-    p95: 9693.102
-    p99: 9872.147
+    mean: 8751.976
+    p50: 8709.536
+    p90: 9505.015
+    p95: 9780.395
+    p99: 10339.234
     intervals:
-      mean: [8583.194, 9015.809]
-      p50: [8548.201, 9150.66]
-      p90: [9313.561, 9982.381]
-      p95: [9500.359, null]
-      p99: [9692.753, null]
+      mean: [8532.788, 8971.165]
+      p50: [8361.429, 8999.558]
+      p90: [9232.599, 10565.911]
+      p95: [9473.598, null]
+      p99: [9769.643, null]
     distribution:
-      - [0, 7071.115]
-      - [0.01, 7104.047]
-      - [0.02, 7136.98]
-      - [0.05, 7690.867]
-      - [0.1, 7887.644]
-      - [0.15, 8185.124]
-      - [0.2, 8246.674]
-      - [0.25, 8425.52]
-      - [0.3, 8459.446]
-      - [0.35, 8646.006]
-      - [0.4, 8744.362]
-      - [0.45, 8843.224]
-      - [0.5, 8930.019]
-      - [0.55, 9041.408]
-      - [0.6, 9083.401]
-      - [0.65, 9145.637]
-      - [0.7, 9193.11]
-      - [0.75, 9230.492]
-      - [0.8, 9329.451]
-      - [0.85, 9457.733]
-      - [0.9, 9551.847]
-      - [0.91, 9566.419]
-      - [0.92, 9580.991]
-      - [0.93, 9614.44]
-      - [0.94, 9656.279]
-      - [0.95, 9693.102]
-      - [0.96, 9695.823]
-      - [0.97, 9698.543]
-      - [1, 9982.381]
+      - [0, 7155.334]
+      - [0.01, 7170.753]
+      - [0.02, 7186.171]
+      - [0.05, 7957.906]
+      - [0.1, 8134.712]
+      - [0.15, 8161.525]
+      - [0.2, 8260.25]
+      - [0.25, 8289.551]
+      - [0.3, 8344.807]
+      - [0.35, 8398.947]
+      - [0.4, 8505.248]
+      - [0.45, 8683.047]
+      - [0.5, 8709.536]
+      - [0.55, 8788.882]
+      - [0.6, 8871.92]
+      - [0.65, 8994.097]
+      - [0.7, 9111.61]
+      - [0.75, 9181.323]
+      - [0.8, 9264.87]
+      - [0.85, 9469.764]
+      - [0.9, 9505.015]
+      - [0.91, 9530.84]
+      - [0.92, 9556.665]
+      - [0.93, 9619.969]
+      - [0.94, 9699.932]
+      - [0.95, 9780.395]
+      - [0.96, 9864.263]
+      - [0.97, 9948.13]
+      - [1, 10565.911]
   worstSlot:
     unended: 0
-    mean: 8730.356
-    p50: 8861.577
-    p90: 9473.194
-    p95: 9556.535
-    p99: 9814.665
+    mean: 8671.784
+    p50: 8666.144
+    p90: 9435.202
+    p95: 9714.319
+    p99: 10291.441
     intervals:
-      mean: [8518.37, 8942.343]
-      p50: [8456.353, 9097.333]
-      p90: [9216.624, 9911.015]
-      p95: [9436.634, null]
-      p99: [9550.88, null]
+      mean: [8451.554, 8892.013]
+      p50: [8327.214, 8915.954]
+      p90: [9137.262, 10533.158]
+      p95: [9419.955, null]
+      p99: [9703.843, null]
     distribution:
-      - [0, 7037.402]
-      - [0.01, 7060.379]
-      - [0.02, 7083.356]
-      - [0.05, 7635.08]
-      - [0.1, 7850.618]
-      - [0.15, 8147.3]
-      - [0.2, 8207.415]
-      - [0.25, 8324.12]
-      - [0.3, 8431.492]
-      - [0.35, 8554.717]
-      - [0.4, 8693.438]
-      - [0.45, 8803.437]
-      - [0.5, 8861.577]
-      - [0.55, 8924.845]
-      - [0.6, 9000.872]
-      - [0.65, 9090.387]
-      - [0.7, 9132.997]
-      - [0.75, 9165.528]
-      - [0.8, 9222.112]
-      - [0.85, 9330.282]
-      - [0.9, 9473.194]
-      - [0.91, 9494.484]
-      - [0.92, 9515.774]
-      - [0.93, 9530.035]
-      - [0.94, 9541.172]
-      - [0.95, 9556.535]
-      - [0.96, 9600.637]
-      - [0.97, 9644.739]
-      - [1, 9911.015]
+      - [0, 6992.174]
+      - [0.01, 7032.703]
+      - [0.02, 7073.232]
+      - [0.05, 7918.367]
+      - [0.1, 8046.962]
+      - [0.15, 8108.846]
+      - [0.2, 8154.16]
+      - [0.25, 8198.661]
+      - [0.3, 8268.683]
+      - [0.35, 8367.575]
+      - [0.4, 8446.422]
+      - [0.45, 8578.315]
+      - [0.5, 8666.144]
+      - [0.55, 8736.106]
+      - [0.6, 8812.77]
+      - [0.65, 8913.937]
+      - [0.7, 8979.286]
+      - [0.75, 9068.587]
+      - [0.8, 9158.623]
+      - [0.85, 9328.577]
+      - [0.9, 9435.202]
+      - [0.91, 9458.433]
+      - [0.92, 9481.664]
+      - [0.93, 9546.87]
+      - [0.94, 9630.732]
+      - [0.95, 9714.319]
+      - [0.96, 9796.035]
+      - [0.97, 9877.75]
+      - [1, 10533.158]
 obstacles: []
 shards:
   of: 3
@@ -137,27 +137,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8905.454
-      p50: 8990.6
-      p90: 9649.364
-      p99: 11367.429
+      mean: 8772.717
+      p50: 8750.041
+      p90: 9545.514
+      p99: 10429.148
       intervals:
-        p50: [8542.506, 9230.792]
-        p90: [9395.133, 12216.074]
-        p99: [9788.428, null]
-        mean: [8628.044, 9182.864]
+        p50: [8473.409, 9055.53]
+        p90: [9267.685, 10675.875]
+        p99: [9787.321, null]
+        mean: [8546.454, 8998.979]
     allBack:
       count: 40
       unended: 0
-      mean: 9090.856
-      p50: 9080.997
-      p90: 9792.3
-      p99: 12659.249
+      mean: 9532.215
+      p50: 8962.527
+      p90: 10893.789
+      p99: 17051.897
       intervals:
-        p50: [8697.996, 9265.817]
-        p90: [9553.079, 12941.036]
-        p99: [10040.606, null]
-        mean: [8762.544, 9419.168]
+        p50: [8728.937, 9294.861]
+        p90: [9615.145, 18722.402]
+        p99: [12955.612, null]
+        mean: [8891.916, 10172.513]
   withoutMaster:
     most:
       value: 1
@@ -165,46 +165,34 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8755.605
-      p50: 8990.32
-      p90: 9534.161
-      p99: 9941.585
+      mean: 8672.163
+      p50: 8748.969
+      p90: 9545.172
+      p99: 9943.166
       intervals:
-        p50: [8542.159, 9198.476]
-        p90: [9301.595, 10039.759]
-        p99: [9644.688, null]
-        mean: [8507.319, 9003.892]
+        p50: [8370.918, 9019.9]
+        p90: [9199.365, 10042.94]
+        p99: [9675.385, null]
+        mean: [8434.189, 8910.137]
     allBack:
       count: 40
       unended: 0
-      mean: 8755.605
-      p50: 8990.32
-      p90: 9534.161
-      p99: 9941.585
+      mean: 8672.163
+      p50: 8748.969
+      p90: 9545.172
+      p99: 9943.166
       intervals:
-        p50: [8542.159, 9198.476]
-        p90: [9301.595, 10039.759]
-        p99: [9644.688, null]
-        mean: [8507.319, 9003.892]
+        p50: [8370.918, 9019.9]
+        p90: [9199.365, 10042.94]
+        p99: [9675.385, null]
+        mean: [8434.189, 8910.137]
   moments:
     -
       time: 0
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 800
+      time: 500
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 0]
     -
@@ -212,39 +200,15 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 1]
     -
-      time: 1200
+      time: 1500
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 1, 1]
-    -
-      time: 1400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 1600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 1800
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
     -
       time: 2000
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 2200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2800
+      time: 2500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -252,19 +216,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 3200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3800
+      time: 3500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -272,19 +224,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 4200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4800
+      time: 4500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -292,19 +232,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 5200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5800
+      time: 5500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -312,87 +240,59 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 6200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 6400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 6600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 6800
+      time: 6500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
       time: 7000
-      withoutWrites: [1, 1, 3]
+      withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 7200
+      time: 7500
       withoutWrites: [1, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7400
-      withoutWrites: [1, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7600
-      withoutWrites: [1, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7800
-      withoutWrites: [0, 1, 3]
       withoutMaster: [0, 1, 1]
     -
       time: 8000
+      withoutWrites: [1, 3, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 8500
       withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 8200
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 8400
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 8600
-      withoutWrites: [0, 3, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 8800
-      withoutWrites: [0, 3, 3]
       withoutMaster: [0, 1, 1]
     -
       time: 9000
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 9200
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
     -
-      time: 9400
+      time: 9500
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
-    -
-      time: 9600
-      withoutWrites: [0, 0, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 9800
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
     -
       time: 10000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 10200
+      time: 10500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 11000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 11500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 12000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 12500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 13000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
   fullCoverage: true
@@ -481,53 +381,53 @@ fatalMachines:
     p95: [2, null]
     p99: [2, null]
 stalledServers:
-  mean: 0.475
+  mean: 0.55
   p50: 0
   p90: 2
   p95: 2.05
   p99: 3.61
   intervals:
-    mean: [0.176, 0.774]
+    mean: [0.219, 0.881]
     p50: [0, 0]
-    p90: [1, 4]
-    p95: [1, null]
+    p90: [2, 4]
+    p95: [2, null]
     p99: [2, null]
 longestStall:
-  mean: 36.66
+  mean: 31.855
   p50: 0
-  p90: 136.653
-  p95: 147.516
-  p99: 183.603
+  p90: 127.578
+  p95: 140.42
+  p99: 153.852
   intervals:
-    mean: [16.826, 56.494]
+    mean: [13.803, 49.908]
     p50: [0, 0]
-    p90: [103.77, 187.754]
-    p95: [129.306, null]
-    p99: [145.958, null]
+    p90: [111.638, 160.038]
+    p95: [121.475, null]
+    p99: [140.222, null]
 readOutage:
-  mean: 7713.264
-  p50: 7724.629
-  p90: 8507.034
-  p95: 8568.752
-  p99: 8771.744
+  mean: 7670.756
+  p50: 7676.219
+  p90: 8366.18
+  p95: 8692.446
+  p99: 8985.441
   intervals:
-    mean: [7503.622, 7922.905]
-    p50: [7560.219, 8018.935]
-    p90: [8277.49, 8878.769]
-    p95: [8491.277, null]
-    p99: [8566.878, null]
+    mean: [7482.744, 7858.769]
+    p50: [7406.235, 7829.596]
+    p90: [8103.297, 9052.213]
+    p95: [8281.195, null]
+    p99: [8682.522, null]
 readOutageWithReplicas:
-  mean: 923.15
-  p50: 924.198
-  p90: 1158.528
-  p95: 1177.667
-  p99: 1321.453
+  mean: 921.453
+  p50: 888.14
+  p90: 1166.86
+  p95: 1252.536
+  p99: 1266.162
   intervals:
-    mean: [852.539, 993.762]
-    p50: [853.16, 985.785]
-    p90: [1078.027, 1356.607]
-    p95: [1148.015, null]
-    p99: [1172.993, null]
+    mean: [849.903, 993.003]
+    p50: [836.106, 1020.56]
+    p90: [1071.166, 1270.989]
+    p95: [1161.528, null]
+    p99: [1252.217, null]
 busAtRest:
   mean: 9325.141
   p50: 9303.556
@@ -553,199 +453,199 @@ busHighestAtRest:
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 14861.853
-  p50: 14543.333
-  p90: 17153.04
-  p95: 18559.333
-  p99: 19502.68
+  mean: 15092.347
+  p50: 14736
+  p90: 18034
+  p95: 18691.787
+  p99: 19163.389
   intervals:
-    mean: [14311.075, 15412.632]
-    p50: [13696, 15169.6]
-    p90: [15864, 19628]
-    p95: [16246.667, null]
-    p99: [18520, null]
+    mean: [14527.011, 15657.682]
+    p50: [14339.2, 15398.4]
+    p90: [16229.333, 19289.333]
+    p95: [16312, null]
+    p99: [18677.333, null]
 busHighest:
-  mean: 29161.2
-  p50: 29516
-  p90: 34516.8
-  p95: 36411.2
-  p99: 39161.92
+  mean: 28045.2
+  p50: 27000
+  p90: 32042.4
+  p95: 32243.6
+  p99: 37137.92
   intervals:
-    mean: [27937.457, 30384.943]
-    p50: [27000, 29568]
-    p90: [32032, 39424]
-    p95: [32136, null]
-    p99: [36288, null]
+    mean: [27091.093, 28999.307]
+    p50: [25680, 29464]
+    p90: [29568, 38960]
+    p95: [29568, null]
+    p99: [32136, null]
 milestones:
   firstSuspected:
     count: 39
-    mean: 6409.826
-    p50: 6298.122
-    p90: 7126.254
-    p95: 7160.476
-    p99: 7491.233
+    mean: 6309.335
+    p50: 6235.317
+    p90: 7004.366
+    p95: 7070.042
+    p99: 7490.996
     intervals:
-      mean: [6248.821, 6570.831]
-      p50: [6141.466, 6635.27]
-      p90: [6791.564, 7627.354]
-      p95: [7114.139, null]
-      p99: [7148.402, null]
+      mean: [6148.474, 6470.197]
+      p50: [6075.756, 6478.574]
+      p90: [6674.832, 7628.601]
+      p95: [6951.582, null]
+      p99: [7048.215, null]
   lastSuspected:
     count: 39
-    mean: 7525.238
-    p50: 7764.122
-    p90: 8171.81
-    p95: 8247.324
-    p99: 8318.306
+    mean: 7552.663
+    p50: 7703.649
+    p90: 8225.452
+    p95: 8317.625
+    p99: 8562.923
     intervals:
-      mean: [7325.108, 7725.369]
-      p50: [7257.887, 7917.246]
-      p90: [8020.783, 8344.19]
-      p95: [8074.175, null]
-      p99: [8244.129, null]
+      mean: [7346.741, 7758.586]
+      p50: [7258.67, 7926.415]
+      p90: [8059.627, 8695.92]
+      p95: [8161.622, null]
+      p99: [8314.48, null]
   failed:
     count: 39
-    mean: 7926
-    p50: 8095.468
-    p90: 8614.625
-    p95: 8769.476
-    p99: 8905.946
+    mean: 7871.189
+    p50: 7786.439
+    p90: 8706.163
+    p95: 8786.923
+    p99: 9328.745
     intervals:
-      mean: [7713.624, 8138.376]
-      p50: [7649.766, 8278.523]
-      p90: [8494.707, 8950.386]
-      p95: [8546.265, null]
-      p99: [8762.369, null]
+      mean: [7650.215, 8092.163]
+      p50: [7536.688, 8200.802]
+      p90: [8431.005, 9633.169]
+      p95: [8546.969, null]
+      p99: [8781.909, null]
   stateDown:
     count: 39
-    mean: 7926
-    p50: 8095.468
-    p90: 8614.625
-    p95: 8769.476
-    p99: 8905.946
+    mean: 7871.189
+    p50: 7786.439
+    p90: 8706.163
+    p95: 8786.923
+    p99: 9328.745
     intervals:
-      mean: [7713.624, 8138.376]
-      p50: [7649.766, 8278.523]
-      p90: [8494.707, 8950.386]
-      p95: [8546.265, null]
-      p99: [8762.369, null]
+      mean: [7650.215, 8092.163]
+      p50: [7536.688, 8200.802]
+      p90: [8431.005, 9633.169]
+      p95: [8546.969, null]
+      p99: [8781.909, null]
   electionScheduled:
     count: 39
-    mean: 8013.359
-    p50: 8178.022
-    p90: 8687.284
-    p95: 8877.647
-    p99: 9012.069
+    mean: 7956.76
+    p50: 7927.218
+    p90: 8802.528
+    p95: 8861.847
+    p99: 9421.365
     intervals:
-      mean: [7801.395, 8225.324]
-      p50: [7743.625, 8347.356]
-      p90: [8552.914, 9050.885]
-      p95: [8609.484, null]
-      p99: [8869.749, null]
+      mean: [7736.062, 8177.457]
+      p50: [7596.707, 8249.717]
+      p90: [8528.279, 9709.264]
+      p95: [8647.765, null]
+      p99: [8851.871, null]
   electionStarted:
     count: 39
-    mean: 8780.801
-    p50: 8929.524
-    p90: 9491.639
-    p95: 9591.458
-    p99: 9879.565
+    mean: 8720.706
+    p50: 8723.535
+    p90: 9491.174
+    p95: 9759.03
+    p99: 10364.633
     intervals:
-      mean: [8552.62, 9008.982]
-      p50: [8487.604, 9212.265]
-      p90: [9297.877, 9954.407]
-      p95: [9467.651, null]
-      p99: [9573.014, null]
+      mean: [8486.627, 8954.786]
+      p50: [8346.337, 9034.068]
+      p90: [9241.846, 10614.112]
+      p95: [9461.218, null]
+      p99: [9736.968, null]
   promoted:
     count: 39
-    mean: 8817.655
-    p50: 8978.494
-    p90: 9558.613
-    p95: 9649.977
-    p99: 9905.74
+    mean: 8756.629
+    p50: 8742.44
+    p90: 9527.417
+    p95: 9786.592
+    p99: 10402.391
     intervals:
-      mean: [8592.956, 9042.355]
-      p50: [8530.997, 9224.112]
-      p90: [9326.044, 9981.377]
-      p95: [9501.836, null]
-      p99: [9635.271, null]
+      mean: [8525.525, 8987.732]
+      p50: [8358.837, 9076.801]
+      p90: [9255.638, 10658.482]
+      p95: [9494.949, null]
+      p99: [9764.596, null]
   healed:
     count: 39
-    mean: 8838.798
-    p50: 8990.668
-    p90: 9570.246
-    p95: 9659.383
-    p99: 9944.992
+    mean: 8779.166
+    p50: 8752.97
+    p90: 9546.827
+    p95: 9813.093
+    p99: 10435.833
     intervals:
-      mean: [8615.136, 9062.46]
-      p50: [8542.77, 9234.41]
-      p90: [9340.107, 10040.606]
-      p95: [9522.891, null]
-      p99: [9644.982, null]
+      mean: [8547.181, 9011.15]
+      p50: [8371.296, 9086.849]
+      p90: [9268.15, 10676.112]
+      p95: [9536.96, null]
+      p99: [9787.459, null]
   demoted:
     count: 39
-    mean: 14003.456
-    p50: 13704.546
-    p90: 18848.755
-    p95: 19548.012
-    p99: 21777.892
+    mean: 14027.727
+    p50: 13705.595
+    p90: 18848.342
+    p95: 19549.19
+    p99: 21778.402
     intervals:
-      mean: [12865.548, 15141.365]
-      p50: [12216.034, 15427.016]
-      p90: [16575.594, 22997.656]
-      p95: [18704.639, null]
-      p99: [19521.374, null]
+      mean: [12900.839, 15154.614]
+      p50: [12216.996, 15426.259]
+      p90: [16583.604, 22998.62]
+      p95: [18608.791, null]
+      p99: [19522.709, null]
   resynchronised:
     count: 39
-    mean: 19819.616
-    p50: 19604.216
-    p90: 24636.619
-    p95: 25245.909
-    p99: 27916.232
+    mean: 19879.17
+    p50: 19626.764
+    p90: 24645.131
+    p95: 25209.551
+    p99: 27905.421
     intervals:
-      mean: [18675.285, 20963.948]
-      p50: [18403.85, 21506.944]
-      p90: [21800.565, 28869.049]
-      p95: [24537.656, null]
-      p99: [25121.939, null]
+      mean: [18756.636, 21001.704]
+      p50: [18437.955, 21484.833]
+      p90: [21783.996, 28861.054]
+      p95: [24535.699, null]
+      p99: [25083.253, null]
 cases:
   -
     case: "median"
-    replication: 11
-    anySlotUnserved: 8944.426
+    replication: 2
+    anySlotUnserved: 8723.533
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 6791.564
-      lastSuspected: 7917.246
-      failed: 8095.468
-      stateDown: 8095.468
-      electionScheduled: 8123.265
-      electionStarted: 8929.524
-      promoted: 8986.688
-      healed: 9012.257
-      demoted: 13029.165
-      resynchronised: 19454.942
+      firstSuspected: 6163.838
+      lastSuspected: 7580.214
+      failed: 7946.876
+      stateDown: 7946.876
+      electionScheduled: 8037.94
+      electionStarted: 8640.63
+      promoted: 8666.982
+      healed: 8747.341
+      demoted: 15278.902
+      resynchronised: 21774.898
     unserved:
-      - [140.538, 9084.964]
+      - [69.356, 8792.889]
   -
     case: "99th percentile"
-    replication: 9
-    anySlotUnserved: 9982.381
+    replication: 33
+    anySlotUnserved: 10565.911
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 7627.354
-      lastSuspected: 8074.175
-      failed: 8833.44
-      stateDown: 8833.44
-      electionScheduled: 8948.737
-      electionStarted: 9954.407
-      promoted: 9981.377
-      healed: 10040.606
-      demoted: 13704.546
-      resynchronised: 19685.563
+      firstSuspected: 7048.215
+      lastSuspected: 8695.92
+      failed: 9633.169
+      stateDown: 9633.169
+      electionScheduled: 9709.264
+      electionStarted: 10614.112
+      promoted: 10658.482
+      healed: 10676.112
+      demoted: 10675.682
+      resynchronised: 16023.223
     unserved:
-      - [128.743, 10111.125]
+      - [142.424, 10708.335]
 placement:
   probability: 1
   workers:
@@ -843,13 +743,13 @@ bestChange:
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
-    value: 8930.019427
-    interval: [8548.200685, 9150.659682]
+    value: 8709.536053
+    interval: [8361.428933, 8999.55757]
   after:
-    value: 108.726092
-    interval: [73.497033, 174.98074]
+    value: 105.807073
+    interval: [63.375441, 167.557609]
   apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v2", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || break; sleep 0.1; done", "            [ \"$(role)\" = slave ] || fail 'the replica did not take over'", "            # Clients learn of the new master from this server.", "            sleep 12", "          )", "          hand_over"]
-  outage: 108.726
+  outage: 105.807
   picture:
     machines:
       -
@@ -933,51 +833,61 @@ bestChange:
         clients: "OK"
     changes:
       -
-        time: 69.991
+        time: 23.201
         slots: "10923-16383"
         master: null
         clients: "no answer"
       -
-        time: 106.967
+        time: 41.331
         server: "redis-app-3"
         role: "master"
         shard: 1
       -
-        time: 175.907
+        time: 75.828
         slots: "10923-16383"
         master: "redis-app-3"
         clients: "OK"
       -
-        time: 176.008
+        time: 76.037
         server: "redis-app-0"
         role: "replica"
         shard: 1
       -
-        time: 12820.298
+        time: 76.25
+        slots: "0-5461"
+        master: null
+        clients: "no answer"
+      -
+        time: 191.18
+        slots: "0-5461"
+        master: "redis-app-2"
+        clients: "OK"
+      -
+        time: 12644.993
         server: "redis-app-0"
         state: "down"
       -
-        time: 19701.874
+        time: 23031.779
         server: "redis-app-0"
         machine: null
       -
-        time: 19705.123
+        time: 23044.423
         server: "redis-app-0"
         machine: "node1"
       -
-        time: 24469.509
+        time: 26056.892
         server: "redis-app-0"
         state: "loading"
       -
-        time: 24819.874
+        time: 26464.352
         server: "redis-app-0"
         state: "running"
       -
-        time: 31199.87
+        time: 31551.054
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 31277.88
+        time: 31629.063
         server: "redis-app-0"
         state: "running"
 picture:
@@ -1063,76 +973,81 @@ picture:
       clients: "OK"
   changes:
     -
-      time: 140.538
+      time: 69.356
+      slots: "10923-16383"
+      master: null
+      clients: "no answer"
+    -
+      time: 1373.374
+      server: "redis-app-0"
+      state: "down"
+    -
+      time: 1373.374
       slots: "10923-16383"
       master: null
       clients: "connection refused"
     -
-      time: 1027.699
-      server: "redis-app-0"
-      state: "down"
-    -
-      time: 6791.564
+      time: 6163.838
       slots: "10923-16383"
       master: null
       clients: "no route to host"
     -
-      time: 7896.615
-      server: "redis-app-0"
-      machine: null
-    -
-      time: 7899.863
-      server: "redis-app-0"
-      machine: "node1"
-    -
-      time: 8099.401
+      time: 7982.446
       slots: "0-5461"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 8100.087
+      time: 7982.495
       slots: "5462-10922"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 8986.688
+      time: 8666.982
       server: "redis-app-3"
       role: "master"
       shard: 1
     -
-      time: 9011.632
+      time: 8745.441
       slots: "10923-16383"
       master: "redis-app-3"
       clients: "OK"
     -
-      time: 9032.713
-      slots: "0-5461"
-      master: "redis-app-2"
-      clients: "OK"
-    -
-      time: 9084.964
+      time: 8790.514
       slots: "5462-10922"
       master: "redis-app-1"
       clients: "OK"
     -
-      time: 12664.249
+      time: 8792.889
+      slots: "0-5461"
+      master: "redis-app-2"
+      clients: "OK"
+    -
+      time: 11766.063
+      server: "redis-app-0"
+      machine: null
+    -
+      time: 11778.707
+      server: "redis-app-0"
+      machine: "node1"
+    -
+      time: 14791.176
       server: "redis-app-0"
       state: "loading"
     -
-      time: 13010.904
+      time: 15203.094
       server: "redis-app-0"
       state: "running"
     -
-      time: 13029.165
+      time: 15278.902
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 19093.698
+      time: 21413.655
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 19171.708
+      time: 21491.664
       server: "redis-app-0"
       state: "running"
 intervention: null

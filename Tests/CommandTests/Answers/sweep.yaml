@@ -36,13 +36,13 @@ alternatives:
         unit: "share"
         difference: null
       "outage.anySlot p50":
-        value: 3823.594
-        interval: [3613.774, 3960.125]
+        value: 3693.687
+        interval: [3512.795, 3837.491]
         unit: "ms"
         difference: null
       "outage.anySlot p99":
-        value: 4442.55
-        interval: [4212.137, null]
+        value: 4693.451
+        interval: [4392.272, null]
         unit: "ms"
         difference: null
       "elections mean":
@@ -80,19 +80,19 @@ alternatives:
           interval: [-0.161125, 0.161125]
           visible: false
       "outage.anySlot p50":
-        value: 7827.951
-        interval: [7524.644, 8037.385]
+        value: 7929.026
+        interval: [7520.027, 8112.805]
         unit: "ms"
         difference:
-          value: 4004.356
-          interval: [3728.2, 4230.424]
+          value: 4235.339
+          interval: [3942.214, 4434.113]
           visible: true
       "outage.anySlot p99":
-        value: 9522.508
-        interval: [8624.274, null]
+        value: 9640.836
+        interval: [9247.055, null]
         unit: "ms"
         difference:
-          value: 5079.958
+          value: 4947.386
           interval: [null, null]
           visible: false
       "elections mean":
