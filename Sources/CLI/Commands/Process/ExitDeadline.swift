@@ -4,7 +4,7 @@ import Synchronization
 /// Ends an interrupted simulation in time, even if its current step does not look for interruptions. A CI runner or the
 /// kubelet would otherwise have to kill it.
 enum ExitDeadline {
-    /// The time to stop the runs and to prepare the results so far.
+    /// The time in which the runs must stop.
     private static let microseconds: Int = 1_800_000
 
     /// Call before any signal can arrive.

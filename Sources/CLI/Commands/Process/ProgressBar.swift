@@ -39,8 +39,10 @@ struct ProgressBar: ProgressDisplay {
         show(part.start + count)
     }
 
-    /// Erases the line.
+    /// Erases the line when the work has ended.
     mutating func clear() {
+        // The runs have stopped in time. Their summary is worth waiting for, even if there are millions.
+        if Interruption.isRequested { ExitDeadline.lift() }
         if isShown { Console.write("\r\u{1b}[K") }
         isShown = false
     }
