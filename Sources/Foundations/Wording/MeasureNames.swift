@@ -3,7 +3,7 @@
 /// The IDs look like sentences, but they are a frozen part of the JSON formats, and a saved result has nothing else to
 /// identify a measure. Each has a fixed part, and may have an argument such as a worker's name or a quantile.
 package enum MeasureNames {
-    /// An ID and its display name. In both, `*` stands for the argument.
+    /// An ID and its display name. In both, `*` is a placeholder for the argument.
     private typealias Pattern = (id: String, name: String)
 
     /// The first match is used.

@@ -64,7 +64,7 @@ struct Comparison {
     }
 
     /// The parts of the measures' IDs in JSON, which `MeasureNames` translates for display: the event, the ID of its
-    /// recovery rate, and the thing that is lost for good, if any. Nil for an event without measures.
+    /// recovery rate, and any permanent loss. Nil for an event without measures.
     private func names(of kind: FaultKind) -> (event: String, recovery: String, lost: String?)? {
         let zone = before.state.domainKindsText
         let hasPods = before.state.kubernetes != nil

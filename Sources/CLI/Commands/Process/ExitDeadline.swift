@@ -1,7 +1,7 @@
 import Glibc
 import Synchronization
 
-/// Ends an interrupted simulation in time, even if its current step does not look for interruptions. A CI runner or the
+/// Ends a simulation soon after SIGTERM, even if its current step does not look for interruptions. A CI runner or the
 /// kubelet would otherwise have to kill it.
 enum ExitDeadline {
     /// The time in which the runs must stop.

@@ -5,7 +5,7 @@ import SystemModel
 /// The state of the cluster bus: awake, or asleep because no server can learn anything from it.
 ///
 /// Most of a long run is spent waiting for Kubernetes or for a resync, while the servers exchange pings that change
-/// nothing. While the bus sleeps, each server only runs replicationCron. Anything that a server could notice wakes the
+/// nothing. While the bus sleeps, a server runs at most replicationCron. Anything that a server could notice wakes the
 /// bus, and the pongs are then as old as they were when it fell asleep, to the nearest second.
 struct BusSleep {
     /// When it fell asleep; nil while it is awake.
