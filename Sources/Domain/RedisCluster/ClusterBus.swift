@@ -1,5 +1,8 @@
 /// The state that all nodes of one simulation share: messages in flight, the slot sets that they refer to, and the text
 /// of IDs and addresses. The flat buffers are reused, so sending allocates nothing once the high-water mark is reached.
+///
+/// A "message slot" is an index into `messages`, and has nothing to do with hash slots. Those are grouped into "parts":
+/// ranges that always move as a unit.
 package struct ClusterBus: ~Copyable {
     package var slots: SlotSets
     /// The 40 hex digits behind each `NodeID`.
@@ -19,13 +22,13 @@ package struct ClusterBus: ~Copyable {
     /// have no entries, so only pings and pongs get slots with such storage.
     private var gossipBuffers: UnsafeMutablePointer<GossipBuffer>
     private var slabs: [UnsafeMutablePointer<GossipEntry>] = []
-    private var free = FlatArray<MessageRef>(minimumCapacity: 64)
+    private var freeWithBuffer = FlatArray<MessageRef>(minimumCapacity: 64)
     private var freeWithoutBuffer = FlatArray<MessageRef>()
     private var capacity = 0
     /// The usual maximum of entries per message: 10 % of the nodes of a large cluster.
     private let typicalEntries: Int
-    /// Allocates that storage.
-    private let memory: Allocator
+    /// Allocates one block for the gossip buffers of many messages.
+    private let allocateSlab: Allocator
     private var selection: GossipSelection
 
     /// Storage for a message's entries, tied to its slot in `messages`.
@@ -34,7 +37,7 @@ package struct ClusterBus: ~Copyable {
         var start: UnsafeMutablePointer<GossipEntry>?
         var size: Int32
         /// Allocated separately rather than from a slab.
-        var isAlone = false
+        var ownsAllocation = false
     }
 
     /// The nodes already in the message being built (last_in_ping_gossip), by contact number. Only one message is built
@@ -43,6 +46,7 @@ package struct ClusterBus: ~Copyable {
         /// Equals `stamp` if this message has the node.
         let drawn: UnsafeMutablePointer<UInt32>
         let count: Int
+        /// Numbers the messages, so that `drawn` need not be cleared for each.
         var stamp: UInt32 = 0
 
         init(count: Int) {
@@ -69,7 +73,7 @@ package struct ClusterBus: ~Copyable {
         layout: SlotLayout, nodes: Int,
         allocate: @escaping Allocator = { .allocate(byteCount: $0, alignment: MemoryLayout<GossipEntry>.alignment) }
     ) {
-        memory = allocate
+        allocateSlab = allocate
         slots = SlotSets(layout: layout)
         typicalEntries = nodes > 100 ? nodes / 10 + 16 : max(8, nodes + 4)
         selection = GossipSelection(count: max(8, nodes + 4))
@@ -79,7 +83,7 @@ package struct ClusterBus: ~Copyable {
     }
 
     deinit {
-        for index in 0..<capacity where gossipBuffers[index].isAlone { gossipBuffers[index].start?.deallocate() }
+        for index in 0..<capacity where gossipBuffers[index].ownsAllocation { gossipBuffers[index].start?.deallocate() }
         for slab in slabs { slab.deallocate() }
         gossipBuffers.deallocate()
         messages.deallocate()
@@ -94,7 +98,7 @@ package struct ClusterBus: ~Copyable {
         addresses.removeSubrange(1...)
         contacts.removeAll()
         savedLines.removeAll()
-        free.removeAll()
+        freeWithBuffer.removeAll()
         freeWithoutBuffer.removeAll()
         for index in (0..<capacity).reversed() { release(MessageRef(index)) }
     }
@@ -151,8 +155,8 @@ package struct ClusterBus: ~Copyable {
 
     @inline(__always)
     private mutating func allocateSlot() -> MessageRef {
-        if free.isEmpty { addMessageSlots(capacity / 2, withBuffer: true) }
-        return ClusterBus.taken(free.popLast())
+        if freeWithBuffer.isEmpty { addMessageSlots(capacity / 2, withBuffer: true) }
+        return ClusterBus.taken(freeWithBuffer.popLast())
     }
 
     @inline(never)
@@ -169,7 +173,7 @@ package struct ClusterBus: ~Copyable {
 
     @inline(__always)
     package mutating func release(_ ref: MessageRef) {
-        if gossipBuffers[Int(ref)].start != nil { free.append(ref) } else { freeWithoutBuffer.append(ref) }
+        if gossipBuffers[Int(ref)].start != nil { freeWithBuffer.append(ref) } else { freeWithoutBuffer.append(ref) }
     }
 
     package subscript(_ ref: MessageRef) -> ClusterMessage {
@@ -197,12 +201,15 @@ package struct ClusterBus: ~Copyable {
         return start[index]
     }
 
-    /// A pointer to a message's entries, with capacity for `room` of them. Like other per-message functions, it is
+    /// A pointer to a message's entries, with capacity for `minimumCapacity` of them. Like other per-message functions,
+    /// it is
     /// `mutating` only for speed: otherwise the whole value is copied.
     @inline(__always)
-    mutating func gossipEntries(_ ref: MessageRef, room: Int) -> UnsafeMutablePointer<GossipEntry> {
-        if room <= Int(gossipBuffers[Int(ref)].size), let start = gossipBuffers[Int(ref)].start { return start }
-        return enlarge(ref, to: room)
+    mutating func gossipEntries(_ ref: MessageRef, minimumCapacity: Int) -> UnsafeMutablePointer<GossipEntry> {
+        if minimumCapacity <= Int(gossipBuffers[Int(ref)].size), let start = gossipBuffers[Int(ref)].start {
+            return start
+        }
+        return enlarge(ref, to: minimumCapacity)
     }
 
     /// Where a message's gossip begins, for prefetching; most have `typicalGossipBytes`.
@@ -227,18 +234,18 @@ package struct ClusterBus: ~Copyable {
     package mutating func addGossip(_ ref: MessageRef, _ entry: GossipEntry) {
         let count = Int(messages[Int(ref)].gossipCount)
         let isFull = count == Int(gossipBuffers[Int(ref)].size)
-        gossipEntries(ref, room: isFull ? count * 2 : count)[count] = entry
+        gossipEntries(ref, minimumCapacity: isFull ? count * 2 : count)[count] = entry
         messages[Int(ref)].gossipCount = UInt16(count + 1)
     }
 
     @inline(never)
     private mutating func addMessageSlots(_ count: Int, withBuffer: Bool) {
-        let larger = capacity + count
-        messages = moved(messages, capacity, larger)
-        gossipBuffers = moved(gossipBuffers, capacity, larger)
+        let newCapacity = capacity + count
+        messages = reallocated(messages, capacity, newCapacity)
+        gossipBuffers = reallocated(gossipBuffers, capacity, newCapacity)
         (gossipBuffers + capacity).initialize(repeating: GossipBuffer(start: nil, size: 0), count: count)
         if withBuffer {
-            let slab = memory(count * typicalEntries * MemoryLayout<GossipEntry>.stride)
+            let slab = allocateSlab(count * typicalEntries * MemoryLayout<GossipEntry>.stride)
                 .bindMemory(to: GossipEntry.self, capacity: count * typicalEntries)
             for index in 0..<count {
                 gossipBuffers[capacity + index] = GossipBuffer(
@@ -246,29 +253,29 @@ package struct ClusterBus: ~Copyable {
             }
             slabs.append(slab)
         }
-        let before = capacity
-        capacity = larger
-        for index in (before..<larger).reversed() { release(MessageRef(index)) }
+        let oldCapacity = capacity
+        capacity = newCapacity
+        for index in (oldCapacity..<newCapacity).reversed() { release(MessageRef(index)) }
     }
 
     /// Needed when many nodes have failed, since pings carry all of them.
     @inline(never)
     private mutating func enlarge(_ ref: MessageRef, to size: Int) -> UnsafeMutablePointer<GossipEntry> {
-        let room = gossipBuffers[Int(ref)]
+        let buffer = gossipBuffers[Int(ref)]
         let start = UnsafeMutablePointer<GossipEntry>.allocate(capacity: size)
-        if let old = room.start {
-            start.update(from: old, count: Int(room.size))
-            if room.isAlone { old.deallocate() }
+        if let old = buffer.start {
+            start.update(from: old, count: Int(buffer.size))
+            if buffer.ownsAllocation { old.deallocate() }
         }
-        gossipBuffers[Int(ref)] = GossipBuffer(start: start, size: Int32(size), isAlone: true)
+        gossipBuffers[Int(ref)] = GossipBuffer(start: start, size: Int32(size), ownsAllocation: true)
         return start
     }
 }
 
-private func moved<T: BitwiseCopyable>(
-    _ old: UnsafeMutablePointer<T>, _ count: Int, _ larger: Int
+private func reallocated<T: BitwiseCopyable>(
+    _ old: UnsafeMutablePointer<T>, _ count: Int, _ newCapacity: Int
 ) -> UnsafeMutablePointer<T> {
-    let new = UnsafeMutablePointer<T>.allocate(capacity: larger)
+    let new = UnsafeMutablePointer<T>.allocate(capacity: newCapacity)
     new.update(from: old, count: count)
     old.deallocate()
     return new

@@ -2,6 +2,7 @@
 package enum MessageType: UInt8, Sendable, BitwiseCopyable, CaseIterable {
     case ping, pong, meet, fail, authRequest, authAck, update, manualFailoverStart, authNack
 
+    /// True for PING, PONG and MEET.
     @inline(__always)
     var hasGossip: Bool { rawValue <= MessageType.meet.rawValue }
 
@@ -48,7 +49,7 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
     /// FAIL: the failing node. UPDATE: the node whose slots are described. In a vote refusal `aboutEpoch` is the
     /// request's.
     package var about: NodeID = noNode
-    /// The sender's own port, as an address without ip resolution: the address it listens on.
+    /// The address on which the sender listens, as far as it knows it.
     package var address: Address
     /// The slots of the sender, or of its master.
     package var slots: SlotSetID
@@ -57,6 +58,7 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
     package var currentEpoch: UInt64
     package var configEpoch: UInt64
     package var aboutEpoch: UInt64 = 0
+    /// The sender's replication offset.
     package var offset: Int64
 
     package init(
@@ -91,8 +93,8 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
 package struct GossipEntry: Sendable, BitwiseCopyable {
     package static let bytes = 104
 
-    /// The contact number, the flags, and the pong time in whole seconds. The rounding makes gossip understate a pong's
-    /// time by up to 1 s.
+    /// From the lowest bit: the `Contact` number (16 bits), the flags (16) and the pong time in whole seconds (32). The
+    /// rounding makes gossip understate a pong's time by up to 1 s.
     let bits: UInt64
 
     @inline(__always)

@@ -6,6 +6,10 @@ package import Randomness
 /// It reads no clock, opens no socket and writes no file: time, random streams and input come in, effects go out. The
 /// same value runs in simulated time and is compared with live servers. Large state is stored in flat arrays that are
 /// reused.
+///
+/// The "host" is the caller that provides the inputs and performs the effects. A "tick" is one call of clusterCron, and
+/// it is "quiet" if no peer is due for a check. A "part" is a range of slots that moves as a unit. `table.peers[0]` is
+/// this node.
 package struct ClusterNode: ~Copyable, Sendable {
     // MARK: Fields that every message reads, stored together
 
@@ -45,7 +49,9 @@ package struct ClusterNode: ~Copyable, Sendable {
     package var owners = FlatArray<PeerIndex>()
     /// Parts that their owner's header no longer claims (owner_not_claiming_slot).
     var notClaimed = FlatArray<Bool>()
+    /// When clusterUpdateState first ran; 0 before that.
     package var firstStateCall: Milliseconds = 0
+    /// When this node last saw fewer reachable masters than the quorum.
     var amongMinorityTime: Milliseconds = 0
     /// A master that has just started is waiting to learn whether it has been replaced.
     var awaitsWritableDelay = false

@@ -14,11 +14,11 @@ extension ClusterNode {
     /// if it is still connecting.
     private func describe(_ index: PeerIndex, _ bus: borrowing ClusterBus) -> ClusterView.Node {
         let peer = table.peers[Int(index)]
-        let source = peer.isReplica && peer.master != noPeer ? table.peers[Int(peer.master)] : peer
+        let epochSource = peer.isReplica && peer.master != noPeer ? table.peers[Int(peer.master)] : peer
         return ClusterView.Node(
             id: bus.names[Int(peer.id)], address: address(of: index, bus), flags: peer.flags.intersection(.visible),
             master: peer.master == noPeer ? nil : bus.names[Int(table.peers[Int(peer.master)].id)],
-            pingSent: peer.pingSent, pongReceived: table.pongReceived(index), configEpoch: source.configEpoch,
+            pingSent: peer.pingSent, pongReceived: table.pongReceived(index), configEpoch: epochSource.configEpoch,
             isConnected: index == ClusterNode.myself || peer.link != .none, slots: bus.slots.ranges(of: peer.slots))
     }
 
@@ -40,14 +40,15 @@ extension SavedConfig {
             let line = bus.savedLines[number]
             let flags = line.flags
             let address = line.contact.address
-            let own = NodeAddress(ip: "", port: port, busPort: port + NodeAddress.busPortOffset)
-            let unknown = flags.has(.myself) ? own : .none
+            let ownPortsOnly = NodeAddress(ip: "", port: port, busPort: port + NodeAddress.busPortOffset)
+            let placeholder = flags.has(.myself) ? ownPortsOnly : .none
             nodes.append(
                 ClusterView.Node(
                     id: bus.names[Int(line.contact.node)],
-                    address: address == noAddress ? unknown : NodeAddress(bus.addresses[Int(address)]), flags: flags,
+                    address: address == noAddress ? placeholder : NodeAddress(bus.addresses[Int(address)]),
+                    flags: flags,
                     master: line.master == noNode ? nil : bus.names[Int(line.master)],
-                    pingSent: line.isAsked ? 1 : 0, pongReceived: line.hasAnswered ? 1 : 0,
+                    pingSent: line.isAwaitingPong ? 1 : 0, pongReceived: line.hasAnswered ? 1 : 0,
                     configEpoch: line.configEpoch, isConnected: line.isConnected,
                     slots: bus.slots.ranges(of: line.slots)))
         }

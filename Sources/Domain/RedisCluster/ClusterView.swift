@@ -152,6 +152,8 @@ package struct NodeAddress: Sendable, Equatable {
 
     package var text: String {
         let bus = busPort.map { "@\($0)" } ?? ""
-        return (["\(ip):\(port)\(bus)"] + (hostname.map { [$0] } ?? []) + auxiliary).joined(separator: ",")
+        var fields = ["\(ip):\(port)\(bus)"]
+        if let hostname { fields.append(hostname) }
+        return (fields + auxiliary).joined(separator: ",")
     }
 }

@@ -1,6 +1,9 @@
 import Randomness
 
-/// The commands that build a cluster, and change it.
+/// The CLUSTER subcommands that build a cluster and change it.
+///
+/// `table.peers[0]` is this node, and `rules` has the differences between server versions. Slots are handled in
+/// "parts": ranges that always move as a unit. `schedule` defers work to clusterBeforeSleep.
 extension ClusterNode {
     /// CLUSTER REPLICATE: refused for oneself, an unknown node, a replica, or by a master that has slots or keys.
     mutating func replicate(
@@ -88,10 +91,10 @@ extension ClusterNode {
         let index = table.index(of: owner)
         if index == noPeer { return refuse(.unknownNode, about: owner, &effects) }
         if table.peers[Int(index)].isReplica { return refuse(.slotsForReplica, about: owner, &effects) }
-        let former = isMaster ? ClusterNode.myself : master
-        var lost = false
+        let shardMaster = isMaster ? ClusterNode.myself : master
+        var shardLostSlots = false
         for part in bus.slots.parts(of: set) {
-            lost = lost || owners[part] == former && former != index
+            if owners[part] == shardMaster, shardMaster != index { shardLostSlots = true }
             setOwner(of: part, to: index, &bus)
             notClaimed[part] = false
         }
@@ -99,7 +102,7 @@ extension ClusterNode {
         wakeCron()
         guard index == ClusterNode.myself else {
             effects.append(.observed(Observation(.slotsMoved, owner)))
-            if lost, former != noPeer { followLastSlot(of: former, to: index, &effects) }
+            if shardLostSlots, shardMaster != noPeer { followLastSlot(of: shardMaster, to: index, &effects) }
             return
         }
         bumpEpochWithoutConsensus()
@@ -108,8 +111,10 @@ extension ClusterNode {
     }
 
     /// A shard that loses its last slot follows that slot's new owner.
-    private mutating func followLastSlot(of former: PeerIndex, to index: PeerIndex, _ effects: inout Effects) {
-        guard rules.followsLastSlot, conf.allowReplicaMigration, !table.peers[Int(former)].ownsSlots else { return }
+    private mutating func followLastSlot(of shardMaster: PeerIndex, to index: PeerIndex, _ effects: inout Effects) {
+        guard rules.followsLastSlot, conf.allowReplicaMigration, !table.peers[Int(shardMaster)].ownsSlots else {
+            return
+        }
         becomeReplica(of: index, &effects)
         if rules.forgetsOffsetOfOldShard { effects.append(.forgetOffset) }
         schedule(rules.announcesMoves ? [.fsync, .broadcast] : .fsync)

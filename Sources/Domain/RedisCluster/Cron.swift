@@ -1,12 +1,15 @@
-/// clusterCron, ten times a second.
+/// clusterCron, which runs ten times a second. One run is a "tick".
+///
+/// Most ticks of a healthy cluster find nothing due, so the simulation makes these "quiet" ticks cheap.
+/// `table.deadlines` holds the earliest time at which a tick could act on each peer, and `quietUntil` is their minimum.
+/// An earlier tick costs one comparison, and a later one checks the peers that are due. If only a link is missing
+/// (`lacksLinks`), ticks just reconnect, so a dead peer is cheap to simulate.
+///
+/// The deadlines are only a cache: anything that could make a tick act earlier calls `wakeCron`, after which a tick
+/// checks every peer. A test compares runs with and without the cache.
 extension ClusterNode {
-    /// Most ticks of a healthy cluster find nothing due. `table.deadlines` holds the earliest time at which a pass
-    /// could act on each peer, and `quietUntil` is their minimum. An earlier tick costs one comparison, and a later one
-    /// checks the peers that are due. This is only a cache: anything that could make a pass act earlier calls
-    /// `wakeCron`, after which a tick checks every peer. A test compares runs with and without it. If only a link is
-    /// missing (`lacksLinks`), ticks just reconnect, so a dead peer is cheap to simulate.
-    ///
-    /// The host calls this first. True if the tick has no more work except for missing links; see `nextToConnect`.
+    /// The simulator calls this before `cron`. True if the tick has no work except for missing links; see
+    /// `nextToConnect`.
     package mutating func passQuietTick(at now: Milliseconds) -> Bool {
         guard now <= quietUntil, ticksUntilRandomPing > 1 else { return false }
         ticksUntilRandomPing -= 1
@@ -33,16 +36,16 @@ extension ClusterNode {
     package mutating func cron(
         _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let quiet = now <= quietUntil
-        let all = !quiet && needsFullTick
-        if all || lacksLinks { reconnectPass(now, &bus, &effects) }
+        let isQuiet = now <= quietUntil
+        let isFullTick = !isQuiet && needsFullTick
+        if isFullTick || lacksLinks { reconnectPass(now, &bus, &effects) }
         ticksUntilRandomPing -= 1
         if ticksUntilRandomPing == 0 {
             ticksUntilRandomPing = 10
             if !forgotten.isEmpty { expireForgotten(now) }
             randomPing(now, &rng, &bus, &effects)
         }
-        if !quiet { failurePass(now, all: all, &rng, &bus, &effects) }
+        if !isQuiet { failurePass(now, isFullTick: isFullTick, &rng, &bus, &effects) }
     }
 
     /// clusterNodeCronHandleReconnect over all nodes.
@@ -58,7 +61,7 @@ extension ClusterNode {
             position &+= 1
             if flags.has([.myself, .noAddress]) { continue }
             if flags.has(.pfail) { gossipedPfailCount += 1 }
-            if flags.has(.handshake), now - table.rareTimestamps(index).met > handshakeTimeout {
+            if flags.has(.handshake), now - table.rareTimestamps(index).handshakeStarted > handshakeTimeout {
                 effects.append(.observed(Observation(.handshakeEnded, table.peers[Int(index)].id)))
                 removePeer(index, &bus, &effects)
                 position -= 1
@@ -115,7 +118,8 @@ extension ClusterNode {
         to index: PeerIndex, _ now: Milliseconds, _ attemptsLeft: inout Milliseconds
     ) -> Bool {
         let peer = table.peers.start + Int(index)
-        // The counter goes negative, after which no connect is throttled, as in the source.
+        // Valkey 9 retries a peer without an inbound link only ten times per half node timeout, once the tick's
+        // attempts are used up. The counter can go negative, and then nothing is throttled, as in Valkey's source.
         if rules.throttlesReconnects, peer.pointee.accepted < 0, attemptsLeft == 0,
             now - table.rareTimestamps(index).connectTried < conf.nodeTimeout / 2 / 10
         {
@@ -134,7 +138,8 @@ extension ClusterNode {
         return true
     }
 
-    /// maxConnectionAttemptsPerCron, in whole numbers: 0 in a small cluster.
+    /// maxConnectionAttemptsPerCron: enough to try each node 10 times per interval, at 100 ms per tick. The integer
+    /// division makes it 0 in a small cluster.
     private var attemptsEachTick: Milliseconds {
         let interval = conf.nodeTimeout / 2
         return interval > 0 ? Milliseconds(table.order.count) * 100 / interval * 10 : 0
@@ -151,7 +156,7 @@ extension ClusterNode {
         for _ in 0..<5 {
             let index = picks.draw(&stream)
             let isCandidate = !table.peers.gossipState(index).pointee.flags.has([
-                .unlinked, .asked, .myself, .handshake,
+                .unlinked, .awaitingPong, .myself, .handshake,
             ])
             let pong = isCandidate ? table.pongReceived(index) : .max
             oldest = pong < oldestPong ? index : oldest
@@ -163,33 +168,33 @@ extension ClusterNode {
 
     /// The second pass: drops silent links, forces pings and flags PFAIL. Then runs the rest of clusterCron.
     private mutating func failurePass(
-        _ now: Milliseconds, all: Bool, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, isFullTick: Bool, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let everybody = deadlinesAreStale
+        let checksEveryPeer = deadlinesAreStale
         needsFullTick = false
         deadlinesAreStale = false
-        var flagged = false
+        var didSetPFail = false
         // `examine` changes entries, but not their number or order.
         let order = table.order.start
         let deadlines = table.deadlines.start
         for position in table.order.indices {
             let index = order[position]
-            guard everybody || deadlines[Int(index)] < now else { continue }
+            guard checksEveryPeer || deadlines[Int(index)] < now else { continue }
             if !table.peers[Int(index)].flags.has([.myself, .noAddress, .handshake]),
                 examine(index, now, &rng, &bus, &effects)
             {
-                flagged = true
+                didSetPFail = true
             }
             deadlines[Int(index)] = deadline(of: Int(index))
         }
-        if all || flagged || needsFullTick {
-            finishTick(flagged: flagged, now, &rng, &bus, &effects)
+        if isFullTick || didSetPFail || needsFullTick {
+            finishTick(didSetPFail: didSetPFail, now, &rng, &bus, &effects)
         }
         quietUntil = nextDeadline()
     }
 
     private mutating func finishTick(
-        flagged: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
+        didSetPFail: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         startReplicationIfOff(&effects)
         expireManualFailover(now, &effects)
@@ -198,7 +203,7 @@ extension ClusterNode {
             handleReplicaFailover(now, &rng, &bus, &effects)
             considerMigration(now, &bus, &effects)
         }
-        if flagged || !stateIsOk { updateState(now, &effects) }
+        if didSetPFail || !stateIsOk { updateState(now, &effects) }
         if !stateIsOk || needsReplicaAttention { needsFullTick = true }
         if manualFailover.end != 0 {
             needsFullTick = true
@@ -216,6 +221,7 @@ extension ClusterNode {
         let pingSent = peer.pointee.pingSent
         let pingDelay = now - pingSent
         let dataDelay = rules.anyDataDelaysPFail ? now - peer.pointee.dataReceived : pingDelay
+        // An old link with an unanswered ping may be broken while the peer is fine, so it is opened again.
         if pingSent != 0, pingDelay > timeout / 2, dataDelay > timeout / 2, peer.pointee.link != .none,
             now - table.linksCreated[Int(index)] > timeout
         {
@@ -230,6 +236,7 @@ extension ClusterNode {
             sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
         }
+        // During a manual failover, the master keeps sending its offset to the replica.
         if manualFailover.end != 0, isMaster, manualFailover.replica == index, linked {
             sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
@@ -252,20 +259,22 @@ extension ClusterNode {
         follow(source.id, source.address, &effects)
     }
 
-    /// The earliest time at which the failure pass may have to act on a peer; 0 keeps ticks awake.
+    /// The earliest time at which the failure pass may have to act on a peer; 0 means at every tick.
     mutating func deadline(of index: Int) -> Milliseconds {
         let peer = table.peers.start + index
         let flags = peer.pointee.flags
         if flags.has([.myself, .noAddress]) { return .max }
-        // A stale PFAIL count must be refreshed by the next tick, so PFAIL keeps ticks awake.
+        // A stale PFAIL count must be refreshed by the next tick, so no tick is quiet while a peer is PFAIL.
         if flags.has([.handshake, .pfail]) { return 0 }
         let timeout = conf.nodeTimeout
         let pingSent = peer.pointee.pingSent
         if pingSent == 0 { return table.pongReceived(PeerIndex(index)) + conf.maxPongAge }
-        let silence = rules.anyDataDelaysPFail ? max(pingSent, peer.pointee.dataReceived) : pingSent
-        var drop = max(table.linksCreated[index] + timeout, silence + timeout / 2)
-        if rules.renewsUnansweredLinks { drop = min(drop, max(table.linksCreated[index], pingSent) + timeout) }
-        return flags.has(.failing) ? drop : min(drop, silence + timeout)
+        let silentSince = rules.anyDataDelaysPFail ? max(pingSent, peer.pointee.dataReceived) : pingSent
+        var linkDropTime = max(table.linksCreated[index] + timeout, silentSince + timeout / 2)
+        if rules.renewsUnansweredLinks {
+            linkDropTime = min(linkDropTime, max(table.linksCreated[index], pingSent) + timeout)
+        }
+        return flags.has(.failing) ? linkDropTime : min(linkDropTime, silentSince + timeout)
     }
 
     private mutating func nextDeadline() -> Milliseconds {
@@ -274,6 +283,7 @@ extension ClusterNode {
         return needsFullTick ? 0 : earliest
     }
 
+    /// This is a replica that may have to start an election, start replicating or migrate, so its ticks can't be quiet.
     var needsReplicaAttention: Bool {
         guard isReplica else { return false }
         guard master != noPeer else { return true }

@@ -19,6 +19,9 @@ package struct Election: Sendable, Equatable {
 }
 
 /// Replica failover (clusterHandleSlaveFailover) and voting (clusterSendFailoverAuthIfNeeded).
+///
+/// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15. Slots are handled in "parts":
+/// ranges that always move as a unit.
 extension ClusterNode {
     /// Called by every tick of a replica, and before sleep when a vote or a manual step asks for it.
     mutating func handleReplicaFailover(
@@ -33,39 +36,41 @@ extension ClusterNode {
             return
         }
         if !manual, dataIsTooOld(now) {
-            meet(.dataAge, &effects)
+            reportObstacle(.dataAge, &effects)
             return
         }
         if !manual, conf.replicaFailover == .unlessEmpty, replication.offset == 0 {
-            meet(.noData, &effects)
+            reportObstacle(.noData, &effects)
             return
         }
+        // The previous attempt, if any, is old enough for a new one (auth_retry_time).
         if age > timeout * 2 {
             scheduleElection(now, &rng, &bus, &effects)
             guard rules.startsDueElectionAtOnce, election.time <= now else { return }
             age = 0
         }
-        if !election.requestSent, manualFailover.end == 0, !rules.startsDueElectionAtOnce || election.time != now {
+        let startsNow = rules.startsDueElectionAtOnce && election.time == now
+        if !election.requestSent, manualFailover.end == 0, !startsNow {
             reviseRanks(now, bus, &effects)
         }
         if now < election.time {
-            meet(.waitingDelay, &effects)
+            reportObstacle(.waitingDelay, &effects)
         } else if age > timeout {
-            meet(.expired, &effects)
+            reportObstacle(.expired, &effects)
         } else if !election.requestSent {
             requestVotes(&bus, &effects)
         } else if election.votes >= quorum {
             winElection(now, &rng, &bus, &effects)
         } else {
-            meet(.waitingVotes, &effects)
+            reportObstacle(.waitingVotes, &effects)
         }
     }
 
     private func mayReplaceMaster(manual: Bool) -> Bool {
         guard isReplica, master != noPeer else { return false }
-        let dead = table.peers.start + Int(master)
-        return (dead.pointee.flags.has(.fail) || manual) && (!conf.replicaNoFailover || manual)
-            && (dead.pointee.ownsSlots || rules.electsWithoutSlots)
+        let masterEntry = table.peers.start + Int(master)
+        guard masterEntry.pointee.ownsSlots || rules.electsWithoutSlots else { return false }
+        return manual || (masterEntry.pointee.flags.has(.fail) && !conf.replicaNoFailover)
     }
 
     /// The data's age is the whole seconds since the master was last heard, minus the node timeout. If no link was ever
@@ -78,7 +83,8 @@ extension ClusterNode {
             && age > conf.replicationPingPeriodSeconds * 1000 + conf.nodeTimeout * conf.replicaValidityFactor
     }
 
-    private mutating func meet(_ obstacle: CantFailoverReason, _ effects: inout Effects) {
+    /// clusterLogCantFailover: reports why no failover happens, if the reason has changed.
+    private mutating func reportObstacle(_ obstacle: CantFailoverReason, _ effects: inout Effects) {
         guard election.obstacle != obstacle else { return }
         election.obstacle = obstacle
         effects.append(.observed(Observation(.cannotFailover, value: obstacle.rawValue)))
@@ -138,7 +144,7 @@ extension ClusterNode {
     /// clusterGetFailedPrimaryRank: dead masters with slots and replicas whose shards come before this one's, as long
     /// as their replicas may still start an election.
     private func shardRank(_ now: Milliseconds, _ bus: borrowing ClusterBus) -> Int {
-        guard rules.ranksFailedMasters, let own = shard(of: master, bus) else { return 0 }
+        guard rules.ranksFailedMasters, let ownShard = shard(of: master, bus) else { return 0 }
         var before = 0
         for index in table.peers.indices {
             let peer = table.peers[index]
@@ -146,9 +152,9 @@ extension ClusterNode {
                 let other = shard(of: PeerIndex(index), bus)
             else { continue }
             let age = now - table.rareTimestamps(PeerIndex(index)).failed
-            let isOver = age > conf.nodeTimeout * conf.replicaValidityFactor
-            if conf.replicaValidityFactor != 0, isOver { continue }
-            if other < own { before += 1 }
+            let isTooOldForElection = age > conf.nodeTimeout * conf.replicaValidityFactor
+            if conf.replicaValidityFactor != 0, isTooOldForElection { continue }
+            if other < ownShard { before += 1 }
         }
         return before
     }
@@ -173,7 +179,7 @@ extension ClusterNode {
         _ now: Milliseconds, _ bus: borrowing ClusterBus, _ effects: inout Effects
     ) {
         let rank = rank(bus)
-        if rank > election.rank || rules.rankMayImprove && rank != election.rank {
+        if rank > election.rank || (rules.rankMayImprove && rank != election.rank) {
             election.time += Int64(rank - election.rank) * 2 * electionDelay
             election.rank = rank
             effects.append(.observed(Observation(.rankRaised, table.peers[Int(master)].id, value: Int64(rank))))
@@ -303,8 +309,8 @@ extension ClusterNode {
         let candidate = table.peers[Int(sender)]
         if candidate.isMaster { return .requesterIsMaster }
         if candidate.master == noPeer { return .masterUnknown }
-        let dead = table.peers[Int(candidate.master)]
-        if !dead.flags.has(.fail), !request.forceAck { return .masterIsUp }
+        let masterEntry = table.peers[Int(candidate.master)]
+        if !masterEntry.flags.has(.fail), !request.forceAck { return .masterIsUp }
         if rules.rateLimitsVotes, now - table.rareTimestamps(candidate.master).voted < conf.nodeTimeout * 2 {
             return .votedForThisMasterRecently
         }

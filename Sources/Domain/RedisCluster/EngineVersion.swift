@@ -7,7 +7,8 @@ package struct EngineVersion: Sendable {
     /// The release whose sources were read. For 8.2.0, 8.4.0 and 8.8.0, the sources are from a few days before the
     /// release.
     package let release: String
-    /// The oldest version whose directives were read with it (config.c).
+    /// The oldest version for which the table of directives is known to be complete. It is this version itself, except
+    /// before Redis 6.0.5, whose config.c is the oldest that the table is based on.
     private(set) var oldestRead: ServerVersion
     package private(set) var rules = EngineRules()
     /// The configuration that an empty redis.conf gives (config.c).
@@ -16,7 +17,10 @@ package struct EngineVersion: Sendable {
     package private(set) var allocator = "jemalloc-5.2.1"
 
     /// Oldest first, Redis before Valkey.
-    package static let all = listed([
+    ///
+    /// Each entry inherits from the version that it comes `after`, or else from Redis 7.0.15, and its closure sets the
+    /// differences. `upTo` limits an entry to the early patch releases of a minor version.
+    package static let all = resolving([
         Entry(ServerVersion(.redis, 4, 0), read: "4.0.14") {
             $0.rules.nanosecondsToFreeKey = 2300
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
@@ -186,28 +190,28 @@ package struct EngineVersion: Sendable {
     /// How a version differs from its predecessor, or from 7.0.15 if it names none.
     private struct Entry {
         let version: ServerVersion
-        let former: ServerVersion?
+        let predecessor: ServerVersion?
         let release: String
         let change: (inout EngineVersion) -> Void
 
         init(
-            _ version: ServerVersion, after former: ServerVersion? = nil, read release: String,
+            _ version: ServerVersion, after predecessor: ServerVersion? = nil, read release: String,
             _ change: @escaping (inout EngineVersion) -> Void = { _ in }
         ) {
             self.version = version
-            self.former = former
+            self.predecessor = predecessor
             self.release = release
             self.change = change
         }
     }
 
-    private static func listed(_ entries: [Entry]) -> [EngineVersion] {
+    private static func resolving(_ entries: [Entry]) -> [EngineVersion] {
         entries.reduce(into: []) { all, entry in
             var new = EngineVersion(version: entry.version, release: entry.release, oldestRead: entry.version)
-            if let former = entry.former {
-                guard let known = all.first(where: { $0.version == former }) else {
+            if let predecessor = entry.predecessor {
+                guard let known = all.first(where: { $0.version == predecessor }) else {
                     preconditionFailure(
-                        "\(entry.version.name) comes after \(former.name), which must be listed above it")
+                        "\(entry.version.name) comes after \(predecessor.name), which must be listed above it")
                 }
                 new.rules = known.rules
                 new.defaults = known.defaults

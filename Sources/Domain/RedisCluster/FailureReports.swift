@@ -1,20 +1,21 @@
 /// Failure reports about all peers of one node (clusterNodeAddFailureReport and related functions). A report is a
 /// master's claim that a peer is PFAIL or FAIL; it expires 2 x node-timeout after its last refresh.
 ///
-/// Redis keeps a list for each peer. Here each reported peer has a sheet: a row with one slot per reporter. When
-/// hundreds of nodes have failed, each ping carries all of them, so finding a report must be fast.
+/// Redis keeps a list for each peer. Here each reported peer has a block of timestamps, one for each possible reporter,
+/// and the caller keeps the block's index. When hundreds of nodes have failed, each ping carries all of them, so
+/// finding a report must be fast.
 package struct FailureReports: ~Copyable, Sendable {
-    /// By sheet and reporter.
+    /// All blocks in a row, indexed by `block * width + reporter`.
     private var stamps = FlatArray<Stamp>()
     private var reportBlocks = FlatArray<ReportBlock>()
-    private var free = FlatArray<Int16>()
-    /// Slots per sheet: more than the highest reporter index.
+    private var freeBlocks = FlatArray<Int16>()
+    /// Stamps per block: more than the highest reporter index.
     private var width = 8
 
     /// Not private, because other modules destroy values that contain it.
     package struct ReportBlock: Sendable, BitwiseCopyable {
         var count: Int32 = 0
-        /// A lower bound on the times of the sheet's reports.
+        /// A lower bound on the times of the block's reports.
         var oldest = Stamp.none
     }
 
@@ -37,24 +38,25 @@ package struct FailureReports: ~Copyable, Sendable {
         /// The difference from another stamp, ms. Negative if this one is earlier, by at most a day.
         @inline(__always)
         func later(than other: Stamp) -> Milliseconds {
-            let twice = bits &- other.bits
-            return twice > UInt32.max - Stamp.maxStampAge ? -Milliseconds((0 &- twice) / 2) : Milliseconds(twice / 2)
+            let doubledDifference = bits &- other.bits
+            let isEarlier = doubledDifference > UInt32.max - Stamp.maxNegativeDifference
+            return isEarlier ? -Milliseconds((0 &- doubledDifference) / 2) : Milliseconds(doubledDifference / 2)
         }
 
         /// 28 hours in half milliseconds. A report may be dated up to 1 s ahead (`roundsReportTimes`), so the time that
         /// it is compared with can be earlier.
-        private static var maxStampAge: UInt32 { @inline(__always) get { 200_000_000 } }
+        private static var maxNegativeDifference: UInt32 { @inline(__always) get { 200_000_000 } }
     }
 
     package mutating func removeAll() {
         stamps.removeAll()
         reportBlocks.removeAll()
-        free.removeAll()
+        freeBlocks.removeAll()
     }
 
     /// True if the report is new, false if an existing one was refreshed.
     ///
-    /// - Parameter reportBlock: the peer's, or -1 while it has no reports.
+    /// - Parameter reportBlock: the index of the reported peer's block, or -1 while it has no reports.
     package mutating func add(_ reportBlock: inout Int16, from reporter: PeerIndex, at now: Milliseconds) -> Bool {
         if Int(reporter) >= width { widen(to: Int(reporter) + 1) }
         if reportBlock < 0 { reportBlock = allocateBlock() }
@@ -62,11 +64,11 @@ package struct FailureReports: ~Copyable, Sendable {
         let isNew = !stamps[index].isReport
         let stamp = Stamp(now)
         stamps[index] = stamp
-        let page = reportBlocks.start + Int(reportBlock)
-        if page.pointee.count == 0 || isNew && stamp.later(than: page.pointee.oldest) < 0 {
-            page.pointee.oldest = stamp
+        let block = reportBlocks.start + Int(reportBlock)
+        if block.pointee.count == 0 || (isNew && stamp.later(than: block.pointee.oldest) < 0) {
+            block.pointee.oldest = stamp
         }
-        if isNew { page.pointee.count += 1 }
+        if isNew { block.pointee.count += 1 }
         return isNew
     }
 
@@ -77,7 +79,7 @@ package struct FailureReports: ~Copyable, Sendable {
         guard stamps[index].isReport else { return false }
         stamps[index] = .none
         reportBlocks[Int(reportBlock)].count -= 1
-        returnIfEmpty(&reportBlock)
+        freeIfEmpty(&reportBlock)
         return true
     }
 
@@ -92,49 +94,49 @@ package struct FailureReports: ~Copyable, Sendable {
         guard reportBlock >= 0 else { return }
         for index in Int(reportBlock) * width..<Int(reportBlock) * width + width { stamps[index] = .none }
         reportBlocks[Int(reportBlock)].count = 0
-        returnIfEmpty(&reportBlock)
+        freeIfEmpty(&reportBlock)
     }
 
     /// Reports not older than `validity` ms; older ones are forgotten.
     package mutating func count(_ reportBlock: inout Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard reportBlock >= 0 else { return 0 }
-        let present = Stamp(now)
-        let page = reportBlocks.start + Int(reportBlock)
-        if present.later(than: page.pointee.oldest) <= validity { return Int(page.pointee.count) }
-        var oldest = present
+        let nowStamp = Stamp(now)
+        let block = reportBlocks.start + Int(reportBlock)
+        if nowStamp.later(than: block.pointee.oldest) <= validity { return Int(block.pointee.count) }
+        var oldest = nowStamp
         for index in (Int(reportBlock) * width)..<(Int(reportBlock) * width + width) where stamps[index].isReport {
-            if present.later(than: stamps[index]) > validity {
+            if nowStamp.later(than: stamps[index]) > validity {
                 stamps[index] = .none
-                page.pointee.count -= 1
+                block.pointee.count -= 1
             } else if oldest.later(than: stamps[index]) > 0 {
                 oldest = stamps[index]
             }
         }
-        page.pointee.oldest = oldest
-        let left = Int(page.pointee.count)
-        returnIfEmpty(&reportBlock)
-        return left
+        block.pointee.oldest = oldest
+        let remaining = Int(block.pointee.count)
+        freeIfEmpty(&reportBlock)
+        return remaining
     }
 
     /// Like `count`, but keeps expired reports.
     package func valid(_ reportBlock: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard reportBlock >= 0 else { return 0 }
-        let present = Stamp(now)
+        let nowStamp = Stamp(now)
         return (Int(reportBlock) * width..<Int(reportBlock) * width + width).count { index in
-            stamps[index].isReport && present.later(than: stamps[index]) <= validity
+            stamps[index].isReport && nowStamp.later(than: stamps[index]) <= validity
         }
     }
 
     private mutating func allocateBlock() -> Int16 {
-        if let reportBlock = free.popLast() { return reportBlock }
+        if let reportBlock = freeBlocks.popLast() { return reportBlock }
         reportBlocks.append(ReportBlock())
         for _ in 0..<width { stamps.append(.none) }
         return Int16(reportBlocks.count - 1)
     }
 
-    private mutating func returnIfEmpty(_ reportBlock: inout Int16) {
+    private mutating func freeIfEmpty(_ reportBlock: inout Int16) {
         guard reportBlocks[Int(reportBlock)].count == 0 else { return }
-        free.append(reportBlock)
+        freeBlocks.append(reportBlock)
         reportBlock = -1
     }
 

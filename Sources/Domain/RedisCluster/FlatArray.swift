@@ -101,11 +101,11 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     }
 
     @usableFromInline
-    mutating func replaceStorage(by larger: UnsafeMutablePointer<Element>, capacity room: Int) {
+    mutating func replaceStorage(by larger: UnsafeMutablePointer<Element>, capacity newCapacity: Int) {
         larger.update(from: base, count: length)
         if isOwner { UnsafeMutableRawPointer(base).deallocate() }
         base = larger
-        capacity = room
+        capacity = newCapacity
     }
 
     @inlinable

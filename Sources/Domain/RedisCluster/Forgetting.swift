@@ -22,6 +22,8 @@ extension ClusterNode {
     }
 
     /// Handles an entry in a 7.2 ping for a node that its sender has forgotten (clusterMsgPingExtForgottenNode).
+    ///
+    /// The `pongSecond` of such an entry is the time at which the blacklisting ends.
     mutating func forgetFromGossip(
         _ entry: GossipEntry, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -52,8 +54,9 @@ extension ClusterNode {
 
     /// clusterBlacklistCleanup.
     mutating func expireForgotten(_ now: Milliseconds) {
-        while let over = forgotten.firstIndex(where: { $0.until < now / 1000 }), let last = forgotten.popLast() {
-            if over < forgotten.count { forgotten[over] = last }
+        // Removes each expired entry by moving the last one into its place.
+        while let expired = forgotten.firstIndex(where: { $0.until < now / 1000 }), let last = forgotten.popLast() {
+            if expired < forgotten.count { forgotten[expired] = last }
         }
     }
 

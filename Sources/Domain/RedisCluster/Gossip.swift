@@ -1,4 +1,7 @@
 /// The handling of each entry of a gossip section, and FAIL by quorum.
+///
+/// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15. Most entries only carry a newer
+/// pong time, and take a fast path that touches nothing but the peer's packed `GossipState`.
 extension ClusterNode {
     /// clusterProcessGossipSection. `sender` may be `noPeer` only for a MEET from an unknown node.
     @inline(__always)
@@ -7,7 +10,7 @@ extension ClusterNode {
         _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let count = Int(bus[ref].gossipCount)
-        let position = learnPongs(bus.gossipEntries(ref, room: count), from: 0, to: count, now)
+        let position = learnPongs(bus.gossipEntries(ref, minimumCapacity: count), from: 0, to: count, now)
         if position < count { processGossip(ref, from: position, sender: sender, now, &rng, &bus, &effects) }
     }
 
@@ -30,7 +33,7 @@ extension ClusterNode {
             } else if index != ClusterNode.myself || rules.gossipsAboutReceiver {
                 learn(entry, about: index, sender: sender, now, &bus, &effects)
             }
-            position = learnPongs(bus.gossipEntries(ref, room: count), from: position, to: count, now)
+            position = learnPongs(bus.gossipEntries(ref, minimumCapacity: count), from: position, to: count, now)
         }
     }
 
@@ -40,11 +43,12 @@ extension ClusterNode {
     private mutating func learnPongs(
         _ entries: UnsafeMutablePointer<GossipEntry>, from start: Int, to end: Int, _ now: Milliseconds
     ) -> Int {
-        let latest = UInt32(truncatingIfNeeded: (now &+ 500) / 1000)
-        table.peers.makeRoom(forSecond: latest)
+        // Like Redis, it accepts a pong time up to 500 ms in the future, to allow for clock skew.
+        let latestPlausible = UInt32(truncatingIfNeeded: (now &+ 500) / 1000)
+        table.peers.makeRoom(forSecond: latestPlausible)
         let gossipStates = table.peers.gossipStates
         let count = table.peers.gossipStateCount
-        let first = table.peers.firstSecond
+        let baseSecond = table.peers.firstSecond
         let slowPath = rules.gossipsAboutReceiver ? NodeFlags.slowPath : NodeFlags.slowPath.union(.myself)
         var position = start
         while position < end {
@@ -52,31 +56,36 @@ extension ClusterNode {
             let contact = Int(entry.pointee.contact)
             if contact >= count { break }
             let gossipState = gossipStates + contact
-            let known = gossipState.pointee.seconds
-            if gossipState.pointee.flags.union(entry.pointee.flags).has(slowPath) || known == 0 { break }
+            // Seconds after `baseSecond`; 0 means that the pong is too old for the packed form.
+            let knownOffset = gossipState.pointee.seconds
+            if gossipState.pointee.flags.union(entry.pointee.flags).has(slowPath) || knownOffset == 0 { break }
             let pong = entry.pointee.pongSecond
-            let isBelieved = pong > first &+ known && pong <= latest && !gossipState.pointee.flags.has(.asked)
+            let acceptsPong =
+                pong > baseSecond &+ knownOffset && pong <= latestPlausible
+                && !gossipState.pointee.flags.has(.awaitingPong)
             // Which pong is later is unpredictable, so the code selects a store address instead of branching. A stale
             // entry is written over itself, which is free; writing to the table would dirty most of its cache lines.
-            let pointer = isBelieved ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
-            let news = UInt32(gossipState.pointee.flags.rawValue) | (pong &- first) &<< 16
-            pointer.storeBytes(of: isBelieved ? news : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
+            let pointer = acceptsPong ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
+            let updatedBits = UInt32(gossipState.pointee.flags.rawValue) | (pong &- baseSecond) &<< 16
+            pointer.storeBytes(
+                of: acceptsPong ? updatedBits : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
             position &+= 1
         }
         return position
     }
 
+    /// Applies an entry about a known node: its failure report, its pong time and its address.
     private mutating func learn(
         _ entry: GossipEntry, about index: PeerIndex, sender: PeerIndex, _ now: Milliseconds,
         _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let flagged = entry.flags.has(.failing)
+        let isFailing = entry.flags.has(.failing)
         if sender != noPeer, index != ClusterNode.myself {
-            processReport(flagged: flagged, about: index, sender: sender, now, &bus, &effects)
+            processReport(isFailing: isFailing, about: index, sender: sender, now, &bus, &effects)
         }
-        if flagged { return }
-        let isBelieved = rules.trustsPongsOfFailed || !table.peers[Int(index)].flags.has(.failing)
-        if isBelieved, table.peers[Int(index)].pingSent == 0, reportCount(index, now) == 0 {
+        if isFailing { return }
+        let acceptsPong = rules.trustsPongsOfFailed || !table.peers[Int(index)].flags.has(.failing)
+        if acceptsPong, table.peers[Int(index)].pingSent == 0, reportCount(index, now) == 0 {
             if Milliseconds(entry.pongSecond) <= (now + 500) / 1000, entry.pongSecond > table.peers.pongSecond(index) {
                 table.peers.set(pongSecond: entry.pongSecond, of: index)
             }
@@ -104,25 +113,24 @@ extension ClusterNode {
 
     /// A failure report, or its withdrawal.
     private mutating func processReport(
-        flagged: Bool, about index: PeerIndex, sender: PeerIndex, _ now: Milliseconds,
+        isFailing: Bool, about index: PeerIndex, sender: PeerIndex, _ now: Milliseconds,
         _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let isReport = isReporter(sender)
         guard isReport || rules.recountsOnEveryEntry else { return }
         let subject = table.peers[Int(index)].id
         let reporter = table.peers[Int(sender)].id
-        guard flagged else {
+        guard isFailing else {
             if table.peers[Int(index)].reports >= 0, reports.remove(&table.peers[Int(index)].reports, from: sender) {
                 effects.append(.observed(Observation(.reportWithdrawn, subject, other: reporter)))
             }
             return
         }
-        if isReport, rules.keepsReportsOfFailed || !table.peers[Int(index)].flags.has(.fail),
-            reports.add(
-                &table.peers[Int(index)].reports, from: sender,
-                at: rules.roundsReportTimes ? now / 1000 * 1000 + 999 : now)
-        {
-            effects.append(.observed(Observation(.reported, subject, other: reporter)))
+        if isReport, rules.keepsReportsOfFailed || !table.peers[Int(index)].flags.has(.fail) {
+            // Valkey 9 dates a report at the end of the current second.
+            let time = rules.roundsReportTimes ? now / 1000 * 1000 + 999 : now
+            let isNew = reports.add(&table.peers[Int(index)].reports, from: sender, at: time)
+            if isNew { effects.append(.observed(Observation(.reported, subject, other: reporter))) }
         }
         markFailingIfNeeded(index, now, &bus, &effects)
     }
@@ -133,7 +141,7 @@ extension ClusterNode {
         _ index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         guard isMaster else { return }
-        if rules.checksQuorumOnPFail && table.peers[0].ownsSlots || rules.loneMasterMarksFail && size == 1 {
+        if (rules.checksQuorumOnPFail && table.peers[0].ownsSlots) || (rules.loneMasterMarksFail && size == 1) {
             markFailingIfNeeded(index, now, &bus, &effects)
         }
     }
@@ -177,7 +185,7 @@ extension ClusterNode {
         broadcast(message, &bus, &effects)
     }
 
-    /// A node without an address is unreachable: in Valkey 9 it counts as dead.
+    /// A node without an address is unreachable: since Valkey 8.1 it counts as dead.
     mutating func failLostAddress(
         of index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {

@@ -2,7 +2,7 @@
 ///
 /// A ping carries a random tenth of all nodes, and its receiver looks each of them up. In a cluster of a thousand the
 /// tables have a million entries in all, so each lookup is a cache miss. These bytes are therefore stored contiguously,
-/// sixteen pulses to a cache line, indexed by the contact number that gossip entries carry.
+/// sixteen to a cache line. They are indexed by the number of the `Contact` (node and address) in a gossip entry.
 struct GossipState: BitwiseCopyable {
     /// The flags, and in the upper bits the second of the last pong, counted from the table's `firstSecond`. If the
     /// pong is not later than that, the value is 0 and the time is in the peer's `RareTimestamps`.
@@ -10,14 +10,14 @@ struct GossipState: BitwiseCopyable {
 
     init(flags: NodeFlags, seconds: UInt32) { bits = UInt32(flags.rawValue) | seconds << 16 }
 
-    /// The pulse of a contact that is not in the table.
+    /// The state of a contact that is not in the table.
     static let absent = GossipState(flags: .forgotten, seconds: 0)
 
     /// The peer's flags plus those of `gossipStateFlags`.
     var flags: NodeFlags { @inline(__always) get { NodeFlags(rawValue: UInt16(truncatingIfNeeded: bits)) } }
     var seconds: UInt32 { @inline(__always) get { bits >> 16 } }
 
-    /// The latest second that a pulse can have, as `seconds` counts.
+    /// The largest value of `seconds`.
     static let lastSecond: UInt32 = 0xFFFF
 
     @inline(__always)
@@ -27,12 +27,12 @@ struct GossipState: BitwiseCopyable {
     mutating func set(seconds: UInt32) { bits = bits & 0xFFFF | seconds << 16 }
 
     @inline(__always)
-    mutating func set(asked: Bool) {
-        let bit = UInt32(NodeFlags.asked.rawValue)
-        bits = asked ? bits | bit : bits & ~bit
+    mutating func set(awaitingPong: Bool) {
+        let bit = UInt32(NodeFlags.awaitingPong.rawValue)
+        bits = awaitingPong ? bits | bit : bits & ~bit
     }
 
-    /// The node's gossip entry, without the pulse-only flags.
+    /// The node's gossip entry, without the flags that exist only in this type.
     @inline(__always)
     func entry(_ contact: ContactNumber, pongSecond: UInt32) -> GossipEntry {
         let gossiped = UInt64(bits & 0xFFFF & ~UInt32(NodeFlags.gossipStateFlags.rawValue))
@@ -46,25 +46,25 @@ extension NodeFlags {
     /// There is no outbound link to it.
     static let unlinked = NodeFlags(rawValue: 4096)
     /// A ping of ours is unanswered.
-    static let asked = NodeFlags(rawValue: 8192)
+    static let awaitingPong = NodeFlags(rawValue: 8192)
     /// It has failure reports.
     static let reported = NodeFlags(rawValue: 16384)
-    /// That link is not established.
+    /// The outbound link is missing or still connecting.
     static let unconnected = NodeFlags(rawValue: 32768)
-    static let gossipStateFlags: NodeFlags = [.unlinked, .asked, .reported, .unconnected]
+    static let gossipStateFlags: NodeFlags = [.unlinked, .awaitingPong, .reported, .unconnected]
 
     /// Flags that take a gossip entry off the fast path: its node is flagged or reported as failing, or not in the
     /// table.
     static let slowPath: NodeFlags = [.pfail, .fail, .reported, .forgotten]
 
-    /// The flags for a peer's pulse.
+    /// The flags for a peer's `GossipState`.
     @inline(__always)
     static func gossipStateFlags(_ peer: borrowing Peer) -> NodeFlags {
         var flags = peer.flags
         if peer.link != .connected, !flags.has(.myself) {
             flags.insert(peer.link == .none ? [.unlinked, .unconnected] : .unconnected)
         }
-        if peer.pingSent != 0 { flags.insert(.asked) }
+        if peer.pingSent != 0 { flags.insert(.awaitingPong) }
         if peer.reports >= 0 { flags.insert(.reported) }
         return flags
     }

@@ -33,16 +33,16 @@ package struct NodeName: Sendable, Hashable, Comparable {
     package init?(_ text: some StringProtocol) {
         let digits = Array(text.utf8)
         guard digits.count == 40 else { return nil }
-        var words: (UInt64, UInt64, UInt64) = (0, 0, 0)
+        var words: (high: UInt64, middle: UInt64, low: UInt64) = (0, 0, 0)
         for (position, digit) in digits.enumerated() {
             guard let value = hexValue(digit) else { return nil }
             switch position {
-            case 0..<16: words.0 = words.0 << 4 | value
-            case 16..<32: words.1 = words.1 << 4 | value
-            default: words.2 = words.2 << 4 | value
+            case 0..<16: words.high = words.high << 4 | value
+            case 16..<32: words.middle = words.middle << 4 | value
+            default: words.low = words.low << 4 | value
             }
         }
-        self.init(high: words.0, middle: words.1, low: UInt32(truncatingIfNeeded: words.2))
+        self.init(high: words.high, middle: words.middle, low: UInt32(truncatingIfNeeded: words.low))
     }
 
     package static func < (a: NodeName, b: NodeName) -> Bool {

@@ -15,7 +15,7 @@ package enum Input: Sendable, BitwiseCopyable {
     case linkLost(PeerIndex)
     /// CLUSTER MEET.
     case meet(Address)
-    /// CLUSTER REPLICATE. Only its host knows whether a server has keys.
+    /// CLUSTER REPLICATE. `ClusterNode` holds no data, so the caller says whether the server has keys.
     case replicate(NodeID, hasKeys: Bool = false)
     /// CLUSTER FORGET.
     case forget(NodeID)
@@ -25,7 +25,7 @@ package enum Input: Sendable, BitwiseCopyable {
     case failover(FailoverRequest)
     /// CLUSTER SET-CONFIG-EPOCH.
     case setConfigEpoch(UInt64)
-    /// CLUSTER ADDSLOTS of whole parts.
+    /// CLUSTER ADDSLOTS of whole parts, the ranges of slots that move as a unit (see `SlotLayout`).
     case addSlots(SlotSetID)
     /// CLUSTER SETSLOT NODE of whole parts, at the end of their migration.
     case assignSlots(SlotSetID, to: NodeID)

@@ -1,6 +1,6 @@
 import Randomness
 
-/// Links, handshakes and addresses.
+/// The cluster bus's links, handshakes and address changes. Comments name the matching functions of cluster.c.
 extension ClusterNode {
     /// clusterLinkConnectHandler: the connect succeeded.
     mutating func linkEstablished(
@@ -9,11 +9,11 @@ extension ClusterNode {
     ) {
         guard table.peers[Int(index)].inUse, table.peers[Int(index)].link == .connecting else { return }
         table.peers[Int(index)].link = .connected
-        let before = table.peers[Int(index)].pingSent
-        let meeting = table.peers[Int(index)].flags.has(.meet)
-        sendPing(meeting ? .meet : .ping, to: index, now, &rng, &bus, &effects)
+        let earlierPing = table.peers[Int(index)].pingSent
+        let sendsMeet = table.peers[Int(index)].flags.has(.meet)
+        sendPing(sendsMeet ? .meet : .ping, to: index, now, &rng, &bus, &effects)
         // A ping that was outstanding before the link broke keeps its age: the failure clock runs on.
-        if before != 0 { table.peers[Int(index)].pingSent = before }
+        if earlierPing != 0 { table.peers[Int(index)].pingSent = earlierPing }
         refreshDeadline(index)
         if !rules.meetsUntilAnswered { table.peers[Int(index)].flags.remove(.meet) }
     }
@@ -22,8 +22,8 @@ extension ClusterNode {
     mutating func startHandshake(
         _ address: Address, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
-        let known = table.peers.contains { $0.inUse && $0.flags.has(.handshake) && $0.address == address }
-        guard !known, address != noAddress else { return }
+        let isUnderWay = table.peers.contains { $0.inUse && $0.flags.has(.handshake) && $0.address == address }
+        guard !isUnderWay, address != noAddress else { return }
         addHandshake(address, [.handshake, .meet], now, &rng, &bus)
     }
 
@@ -34,7 +34,7 @@ extension ClusterNode {
         let name = NodeName(
             high: rng.table.next(), middle: rng.table.next(), low: UInt32(truncatingIfNeeded: rng.table.next()))
         let index = table.add(Peer(bus.contact(bus.register(name), at: address), flags: flags), &rng.table)
-        table.note(now, as: \.met, of: index)
+        table.note(now, as: \.handshakeStarted, of: index)
         wakeCron()
     }
 

@@ -14,8 +14,10 @@ package struct ManualFailover: Sendable, Equatable {
     package static let pauseFactor: Int64 = 2
 }
 
+/// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15.
 extension ClusterNode {
-    /// The command, on a replica. Refusals (a master, no master, master FAIL or unlinked) change nothing.
+    /// Handles CLUSTER FAILOVER. It changes nothing unless this is a replica with a known master. Without FORCE or
+    /// TAKEOVER, that master must also have a link and not be FAIL.
     mutating func requestFailover(
         _ request: FailoverRequest, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects

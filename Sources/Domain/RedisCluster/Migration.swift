@@ -24,29 +24,31 @@ extension ClusterNode {
     private var migrationIsPossible: Bool {
         guard isReplica, conf.allowReplicaMigration, master != noPeer else { return false }
         guard table.peers.indices.contains(where: { isOrphan($0) }) else { return false }
-        let source = table.peers[Int(master)]
-        guard source.isMaster, !source.flags.has([.fail, .noAddress, .handshake]) else { return false }
-        let mine = workingReplicas(of: master)
-        return mine >= 2 && mine == maxReplicas
+        let ownMaster = table.peers[Int(master)]
+        guard ownMaster.isMaster, !ownMaster.flags.has([.fail, .noAddress, .handshake]) else { return false }
+        let ownShardReplicas = workingReplicas(of: master)
+        return ownShardReplicas >= 2 && ownShardReplicas == maxReplicas
     }
 
     private var maxReplicas: Int {
-        var most = 0
+        var mostReplicas = 0
         for index in table.peers.indices {
             let peer = table.peers[index]
             guard peer.inUse, peer.isMaster, !peer.flags.has([.fail, .myself, .noAddress, .handshake]) else { continue }
-            most = max(most, workingReplicas(of: PeerIndex(index)))
+            mostReplicas = max(mostReplicas, workingReplicas(of: PeerIndex(index)))
         }
-        return most
+        return mostReplicas
     }
 
+    /// Every replica picks the same `candidate`: the one with the smallest node ID among the shards with the most
+    /// working replicas. If that is this node, it moves to the first orphaned master, the `target`, after the delay.
     mutating func considerMigration(_ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects) {
         if migrationIsStale {
             migrationIsStale = false
             mayNeedMigration = migrationIsPossible
         }
         guard mayNeedMigration, stateIsOk, exceedsMigrationBarrier else { return }
-        let most = maxReplicas
+        let mostReplicas = maxReplicas
         var target = noPeer
         var candidate = ClusterNode.myself
         for position in table.order.indices {
@@ -59,7 +61,7 @@ extension ClusterNode {
             } else {
                 table.note(0, as: \.orphaned, of: index)
             }
-            guard working == most else { continue }
+            guard working == mostReplicas else { continue }
             for other in table.peers.indices where table.peers[other].inUse && table.peers[other].master == index {
                 if name(other, bus) < name(Int(candidate), bus) { candidate = PeerIndex(other) }
             }
@@ -68,7 +70,7 @@ extension ClusterNode {
             now - table.rareTimestamps(target).orphaned > ClusterNode.migrationDelay
         else { return }
         effects.append(.observed(Observation(.migrated, table.peers[Int(target)].id)))
-        // There is no save here, so the new master is only persisted by the next unrelated save.
+        // Redis 7.0.15 does not save here, so the new master is only persisted by the next unrelated save.
         becomeReplica(of: target, &effects)
         if rules.announcesMoves { schedule([.save, .fsync, .broadcast]) }
         if rules.forgetsOffsetOfOldShard { effects.append(.forgetOffset) }

@@ -23,6 +23,7 @@ package struct NodeFlags: OptionSet, Sendable, BitwiseCopyable, Hashable {
     /// PFAIL or FAIL.
     package static let failing: NodeFlags = [.pfail, .fail]
 
+    /// Whether at least one of these flags is set, unlike `contains`, which needs all.
     @inline(__always)
     package func has(_ any: NodeFlags) -> Bool { rawValue & any.rawValue != 0 }
 

@@ -2,6 +2,9 @@ package import Randomness
 
 /// The dictionary of known nodes (dict.c): chained hashing with a random seed per process, so that iteration order and
 /// the bias of "random" picks differ from process to process, as on real servers.
+///
+/// A peer has a stable `PeerIndex`. Gossip names it by the number of its `Contact`, the pair of node and address. The
+/// data is split over flat arrays, so that a ping touches few cache lines.
 package struct NodeTable: ~Copyable, Sendable {
     /// Entries by index; holes have `inUse == false`. Index 0 is this node.
     package var peers = Peers()
@@ -118,8 +121,9 @@ package struct NodeTable: ~Copyable, Sendable {
     package func pongReceived(_ index: PeerIndex) -> Milliseconds {
         let second = Milliseconds(peers.pongSecond(index)) * 1000
         // A directly received pong from another second has been superseded by gossip.
-        let heard = (peers.start + Int(index)).pointee.directPongTime &- UInt32(truncatingIfNeeded: second)
-        return heard < 1000 ? second + Milliseconds(heard) : second
+        let millisecondsIntoSecond =
+            (peers.start + Int(index)).pointee.directPongTime &- UInt32(truncatingIfNeeded: second)
+        return millisecondsIntoSecond < 1000 ? second + Milliseconds(millisecondsIntoSecond) : second
     }
 
     /// A pong came from the peer itself.
@@ -154,7 +158,7 @@ package struct NodeTable: ~Copyable, Sendable {
         deadlines[Int(index)] = 0
         linksCreated[Int(index)] = 0
         shards[Int(index)] = entry.id
-        point(entry.contact, to: index)
+        addToIndexes(entry.contact, as: index)
         // _dictExpandIfNeeded: a full table grows to the next power of two above its size.
         if count >= buckets { buckets *= 2 }
         count += 1
@@ -167,7 +171,7 @@ package struct NodeTable: ~Copyable, Sendable {
         for entry in entries {
             var entry = entry
             entry.hash = UInt16(truncatingIfNeeded: rng.next())
-            point(entry.contact, to: PeerIndex(peers.count))
+            addToIndexes(entry.contact, as: PeerIndex(peers.count))
             order.append(PeerIndex(peers.count))
             peers.put(entry, at: peers.count, pongReceived: entry.dataReceived)
             deadlines.append(0)
@@ -180,7 +184,7 @@ package struct NodeTable: ~Copyable, Sendable {
     }
 
     package mutating func remove(_ index: PeerIndex) {
-        forget(peers[Int(index)].contact)
+        removeFromIndexes(peers[Int(index)].contact)
         peers.remove(index)
         deadlines[Int(index)] = .max
         count -= 1
@@ -198,7 +202,7 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Changes a node's address.
     package mutating func move(_ index: PeerIndex, to address: Address, _ bus: inout ClusterBus) {
         replaceContact(of: index, by: bus.contact(peers[Int(index)].id, at: address))
-        nameOrder()
+        rebuildContactsInOrder()
     }
 
     /// A replica belongs to its master's shard, and stays there when it is promoted.
@@ -207,12 +211,12 @@ package struct NodeTable: ~Copyable, Sendable {
     func areOfOneShard(_ one: PeerIndex, _ other: PeerIndex) -> Bool { shards[Int(one)] == shards[Int(other)] }
 
     private mutating func replaceContact(of index: PeerIndex, by contact: Contact) {
-        forget(peers[Int(index)].contact)
+        removeFromIndexes(peers[Int(index)].contact)
         peers.replaceContact(of: index, by: contact)
-        point(contact, to: index)
+        addToIndexes(contact, as: index)
     }
 
-    /// The contact's number, and the pulse, of the peer at a place of the iteration order.
+    /// The contact's number, and the gossip state, of the peer at a position in the iteration order.
     @inline(__always)
     mutating func contact(inOrder index: Int) -> ContactNumber { contactsInOrder.start[index] }
     @inline(__always)
@@ -246,14 +250,14 @@ package struct NodeTable: ~Copyable, Sendable {
         return order.indices.first { bucket(of: order[$0]) >= drawn } ?? 0
     }
 
-    private mutating func point(_ contact: Contact, to index: PeerIndex) {
+    private mutating func addToIndexes(_ contact: Contact, as index: PeerIndex) {
         while indexByID.count <= Int(contact.node) { indexByID.append(noPeer) }
         indexByID[Int(contact.node)] = index
         while indexByContact.count <= Int(contact.number) { indexByContact.append(noPeer) }
         indexByContact[Int(contact.number)] = index
     }
 
-    private mutating func forget(_ contact: Contact) {
+    private mutating func removeFromIndexes(_ contact: Contact) {
         indexByID[Int(contact.node)] = noPeer
         indexByContact[Int(contact.number)] = noPeer
     }
@@ -277,6 +281,8 @@ package struct NodeTable: ~Copyable, Sendable {
         }
     }
 
+    /// A stable counting sort of `sequence` by bucket, into `order` and `chains`.
+    ///
     /// - Parameter ends: scratch space for the end of each bucket's chain.
     private mutating func fillOrder(
         _ sequence: UnsafeMutableBufferPointer<PeerIndex>, _ ends: UnsafeMutableBufferPointer<UInt16>
@@ -296,10 +302,10 @@ package struct NodeTable: ~Copyable, Sendable {
             ends[bucket] -= 1
             order[Int(ends[bucket])] = index
         }
-        nameOrder()
+        rebuildContactsInOrder()
     }
 
-    private mutating func nameOrder() {
+    private mutating func rebuildContactsInOrder() {
         contactsInOrder.removeAll()
         for index in order.indices { contactsInOrder.append(peers[Int(order[index])].contact.number) }
     }
@@ -334,6 +340,7 @@ struct RandomPicks {
 
     @inline(__always)
     private func index(_ rng: inout RandomStream) -> Int {
+        // The high 32 bits pick the chain, and the low 32 its entry. `(x * n) >> 32` scales 32 bits to 0..<n.
         let bits = rng.next()
         let chain = chains + Int(truncatingIfNeeded: ((bits >> 32) &* count) >> 32)
         let start = UInt64(chain[0])

@@ -1,6 +1,6 @@
 /// The contents of nodes.conf: the table without handshakes, and the vars line.
 package struct SavedConfig: Sendable {
-    /// Numbers of `ClusterBus.savedLines`, in order.
+    /// Indices into `ClusterBus.savedLines`, which stores equal lines of all servers' files only once.
     var lines: [Int32] = []
     package var currentEpoch: UInt64 = 0
     package var lastVoteEpoch: UInt64 = 0
@@ -13,8 +13,8 @@ package struct SavedConfig: Sendable {
     package mutating func take(_ addresses: [(node: NodeID, address: Address)], _ bus: inout ClusterBus) {
         for index in lines.indices {
             var line = bus.savedLines[lines[index]]
-            guard let today = addresses.first(where: { $0.node == line.contact.node }) else { continue }
-            line.contact = bus.contact(today.node, at: today.address)
+            guard let current = addresses.first(where: { $0.node == line.contact.node }) else { continue }
+            line.contact = bus.contact(current.node, at: current.address)
             lines[index] = bus.savedLines.number(of: line)
         }
     }
@@ -38,10 +38,13 @@ extension ClusterNode {
     private func savedLine(_ index: PeerIndex) -> NodesConfLine {
         let peer = table.peers[Int(index)]
         let master = peer.master == noPeer ? nil : table.peers[Int(peer.master)]
+        // A replica's line has its master's epoch.
+        var configEpoch = peer.configEpoch
+        if peer.isReplica, let master { configEpoch = master.configEpoch }
         return NodesConfLine(
             contact: peer.contact, flags: peer.flags.intersection(.visible), master: master?.id ?? noNode,
-            slots: peer.slots, configEpoch: (peer.isReplica ? master : nil)?.configEpoch ?? peer.configEpoch,
-            isConnected: index == ClusterNode.myself || peer.link != .none, isAsked: peer.pingSent != 0,
+            slots: peer.slots, configEpoch: configEpoch,
+            isConnected: index == ClusterNode.myself || peer.link != .none, isAwaitingPong: peer.pingSent != 0,
             hasAnswered: table.pongReceived(index) != 0)
     }
 
@@ -53,7 +56,7 @@ extension ClusterNode {
     ) {
         clear(parts: bus.slots.layout.parts.count)
         table.add(Peer(bus.contact(id, at: address), flags: [.myself, .master]), &rng.table)
-        announceNoFailover()
+        updateNoFailoverFlag()
         for part in bus.slots.parts(of: dataset) { setOwner(of: part, to: ClusterNode.myself, &bus) }
     }
 
@@ -66,8 +69,8 @@ extension ClusterNode {
     ) {
         clear(parts: bus.slots.layout.parts.count)
         let lines = saved.lines.map { bus.savedLines[$0] }
-        guard let own = lines.first(where: { $0.flags.has(.myself) }) else { return }
-        restore(own, now, &rng)
+        guard let ownLine = lines.first(where: { $0.flags.has(.myself) }) else { return }
+        restore(ownLine, now, &rng)
         for line in lines where !line.flags.has(.myself) { restore(line, now, &rng) }
         for line in lines {
             let index = table.index(of: line.contact.node)
@@ -76,14 +79,14 @@ extension ClusterNode {
             }
             for part in bus.slots.parts(of: line.slots) { setOwner(of: part, to: index, &bus) }
         }
-        announceNoFailover()
+        updateNoFailoverFlag()
         lastVoteEpoch = saved.lastVoteEpoch
         currentEpoch = saved.currentEpoch
         for index in table.peers.indices { currentEpoch = max(currentEpoch, table.peers[index].configEpoch) }
     }
 
     /// clusterUpdateMyselfFlags.
-    private mutating func announceNoFailover() {
+    private mutating func updateNoFailoverFlag() {
         let before = table.peers[0].flags
         table.peers[0].flags.remove(.noFailover)
         if conf.replicaNoFailover { table.peers[0].flags.insert(.noFailover) }
@@ -92,7 +95,7 @@ extension ClusterNode {
 
     private mutating func restore(_ line: NodesConfLine, _ now: Milliseconds, _ rng: inout NodeRNGs) {
         var peer = Peer(line.contact, flags: line.flags)
-        peer.pingSent = line.isAsked ? now : 0
+        peer.pingSent = line.isAwaitingPong ? now : 0
         let isReplica = line.flags.has(.replica) && line.master != noNode
         peer.configEpoch = isReplica && !rules.loadsReplicasEpochs ? 0 : line.configEpoch
         let index = table.add(peer, pongReceived: line.hasAnswered ? now : 0, &rng.table)

@@ -1,5 +1,6 @@
 /// The fields of a nodes.conf line that a starting server reads; for pings and pongs, only whether there were any.
 struct NodesConfLine: Sendable, Equatable, BitwiseCopyable {
+    /// The node's ID and address.
     var contact: Contact
     /// As printed.
     var flags: NodeFlags
@@ -9,7 +10,7 @@ struct NodesConfLine: Sendable, Equatable, BitwiseCopyable {
     /// There was an outbound link object.
     var isConnected: Bool
     /// A ping was unanswered.
-    var isAsked: Bool
+    var isAwaitingPong: Bool
     /// A pong had been received at least once.
     var hasAnswered: Bool
 }
@@ -20,7 +21,7 @@ struct NodesConfLine: Sendable, Equatable, BitwiseCopyable {
 struct NodesConfLines: ~Copyable, Sendable {
     private var lines = FlatArray<NodesConfLine>()
     /// For each line, the previous line about the same contact, or -1.
-    private var former = FlatArray<Int32>()
+    private var previous = FlatArray<Int32>()
     /// For each contact number, the last line about it, or -1.
     private var latest = FlatArray<Int32>()
 
@@ -30,16 +31,16 @@ struct NodesConfLines: ~Copyable, Sendable {
 
     subscript(_ number: Int32) -> NodesConfLine { lines[Int(number)] }
 
-    /// The number of a line, new or not.
+    /// The number of an equal line that is already stored, or else of this line after storing it.
     mutating func number(of line: NodesConfLine) -> Int32 {
         let contact = Int(line.contact.number)
         while latest.count <= contact { latest.append(-1) }
-        var known = latest[contact]
-        for _ in 0..<NodesConfLines.maxLinesCompared where known >= 0 {
-            if lines[Int(known)] == line { return known }
-            known = former[Int(known)]
+        var candidate = latest[contact]
+        for _ in 0..<NodesConfLines.maxLinesCompared where candidate >= 0 {
+            if lines[Int(candidate)] == line { return candidate }
+            candidate = previous[Int(candidate)]
         }
-        former.append(latest[contact])
+        previous.append(latest[contact])
         latest[contact] = Int32(lines.count)
         lines.append(line)
         return latest[contact]
@@ -47,7 +48,7 @@ struct NodesConfLines: ~Copyable, Sendable {
 
     mutating func removeAll() {
         lines.removeAll()
-        former.removeAll()
+        previous.removeAll()
         latest.removeAll()
     }
 }

@@ -1,4 +1,8 @@
 /// clusterProcessPacket: one whole packet, already read.
+///
+/// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15. `schedule` defers work to
+/// clusterBeforeSleep. Hot paths reach a peer through the pointer `table.peers.start`, but change its flags through the
+/// subscript, which also updates the copy that gossip reads.
 extension ClusterNode {
     /// A fast path for `Input.received`.
     package mutating func receive(
@@ -77,6 +81,7 @@ extension ClusterNode {
         }
     }
 
+    /// Handles a PING, PONG or MEET: the reply, the handshake, and then the sender's address, role, slots and gossip.
     @inline(__always)
     private mutating func processPing(
         _ ref: MessageRef, _ message: ClusterMessage, _ link: LinkRef, sender known: PeerIndex,
@@ -154,6 +159,7 @@ extension ClusterNode {
         return identifyNewLink(message, peer, &sender, from: address, now, &rng, &bus, &effects)
     }
 
+    /// The rare cases: the link belongs to a handshake, or an unexpected node answers on it.
     @inline(never)
     private mutating func identifyNewLink(
         _ message: ClusterMessage, _ peer: PeerIndex, _ sender: inout PeerIndex, from address: Address,
@@ -192,7 +198,7 @@ extension ClusterNode {
         let entry = table.peers.start + Int(peer)
         entry.pointee.pingSent = 0
         table.record(pongOf: peer, at: now)
-        table.peers.gossipState(peer).pointee.set(asked: false)
+        table.peers.gossipState(peer).pointee.set(awaitingPong: false)
         if entry.pointee.flags.has(.pfail) {
             table.peers[Int(peer)].flags.remove(.pfail)
             schedule([.save, .updateState])
@@ -213,19 +219,17 @@ extension ClusterNode {
             setAsMaster(sender, &effects)
             return true
         }
-        let announced = table.index(of: message.master)
+        let announcedMaster = table.index(of: message.master)
         if table.peers[Int(sender)].isMaster {
             // Accepting the stale header would leave a chain of replicas without a master.
-            if rules.dropsStaleDemotions, announced != noPeer, table.areOfOneShard(announced, sender),
-                epoch(of: announced) > message.configEpoch
-                    || rules.dropsLateHeaders && epoch(of: sender) > message.configEpoch
-            {
-                return false
+            if rules.dropsStaleDemotions, announcedMaster != noPeer, table.areOfOneShard(announcedMaster, sender) {
+                if epoch(of: announcedMaster) > message.configEpoch { return false }
+                if rules.dropsLateHeaders, epoch(of: sender) > message.configEpoch { return false }
             }
-            learnDemotion(of: sender, to: announced, epoch: message.configEpoch, &bus, &effects)
+            learnDemotion(of: sender, to: announcedMaster, epoch: message.configEpoch, &bus, &effects)
         }
-        if announced != noPeer, table.peers[Int(sender)].master != announced {
-            setMaster(of: sender, to: announced)
+        if announcedMaster != noPeer, table.peers[Int(sender)].master != announcedMaster {
+            setMaster(of: sender, to: announcedMaster)
             schedule(.save)
             wakeCron()
             if rules.followsGrandMaster == .withRoles { followGrandMaster(&effects) }
@@ -242,15 +246,15 @@ extension ClusterNode {
     /// A master says that it is a replica now. In 7.0.15 its slots have no owner until their new owner is heard; later
     /// versions accept the old master's report of a failover in its shard, unless they have newer information.
     private mutating func learnDemotion(
-        of sender: PeerIndex, to announced: PeerIndex, epoch: UInt64, _ bus: inout ClusterBus,
+        of sender: PeerIndex, to announcedMaster: PeerIndex, epoch: UInt64, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
-        if rules.demotionNamesMaster, announced != noPeer, table.areOfOneShard(announced, sender) {
+        if rules.demotionNamesMaster, announcedMaster != noPeer, table.areOfOneShard(announcedMaster, sender) {
             // A header from before the sender's promotion names its old master, and changes no slots.
-            if table.peers[Int(announced)].isReplica, table.peers[Int(sender)].configEpoch <= epoch {
-                if rules.demotionMovesSlots { transferSlots(of: sender, to: announced, &bus, &effects) }
-                setAsMaster(announced, &effects)
-                table.peers[Int(announced)].configEpoch = epoch
+            if table.peers[Int(announcedMaster)].isReplica, table.peers[Int(sender)].configEpoch <= epoch {
+                if rules.demotionMovesSlots { transferSlots(of: sender, to: announcedMaster, &bus, &effects) }
+                setAsMaster(announcedMaster, &effects)
+                table.peers[Int(announcedMaster)].configEpoch = epoch
             }
         } else {
             for part in owners.indices where owners[part] == sender { setOwner(of: part, to: noPeer, &bus) }

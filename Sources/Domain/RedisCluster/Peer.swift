@@ -3,7 +3,7 @@
 /// The fields that gossip uses are in its `GossipState`, and rarely set times are in `RareTimestamps`. A cluster of
 /// 2,000 nodes has four million entries, and every packet reads one, so each fits in a cache line.
 package struct Peer: Sendable, BitwiseCopyable {
-    /// Only the table changes it, since it indexes peers by it; see `NodeTable.move`.
+    /// The node's ID and address. Only the table may change them, because they are its keys; see `NodeTable.move`.
     package internal(set) var contact: Contact
     package var flags: NodeFlags
     package var link = LinkState.none
@@ -13,7 +13,7 @@ package struct Peer: Sendable, BitwiseCopyable {
     /// The entry's per-process random hash. Tables never have more buckets than this type has values.
     package var hash: UInt16 = 0
     package var slots: SlotSetID = SlotSets.empty
-    /// This peer's sheet of `FailureReports`, or -1 if it has no reports.
+    /// The index of this peer's block in `FailureReports`, or -1 if it has no reports.
     package var reports: Int16 = -1
     /// Its index in the table's `RareTimestamps`, or -1 if it has none.
     var rareIndex: Int16 = -1
@@ -45,12 +45,14 @@ package enum LinkState: UInt8, Sendable, BitwiseCopyable { case none, connecting
 
 /// Timestamps that few peers need, ms; 0 if unset.
 struct RareTimestamps: BitwiseCopyable {
+    /// When FAIL was set.
     var failed: Milliseconds = 0
     /// When this node voted for a replica of this master.
     var voted: Milliseconds = 0
+    /// When this master was first seen without a working replica.
     var orphaned: Milliseconds = 0
     /// The beginning of a handshake.
-    var met: Milliseconds = 0
+    var handshakeStarted: Milliseconds = 0
     /// The last pong, to the second, if it is too old for a `GossipState` to represent.
     var earlyPong: Milliseconds = 0
     /// When the last outbound connection was tried (outbound_link_attempt_time, Valkey 9).

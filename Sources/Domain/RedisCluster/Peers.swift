@@ -1,8 +1,11 @@
-/// The entries of a node's table by index, with their pulses by contact.
+/// The entries of a node's table, by `PeerIndex`.
+///
+/// Each entry also has a packed `GossipState`, with a copy of its flags and its last pong time. Those are indexed by
+/// the number of the peer's `Contact` (node and address), which is how gossip names it.
 package struct Peers: ~Copyable, Sendable {
     private var entries = FlatArray<Peer>()
     private var gossipStateStorage = FlatArray<GossipState>()
-    /// The base second for the pong times in pulses.
+    /// The Unix second from which the 16-bit pong times of the gossip states count.
     private(set) var firstSecond: UInt32 = 0
     private var rareTimestamps = FlatArray<RareTimestamps>()
     private var freeRareTimestamps = FlatArray<Int16>()
@@ -19,20 +22,21 @@ package struct Peers: ~Copyable, Sendable {
         }
     }
 
-    /// Direct access for bulk loops and for fields not mirrored in a pulse. After changing flags, link, ping or reports
-    /// through it, call `refresh`.
+    /// Direct access for bulk loops and for fields that the gossip state does not mirror. After changing flags, link,
+    /// ping or reports through it, call `refresh`.
     var start: UnsafeMutablePointer<Peer> { @inline(__always) get { entries.start } }
 
     /// Indexed by contact number, below `gossipStateCount`; valid until the table next grows.
     var gossipStates: UnsafeMutablePointer<GossipState> { @inline(__always) get { gossipStateStorage.start } }
     var gossipStateCount: Int { @inline(__always) get { gossipStateStorage.count } }
 
-    /// The pulse of a peer.
+    /// The gossip state of a peer.
     @inline(__always)
     func gossipState(_ index: PeerIndex) -> UnsafeMutablePointer<GossipState> {
         gossipStateStorage.start + Int(entries.start[Int(index)].contact.number)
     }
 
+    /// Copies a peer's flags into its gossip state.
     @inline(__always)
     func refresh(_ index: PeerIndex) {
         let peer = entries.start + Int(index)
@@ -112,6 +116,7 @@ extension Peers {
         }
     }
 
+    /// Stores a time outside the 16-bit range. A later one moves the base, and an earlier one goes to `RareTimestamps`.
     @inline(never)
     private mutating func set(distantPongSecond second: UInt32, of index: PeerIndex) {
         makeRoom(forSecond: second)
@@ -120,7 +125,7 @@ extension Peers {
         if isEarly { note(Milliseconds(second) * 1000, as: \.earlyPong, of: index) }
     }
 
-    /// Ensures that pulses can represent this second, moving their base if necessary: every nine hours.
+    /// Ensures that gossip states can represent this second, moving their base if necessary: every nine hours.
     @inline(__always)
     mutating func makeRoom(forSecond second: UInt32) {
         if second > firstSecond, second &- firstSecond > GossipState.lastSecond { rebaseGossipStates(before: second) }
@@ -128,13 +133,13 @@ extension Peers {
 
     @inline(never)
     private mutating func rebaseGossipStates(before second: UInt32) {
-        let later = second - GossipState.lastSecond / 2
+        let newBase = second - GossipState.lastSecond / 2
         for index in entries.indices where entries[index].inUse {
             let pong = pongSecond(PeerIndex(index))
-            gossipState(PeerIndex(index)).pointee.set(seconds: pong > later ? pong - later : 0)
-            if pong <= later { note(Milliseconds(pong) * 1000, as: \.earlyPong, of: PeerIndex(index)) }
+            gossipState(PeerIndex(index)).pointee.set(seconds: pong > newBase ? pong - newBase : 0)
+            if pong <= newBase { note(Milliseconds(pong) * 1000, as: \.earlyPong, of: PeerIndex(index)) }
         }
-        firstSecond = later
+        firstSecond = newBase
     }
 }
 

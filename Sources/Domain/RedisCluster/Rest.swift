@@ -1,5 +1,7 @@
-/// A node at rest only exchanges pings, and learns nothing from them. A host may then skip them, and keep the ages of
-/// the pongs as they were.
+/// Lets the simulator skip idle gossip. A node is "at rest" if it only exchanges pings, and learns nothing from them.
+/// If all nodes are, the simulator stops their pings, and later resumes with the pongs as old as they were.
+///
+/// A "tick" is one run of clusterCron, and `table.peers[0]` is a node's entry about itself.
 extension ClusterNode {
     /// Its ticks have nothing to decide: no election, manual failover or migration is due or under way, and no
     /// CLUSTER FORGET has yet to expire.
@@ -7,7 +9,7 @@ extension ClusterNode {
 
     package var isAtRest: Bool { stateIsOk && hasNothingToDecide }
 
-    /// A ping that has gone unanswered for longer may end in PFAIL, ms.
+    /// The longest that a ping may be unanswered at rest, ms. An older one might end in PFAIL.
     package static let longestPong: Milliseconds = 200
 
     /// Whether this node has a working link to another, and a ping from that node would tell it nothing new.
@@ -17,12 +19,13 @@ extension ClusterNode {
         guard index != noPeer, currentEpoch == other.currentEpoch else { return false }
         let known = table.peers[Int(index)]
         let actual = other.table.peers[0]
-        let announced: NodeFlags = [.master, .replica, .noFailover]
-        guard known.link == .connected, known.address == address, known.slots == actual.slots,
-            known.flags.intersection([announced, .failing, .handshake, .meet, .noAddress])
-                == actual.flags.intersection(announced),
-            known.pingSent == 0 || now - known.pingSent <= Self.longestPong, reportCount(index, now) == 0
+        guard known.link == .connected, known.address == address, known.slots == actual.slots else { return false }
+        let roleFlags: NodeFlags = [.master, .replica, .noFailover]
+        guard known.flags.intersection(roleFlags) == actual.flags.intersection(roleFlags),
+            !known.flags.has([.failing, .handshake, .meet, .noAddress])
         else { return false }
+        let isPongOverdue = known.pingSent != 0 && now - known.pingSent > Self.longestPong
+        guard !isPongOverdue, reportCount(index, now) == 0 else { return false }
         guard actual.isReplica else {
             // One of two masters with the same epoch takes a new one when it hears from the other.
             return known.configEpoch == actual.configEpoch
@@ -32,7 +35,7 @@ extension ClusterNode {
             && table.peers[Int(known.master)].id == other.table.peers[Int(actual.master)].id
     }
 
-    /// Nothing is left to do about these peers.
+    /// The number of peers that are FAIL and own no slots. They need no failover, so they don't prevent rest.
     package var failedPeersWithoutSlots: Int {
         table.peers.indices.count { index in
             let peer = table.peers[index]
@@ -42,6 +45,7 @@ extension ClusterNode {
 
     /// Counts ticks that did not run. A negative number takes some back.
     package mutating func skipTicks(_ count: Int) {
+        // The counter cycles from 10 down to 1. Adding 10 keeps the remainder from being negative.
         ticksUntilRandomPing = ((ticksUntilRandomPing - 1 - count) % 10 + 10) % 10 + 1
     }
 

@@ -1,6 +1,9 @@
 import Randomness
 
 /// Building and queueing messages (clusterBuildMessageHdr, clusterSendPing, clusterBroadcast*).
+///
+/// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15. Gossip names a node by the number
+/// of its `Contact`, the pair of node and address.
 extension ClusterNode {
     @inline(__always)
     mutating func header(_ type: MessageType) -> ClusterMessage {
@@ -41,7 +44,7 @@ extension ClusterNode {
     ) {
         if type == .ping {
             (table.peers.start + Int(index)).pointee.pingSent = now
-            table.peers.gossipState(index).pointee.set(asked: true)
+            table.peers.gossipState(index).pointee.set(awaitingPong: true)
             refreshDeadline(index)
         }
         effects.append(.send(gossipMessage(type, to: index, &rng, &bus), to: index))
@@ -64,10 +67,10 @@ extension ClusterNode {
             let peer = table.peers[Int(index)]
             if peer.link == .none || peer.flags.has([.myself, .handshake]) { continue }
             if siblings {
-                let local =
+                let isSibling =
                     peer.isReplica && peer.master != noPeer
                     && (peer.master == ClusterNode.myself || peer.master == master)
-                if !local { continue }
+                if !isSibling { continue }
             }
             sendPing(.pong, to: index, now, &rng, &bus, &effects)
         }
@@ -88,7 +91,7 @@ extension ClusterNode {
             gossipNeighbours(ref, to: receiver, &rng, &bus)
             return ref
         }
-        let entries = bus.gossipEntries(ref, room: table.gossipWanted)
+        let entries = bus.gossipEntries(ref, minimumCapacity: table.gossipWanted)
         let carried = drawEntries(entries, besides: receiver, bus.nextSelection(), &rng.gossip)
         bus[ref].gossipCount = UInt16(truncatingIfNeeded: carried)
         if gossipedPfailCount > 0 { appendPFailEntries(ref, &bus) }
@@ -131,31 +134,33 @@ extension ClusterNode {
         _ rng: inout RandomStream
     ) -> Int {
         let excluded = rules.gossipsAboutReceiver ? ClusterNode.myself : receiver
+        // A node is already in this message if its element of `drawn` equals `stamp`.
         let drawn = selection.drawn
         let stamp = selection.stamp
         let gossipStates = table.peers.gossipStates
-        let first = table.peers.firstSecond
+        let baseSecond = table.peers.firstSecond
         let picks = table.picks
-        let ahead = table.gossipWanted
+        let wanted = table.gossipWanted
         var stream = rng
-        for position in 0..<ahead { entries[position] = .drawn(picks.drawContact(&stream)) }
+        for position in 0..<wanted { entries[position] = .drawn(picks.drawContact(&stream)) }
         // It is unpredictable whether a draw hits this node, an excluded one or a duplicate. So the entry is always
         // written, but only counted if its node is new.
         drawn[Int(table.peers[0].contact.number)] = stamp
         if excluded != noPeer { drawn[Int(table.peers[Int(excluded)].contact.number)] = stamp }
         var position = 0
         var carried = 0
-        while position < ahead {
+        while position < wanted {
             let contact = entries[position].contact
             let gossipState = gossipStates[Int(contact)]
+            // Zero seconds mean that the pong is too old for the packed state, which also needs the slow path.
             if gossipState.flags.has(ClusterNode.excludedFromGossip) || gossipState.seconds == 0 { break }
             position &+= 1
-            entries[carried] = gossipState.entry(contact, pongSecond: first &+ gossipState.seconds)
+            entries[carried] = gossipState.entry(contact, pongSecond: baseSecond &+ gossipState.seconds)
             carried &+= drawn[Int(contact)] == stamp ? 0 : 1
             drawn[Int(contact)] = stamp
         }
-        if carried < ahead { drawOneByOne(entries, from: &position, &carried, besides: excluded, selection, &stream) }
-        if position >= ahead {
+        if carried < wanted { drawOneByOne(entries, from: &position, &carried, besides: excluded, selection, &stream) }
+        if position >= wanted {
             rng = stream
         } else {
             // The server would have made fewer draws: the random stream continues after its last one.
@@ -173,20 +178,21 @@ extension ClusterNode {
     ) {
         let picks = table.picks
         let contacts = table.contacts
-        let ahead = table.gossipWanted
+        let wanted = table.gossipWanted
         // Nodes besides this one and the receiver; those that may not be gossiped are subtracted.
-        var others = table.count &- 2
-        var limit = ahead
-        while carried < limit, position < ahead &* 3 {
-            let contact = position < ahead ? entries[position].contact : picks.drawContact(&rng)
+        var eligible = table.count &- 2
+        var limit = wanted
+        // Like Redis, it gives up after three draws per wanted entry (maxiterations).
+        while carried < limit, position < wanted &* 3 {
+            let contact = position < wanted ? entries[position].contact : picks.drawContact(&rng)
             position &+= 1
             let flags = table.peers.gossipStates[Int(contact)].flags
             if flags.has(ClusterNode.excludedFromGossip) {
                 let index = contacts[contact]
                 if index == excluded || flags.has([.pfail, .myself]) { continue }
                 if flags.has([.handshake, .noAddress]) || !table.peers[Int(index)].ownsSlots {
-                    others &-= 1
-                    limit = min(limit, others)
+                    eligible &-= 1
+                    limit = min(limit, eligible)
                     continue
                 }
             }
@@ -197,12 +203,12 @@ extension ClusterNode {
     }
 
     private mutating func appendPFailEntries(_ ref: MessageRef, _ bus: inout ClusterBus) {
-        var left = gossipedPfailCount
-        for position in table.order.indices where left > 0 {
+        var remaining = gossipedPfailCount
+        for position in table.order.indices where remaining > 0 {
             let flags = table.gossipState(inOrder: position).flags
             if flags.has([.handshake, .noAddress]) || !flags.has(.pfail) { continue }
             bus.addGossip(ref, table.entry(about: table.contact(inOrder: position)))
-            left -= 1
+            remaining -= 1
         }
     }
 }

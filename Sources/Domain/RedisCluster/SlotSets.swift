@@ -5,7 +5,7 @@
 package struct SlotLayout: Sendable, Equatable {
     /// The first and last slot of each part, ascending except for parts that were split off later.
     package private(set) var parts: [ClosedRange<Int>]
-    /// The parts by their slots, ascending.
+    /// The indices of `parts`, sorted by first slot.
     package private(set) var order: [Int]
 
     package init(parts: [ClosedRange<Int>]) {
@@ -48,6 +48,7 @@ package struct SlotSets: Sendable {
     package private(set) var layout: SlotLayout
     /// The layout before any split.
     private let original: SlotLayout
+    /// By set and part: whether the set contains the part.
     private var members: [[Bool]]
     private let passedByAddress = PassedByAddress()
 

@@ -1,4 +1,7 @@
 /// Slot ownership by epoch; UPDATE; collisions (clusterUpdateSlotsConfigWith and what surrounds it).
+///
+/// Slots are handled in "parts": ranges that always move as a unit. `table.peers[0]` is this node, and `rules` has the
+/// differences from Redis 7.0.15.
 extension ClusterNode {
     /// Binds or unbinds one part, keeping the owners' sets in step.
     package mutating func setOwner(of part: Int, to owner: PeerIndex, _ bus: inout ClusterBus) {
@@ -9,11 +12,11 @@ extension ClusterNode {
         }
         owners[part] = owner
         if owner != noPeer {
-            let first = !table.peers[Int(owner)].ownsSlots
+            let isFirstSlot = !table.peers[Int(owner)].ownsSlots
             let set = table.peers[Int(owner)].slots
             table.peers[Int(owner)].slots = bus.slots.changing(set, part: part, to: true)
             // A master that gets its first slot becomes a target for replica migration, if any master has replicas.
-            if first, table.peers.contains(where: { $0.inUse && $0.master != noPeer }) {
+            if isFirstSlot, table.peers.contains(where: { $0.inUse && $0.master != noPeer }) {
                 table.peers[Int(owner)].flags.insert(.migrateTo)
             }
         }
@@ -31,18 +34,20 @@ extension ClusterNode {
         _ effects: inout Effects
     ) {
         let senderIsMaster = table.peers[Int(sender)].isMaster
+        // The node whose slots the header lists: a replica sends its master's.
         var source = sender
         if !senderIsMaster { source = rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master }
         let isNewMaster = rules.onlyMastersUpdateSlots && formerMaster != noPeer
         if source != noPeer, isNewMaster || table.peers[Int(source)].slots != message.slots {
-            slotsDiffer(message, sender, formerMaster, &bus, &effects)
+            reconcileSlots(message, sender, formerMaster, &bus, &effects)
         }
         if isMaster, table.peers[Int(sender)].isMaster, message.configEpoch == table.peers[0].configEpoch {
             resolveCollision(with: sender, &bus, &effects)
         }
     }
 
-    private mutating func slotsDiffer(
+    /// Accepts a master's newer claims, and sends UPDATE if the sender claims a slot that has a newer owner.
+    private mutating func reconcileSlots(
         _ message: ClusterMessage, _ sender: PeerIndex, _ formerMaster: PeerIndex, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
@@ -78,9 +83,9 @@ extension ClusterNode {
         _ effects: inout Effects
     ) {
         guard sender != ClusterNode.myself else { return }
-        let current = isMaster ? ClusterNode.myself : master
+        let shardMaster = isMaster ? ClusterNode.myself : master
         var senderParts = 0
-        var movedFromCurrent = 0
+        var takenFromShard = 0
         for part in owners.indices {
             guard bus.slots.contains(claimed, part) else {
                 if owners[part] == sender, rules.notesUnclaimedSlots { notClaimed[part] = true }
@@ -92,17 +97,17 @@ extension ClusterNode {
                 continue
             }
             guard isUnclaimed(part) || table.peers[Int(owners[part])].configEpoch < epoch else { continue }
-            if owners[part] == current, current != noPeer { movedFromCurrent += 1 }
+            if owners[part] == shardMaster, shardMaster != noPeer { takenFromShard += 1 }
             setOwner(of: part, to: sender, &bus)
             notClaimed[part] = false
             schedule([.save, .updateState, .fsync])
             wakeCron()
             effects.append(.observed(Observation(.slotsMoved, table.peers[Int(sender)].id)))
         }
-        if senderParts == 0, formerMaster != noPeer, formerMaster == current {
+        if senderParts == 0, formerMaster != noPeer, formerMaster == shardMaster {
             followSuccessorWithoutSlots(sender, epoch: epoch, &effects)
         }
-        reconfigureIfSlotless(sender, current, senderParts, movedFromCurrent, &effects)
+        reconfigureIfSlotless(sender, shardMaster, senderParts, takenFromShard, &effects)
     }
 
     /// A shard without slots has a new master, which no slot change reveals (Valkey 8, #445).
@@ -118,9 +123,13 @@ extension ClusterNode {
 
     /// A master left without slots, or the replica of one, follows their new owner.
     private mutating func reconfigureIfSlotless(
-        _ sender: PeerIndex, _ current: PeerIndex, _ senderParts: Int, _ moved: Int, _ effects: inout Effects
+        _ sender: PeerIndex, _ shardMaster: PeerIndex, _ senderParts: Int, _ takenFromShard: Int,
+        _ effects: inout Effects
     ) {
-        if moved > 0, !table.peers[Int(current)].ownsSlots, conf.allowReplicaMigration || senderParts == moved {
+        // If all the sender's slots came from this shard, it was a failover, which is followed even without migration.
+        if takenFromShard > 0, !table.peers[Int(shardMaster)].ownsSlots,
+            conf.allowReplicaMigration || senderParts == takenFromShard
+        {
             becomeReplica(of: sender, &effects)
             schedule([.save, .updateState, .fsync])
             if rules.announcesRoleAndEpoch { schedule(.broadcast) }
@@ -169,14 +178,14 @@ extension ClusterNode {
 
     /// clusterHandleConfigEpochCollision: of two masters with one epoch, the smaller id takes a new epoch.
     private mutating func resolveCollision(with sender: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects) {
-        let theirs = table.peers[Int(sender)]
-        guard theirs.configEpoch == table.peers[0].configEpoch, bus.names[Int(theirs.id)] > bus.names[Int(id)] else {
+        let other = table.peers[Int(sender)]
+        guard other.configEpoch == table.peers[0].configEpoch, bus.names[Int(other.id)] > bus.names[Int(id)] else {
             return
         }
         currentEpoch += 1
         table.peers[0].configEpoch = currentEpoch
         if rules.savesBeforeSleep { schedule([.save, .fsync]) } else { save(fsync: true, &effects) }
         if rules.announcesRoleAndEpoch { schedule(.broadcast) }
-        effects.append(.observed(Observation(.epochBumped, theirs.id, value: Int64(currentEpoch))))
+        effects.append(.observed(Observation(.epochBumped, other.id, value: Int64(currentEpoch))))
     }
 }

@@ -3,6 +3,9 @@ extension RedisDirective {
         "volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction"
 
     /// Directives for keys, memory and files.
+    ///
+    /// Each entry has the name, the accepted values and, unless all have it, the versions that know the directive.
+    /// `overrides` has the values of newer versions, and `.sizing` marks the directives that capacity planning reads.
     static let dataDirectives: [RedisDirective] = [
         RedisDirective("active-defrag-cycle-max", .number(1, 99)),
         RedisDirective("active-defrag-cycle-min", .number(1, 99)),
@@ -55,9 +58,9 @@ extension RedisDirective {
         RedisDirective("maxmemory-clients", .bytesOrPercent, .since70),
         RedisDirective("maxmemory-eviction-tenacity", .number(0, 100), .since62),
         RedisDirective(
-            "maxmemory-policy", .word(policies), others: (.redis86, .word(policies + " volatile-lrm allkeys-lrm")),
+            "maxmemory-policy", .word(policies), overrides: (.redis86, .word(policies + " volatile-lrm allkeys-lrm")),
             use: .sizing),
-        RedisDirective("maxmemory-samples", .number(1, int32), others: (.since74, .number(1, 64))),
+        RedisDirective("maxmemory-samples", .number(1, int32), overrides: (.since74, .number(1, 64))),
         RedisDirective("no-appendfsync-on-rewrite", .flag),
         RedisDirective("rdb-key-save-delay", .number(-int32, int32)),
         RedisDirective("rdb-save-incremental-fsync", .flag),

@@ -1,11 +1,11 @@
-/// Where the model keeps a directive's value.
+/// Connects a directive of redis.conf to its property of `RedisConf`, and converts the value from and to text.
 struct DirectiveSetting: Sendable {
     /// The directive only sets a server's paths or port and does not affect cluster behaviour.
     let isHostSpecific: Bool
     /// The value, as redis.conf has it.
     let text: @Sendable (RedisConf) -> String
     /// Sets a value in CONFIG GET format. Returns false, and changes nothing, if the model does not support it.
-    let take: @Sendable (inout RedisConf, String) -> Bool
+    let set: @Sendable (inout RedisConf, String) -> Bool
     /// The range that the model supports, if servers accept more.
     private(set) var supportedRange: String?
 
@@ -15,7 +15,7 @@ struct DirectiveSetting: Sendable {
     ) {
         self.isHostSpecific = isHostSpecific
         self.text = { text($0[keyPath: setting]) }
-        take = { conf, text in
+        set = { conf, text in
             guard let new = value(text) else { return false }
             conf[keyPath: setting] = new
             return true
@@ -49,7 +49,7 @@ struct DirectiveSetting: Sendable {
 
     /// Numbers outside the range are clamped to it.
     static func number<Value: FixedWidthInteger & Sendable>(
-        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, cutTo range: ClosedRange<Value>
+        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, clampedTo range: ClosedRange<Value>
     ) -> DirectiveSetting {
         DirectiveSetting(setting, text: { "\($0)" }) { text in
             Value(text).map { min(max($0, range.lowerBound), range.upperBound) }
@@ -74,7 +74,7 @@ struct DirectiveSetting: Sendable {
         }, value: { SavePoint.list($0.split(separator: " ")) })
 
     /// Of the SIGTERM options, only `failover` affects the simulation.
-    static let handsOver = DirectiveSetting(
+    static let shutdownFailover = DirectiveSetting(
         \.failoverAtShutdown, text: { $0 ? "failover" : "default" },
         value: { $0.split(separator: " ").contains("failover") })
 }

@@ -1,6 +1,7 @@
 /// Why a server rejects the value of a directive, and which values it accepts.
 package struct InvalidValue: Error, Sendable, Equatable {
     package var why: String
+    /// Advice on what to write instead.
     package var instead: String
 }
 
@@ -15,9 +16,9 @@ enum DirectiveValues: Sendable {
     case bytes(Int64, Int64)
     /// Bytes, or a percentage of maxmemory: `5%`.
     case bytesOrPercent
-    /// One of these.
+    /// One of these space-separated words.
     case word(String)
-    /// Some of these.
+    /// One or more of these space-separated words.
     case words(String)
     /// Any single string.
     case text
@@ -31,15 +32,15 @@ enum DirectiveValues: Sendable {
     /// The value as CONFIG GET prints it, given the arguments that follow the directive's name.
     func text(of arguments: [String]) throws(InvalidValue) -> String {
         switch self {
-        case .arguments(let least, let most):
-            guard (least...most).contains(arguments.count) else {
-                let wanted = least == most ? "\(least)" : "\(least) or more"
+        case .arguments(let minimum, let maximum):
+            guard (minimum...maximum).contains(arguments.count) else {
+                let wanted = minimum == maximum ? "\(minimum)" : "\(minimum) or more"
                 throw InvalidValue(
                     why: "redis-server takes \(wanted) arguments here, but got \(arguments.count)",
                     instead: "write \(wanted)")
             }
             return arguments.joined(separator: " ")
-        case .words(let known): return try phrase(Self.split(arguments), of: known)
+        case .words(let known): return try wordList(Self.split(arguments), of: known)
         case .savePoints: return try savePoints(arguments)
         case .bufferLimits: return try bufferLimits(Self.split(arguments))
         default: return try text(of: Self.single(arguments))
@@ -54,23 +55,24 @@ enum DirectiveValues: Sendable {
                 throw InvalidValue(why: "redis-server takes yes or no", instead: "write yes or no")
             }
             return choice
-        case .number(let least, let most):
+        case .number(let minimum, let maximum):
             // Forms such as +5 and 05 are rejected (util.c, string2ll).
             guard let number = Int64(word), word == "\(number)" else {
                 throw InvalidValue(
                     why: "redis-server takes a whole number without a unit", instead: "write a number")
             }
-            return try Self.text(number, within: least, most, "")
+            return try Self.text(number, within: minimum, maximum, "")
         case .octal:
             guard let mode = Int64(word, radix: 8), (0...0o777).contains(mode) else {
                 throw InvalidValue(
                     why: "redis-server takes file permissions in octal", instead: "write 700 or 755")
             }
             return word
-        case .bytes(let least, let most): return try Self.text(Self.bytes(word), within: least, most, " bytes")
+        case .bytes(let minimum, let maximum):
+            return try Self.text(Self.bytes(word), within: minimum, maximum, " bytes")
         case .bytesOrPercent:
             guard word.hasSuffix("%") else { return try Self.text(Self.bytes(word), within: 0, .max, " bytes") }
-            guard let share = Int64(word.dropLast()), (0...100).contains(share) else {
+            guard let percent = Int64(word.dropLast()), (0...100).contains(percent) else {
                 throw InvalidValue(why: "redis-server takes 0% to 100%", instead: "write 5%, or a number of bytes")
             }
             return word
@@ -86,11 +88,11 @@ enum DirectiveValues: Sendable {
     }
 
     private static func text(
-        _ number: Int64, within least: Int64, _ most: Int64, _ unit: String
+        _ number: Int64, within minimum: Int64, _ maximum: Int64, _ unit: String
     ) throws(InvalidValue) -> String {
-        guard number >= least, number <= most else {
+        guard number >= minimum, number <= maximum else {
             throw InvalidValue(
-                why: "it must be from \(least) to \(most)\(unit)", instead: "write a number in that range")
+                why: "it must be from \(minimum) to \(maximum)\(unit)", instead: "write a number in that range")
         }
         return "\(number)"
     }
@@ -115,7 +117,7 @@ enum DirectiveValues: Sendable {
         return product.partialValue
     }
 
-    private func phrase(_ words: [String], of known: String) throws(InvalidValue) -> String {
+    private func wordList(_ words: [String], of known: String) throws(InvalidValue) -> String {
         let choices = known.split(separator: " ").map(String.init)
         let written = words.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {

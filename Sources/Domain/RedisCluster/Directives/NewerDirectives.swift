@@ -1,6 +1,8 @@
 extension RedisDirective {
     /// Directives added in Redis 8 and Valkey 9, or with the last releases of older versions. None changes what is
     /// simulated.
+    ///
+    /// Each entry has the name, the accepted values and the first version: `.redis810` is Redis 8.10.
     static let newerDirectives: [RedisDirective] = [
         RedisDirective("aof-load-corrupt-tail-max-size", .number(0, .max), .redis84),
         RedisDirective("array-slice-size", .number(256, 65_536), .redis88),
@@ -20,7 +22,7 @@ extension RedisDirective {
         RedisDirective("cluster-slot-migration-write-pause-timeout", .number(0, .max), .redis84),
         RedisDirective(
             "cluster-slot-stats-enabled", .flag, .redis82AndValkey80,
-            others: (.redis86, .words("no yes cpu net mem"))),
+            overrides: (.redis86, .words("no yes cpu net mem"))),
         RedisDirective("hash-rdb-load-max-template-entries", .number(0, .max), .redis810),
         RedisDirective("hash-rdb-load-min-template-entries", .number(0, .max), .redis810),
         RedisDirective("hash-rdb-load-template-disassembly-threshold", .number(0, .max), .redis810),
@@ -43,7 +45,7 @@ extension RedisDirective {
         RedisDirective("stream-idmp-maxsize", .number(1, 10_000), .redis86),
         RedisDirective("stream-stats", .text, .redis812),
         RedisDirective(
-            "tls-auth-clients-user", .word("cn off"), .redis86AndValkey90, others: (.valkey91, .word("cn uri off"))),
+            "tls-auth-clients-user", .word("cn off"), .redis86AndValkey90, overrides: (.valkey91, .word("cn uri off"))),
         RedisDirective("tls-auto-reload-interval", .number(0, int32), .valkey91),
         RedisDirective("tls-groups", .text, .redis812),
         RedisDirective("vset-force-single-threaded-execution", .flag, .redis82),

@@ -12,7 +12,7 @@ package struct RedisDirective: Sendable {
     }
 
     /// Values that only some versions accept.
-    typealias Others = (versions: DirectiveLifetime, values: DirectiveValues)
+    typealias Override = (versions: DirectiveLifetime, values: DirectiveValues)
 
     package let name: String
     /// The older name of the setting, accepted by every version that has the setting.
@@ -25,14 +25,14 @@ package struct RedisDirective: Sendable {
     /// The versions that accept the newer name.
     private let renamed: DirectiveLifetime
     private let values: DirectiveValues
-    private let others: [Others]
+    private let overrides: [Override]
     private let setting: DirectiveSetting?
 
     /// - Parameter setting: where the model keeps the value; nil if nothing that is simulated depends on it.
     init(
         _ name: String, formerly alias: String? = nil, _ values: DirectiveValues,
-        follows setting: DirectiveSetting? = nil, _ lifetime: DirectiveLifetime = .always,
-        renamed: DirectiveLifetime = .always, others: Others..., use: Use? = nil, isSecret: Bool = false
+        storedIn setting: DirectiveSetting? = nil, _ lifetime: DirectiveLifetime = .always,
+        renamed: DirectiveLifetime = .always, overrides: Override..., use: Use? = nil, isSecret: Bool = false
     ) {
         self.name = name
         self.alias = alias
@@ -40,7 +40,7 @@ package struct RedisDirective: Sendable {
         self.setting = setting
         self.lifetime = lifetime
         self.renamed = renamed
-        self.others = others
+        self.overrides = overrides
         self.isSecret = isSecret
         self.use = use ?? (setting == nil ? .nothing : .simulation)
     }
@@ -48,13 +48,16 @@ package struct RedisDirective: Sendable {
     /// The names that a version accepts for the directive.
     package func names(knownTo version: ServerVersion) -> [String] {
         guard lifetime.includes(version) else { return [] }
-        return (renamed.includes(version) ? [name] : []) + (alias.map { [$0] } ?? [])
+        var names: [String] = []
+        if renamed.includes(version) { names.append(name) }
+        if let alias { names.append(alias) }
+        return names
     }
 
     /// The value as CONFIG GET prints it, given the arguments that follow the name in redis.conf.
     package func value(of arguments: [String], for version: ServerVersion) throws(InvalidValue) -> String {
-        let own = others.first { $0.versions.includes(version) }?.values ?? values
-        return try own.text(of: arguments)
+        let accepted = overrides.first { $0.versions.includes(version) }?.values ?? values
+        return try accepted.text(of: arguments)
     }
 
     // MARK: Simulated directives
@@ -69,7 +72,7 @@ package struct RedisDirective: Sendable {
 
     /// Sets a value in CONFIG GET format: numbers without units, `yes` and `no`. Returns false, and changes nothing, if
     /// the model does not support it.
-    package func take(_ conf: inout RedisConf, _ value: String) -> Bool { setting?.take(&conf, value) ?? false }
+    package func take(_ conf: inout RedisConf, _ value: String) -> Bool { setting?.set(&conf, value) ?? false }
 
     /// Why `take` rejects a value that real servers accept.
     package var bound: InvalidValue {
@@ -85,7 +88,7 @@ package struct RedisDirective: Sendable {
         simulatedDirectives, clusterDirectives, dataDirectives, serverDirectives, connectionDirectives, newerDirectives,
     ].flatMap { $0 }
 
-    private static let numbers: [String: Int] = {
+    private static let indexByName: [String: Int] = {
         let names = all.enumerated().flatMap { index, directive in
             [directive.name, directive.alias].compactMap { $0 }.map { ($0, index) }
         }
@@ -93,7 +96,7 @@ package struct RedisDirective: Sendable {
     }()
 
     /// Looks up a directive by any of its lower-case names.
-    package static func named(_ name: String) -> RedisDirective? { numbers[name].map { all[$0] } }
+    package static func named(_ name: String) -> RedisDirective? { indexByName[name].map { all[$0] } }
 
     /// The versions whose config.c was read for the table: they refuse any directive not in it. Other versions may
     /// support more.

@@ -35,7 +35,7 @@ extension RedisDirective {
         RedisDirective("logfile", .text),
         RedisDirective(
             "loglevel", .word("debug verbose notice warning"),
-            others: (.since72, .word("debug verbose notice warning nothing"))),
+            overrides: (.since72, .word("debug verbose notice warning nothing"))),
         RedisDirective("lua-replicate-commands", .flag),
         RedisDirective("notify-keyspace-events", .text),
         RedisDirective("oom-score-adj", .word("no yes relative absolute")),
@@ -47,7 +47,7 @@ extension RedisDirective {
         RedisDirective("set-proc-title", .flag, .since62),
         RedisDirective(
             "shutdown-on-sigint", .words("default save nosave now force"), .since70,
-            others: (.valkey90, .words("default save nosave now force safe failover"))),
+            overrides: (.valkey90, .words("default save nosave now force safe failover"))),
         RedisDirective("supervised", .word("upstart systemd auto no")),
         RedisDirective("syslog-enabled", .flag),
         RedisDirective("syslog-facility", .word("user local0 local1 local2 local3 local4 local5 local6 local7")),

@@ -10,7 +10,7 @@ package struct ServerVersion: Sendable, Hashable {
     package let product: Product
     package let major: Int
     package let minor: Int
-    /// The last release with these rules, if later releases of the same minor version differ.
+    /// The last patch number with these rules, if later patches of the same minor version behave differently.
     package let lastRelease: Int?
 
     package init(_ product: Product, _ major: Int, _ minor: Int, upTo lastRelease: Int? = nil) {
@@ -29,13 +29,13 @@ package struct ServerVersion: Sendable, Hashable {
         guard let product = Product(rawValue: product.lowercased()), numbers.count >= 2, let major = numbers[0],
             let minor = numbers[1], major >= 0, minor >= 0
         else { return nil }
-        let whole = ServerVersion(product, major, minor)
-        let release = numbers.count == 3 ? numbers[2] : nil
-        self =
-            Self.earlyReleases.first { early in
-                early.isOlder(than: whole) && (early.product, early.major, early.minor) == (product, major, minor)
-                    && release.map { $0 <= early.lastRelease ?? 0 } ?? false
-            } ?? whole
+        self.init(product, major, minor)
+        guard numbers.count == 3, let patch = numbers[2] else { return }
+        let early = Self.earlyReleases.first { early in
+            guard let lastRelease = early.lastRelease else { return false }
+            return (early.product, early.major, early.minor) == (product, major, minor) && patch <= lastRelease
+        }
+        if let early { self = early }
     }
 
     /// The form used by images and `engine`: `redis:7.2`.
