@@ -75,18 +75,18 @@ struct ResourceRequestTests {
         var spec = PodSpec(containers: [asking, Container()], podLevel: whole)
         #expect(spec.requests(.current).cpuMilli == cpuMilli)
         #expect(PodRequests.nonZero(spec, .everything).cpuMilli == incoming)
-        #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == cpuMilli)
+        #expect(PodRequests.nonZeroOfPlaced(spec, .current).cpuMilli == cpuMilli)
         #expect(spec.requests(.v117).cpuMilli == 300)
-        #expect(PodRequests.nonZeroInPlace(spec, .v117).cpuMilli == 400)
+        #expect(PodRequests.nonZeroOfPlaced(spec, .v117).cpuMilli == 400)
         // If no container has a request, the pod-level limit is the request.
         spec.containers = [Container(), Container()]
         let asked = whole.requests.cpuMilli ?? whole.limits.cpuMilli
         #expect(spec.requests(.current).cpuMilli == asked ?? 0)
         #expect(PodRequests.nonZero(spec, .everything).cpuMilli == asked ?? 200)
-        #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == asked ?? 200)
+        #expect(PodRequests.nonZeroOfPlaced(spec, .current).cpuMilli == asked ?? 200)
         // For a bound pod, the runtime's overhead counts as requested.
         spec.overhead.cpuMilli = 50
-        #expect(PodRequests.nonZeroInPlace(spec, .current).cpuMilli == (asked ?? 0) + 50)
+        #expect(PodRequests.nonZeroOfPlaced(spec, .current).cpuMilli == (asked ?? 0) + 50)
     }
 
     @Test("a sidecar's host port is taken in the current release", arguments: KubernetesVersion.allCases)

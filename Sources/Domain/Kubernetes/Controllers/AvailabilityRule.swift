@@ -8,6 +8,7 @@ package struct AvailabilityRule: Sendable, Equatable {
 
     /// How long a pod must be Ready before the controller goes on; 0 if the release ignores the field for this set.
     package let minimum: Int64
+    /// The controller only checks periodically, as described above.
     private let polls: Bool
 
     package init(_ set: StatefulSet, release: KubernetesRelease) {
@@ -32,6 +33,8 @@ package struct AvailabilityRule: Sendable, Equatable {
     /// - Parameter readySince: for each pod that is not available, when it became Ready; nil if it is not Ready.
     package func check(afterPassAt time: Int64, readySince: [Int64?]) -> Int64? {
         guard minimum > 0, !readySince.isEmpty else { return nil }
-        return polls ? time + minimum : readySince.compactMap(\.self).min().map { $0 + minimum }
+        if polls { return time + minimum }
+        let earliestReady = readySince.compactMap(\.self).min()
+        return earliestReady.map { $0 + minimum }
     }
 }

@@ -33,7 +33,8 @@ extension PodDisruptionBudget.Amount {
         case .count(let count): return count
         case .percent(let percent):
             let (product, overflow) = total.multipliedReportingOverflow(by: percent)
-            return overflow ? .max : product / 100 + (product % 100 > 0 ? 1 : 0)
+            if overflow { return .max }
+            return product / 100 + (product % 100 > 0 ? 1 : 0)
         }
     }
 }
@@ -47,8 +48,8 @@ package enum EvictionVerdict: Sendable, Equatable {
     /// HTTP 500: more than one PDB covers the pod.
     case ambiguous
 
-    /// - Parameters:
-    ///   - healthy: how many of the pods that a PDB covers are Ready and not terminating, and how many are expected.
+    /// - Parameter count: how many of the pods that a PDB covers are Ready and not terminating, and how many are
+    ///   expected.
     package init(
         evicting pod: Pod, budgets: [PodDisruptionBudget], version: KubernetesVersion,
         count: (PodDisruptionBudget) -> (healthy: Int, expected: Int)
@@ -56,7 +57,7 @@ package enum EvictionVerdict: Sendable, Equatable {
         // A finished pod causes no disruption; in current releases neither does one that is pending or already
         // terminating (eviction.go, canIgnorePDB).
         let isCurrent = version == .current
-        if pod.isFinished || isCurrent && (pod.phase == .pending || pod.isTerminating) {
+        if pod.isFinished || (isCurrent && (pod.phase == .pending || pod.isTerminating)) {
             self = .granted
             return
         }
@@ -72,9 +73,9 @@ package enum EvictionVerdict: Sendable, Equatable {
         let (healthy, expected) = count(budget)
         let desired = budget.desired(expected: expected)
         // A pod that is not Ready may be evicted if enough others are healthy, or if the PDB allows it.
-        let isFree =
-            isCurrent && !pod.ready && (budget.alwaysAllowsUnhealthyEviction || healthy >= desired && desired > 0)
-        let isGranted = isFree || budget.allowedDisruptions(healthy: healthy, expected: expected) > 0
+        let hasEnoughHealthy = healthy >= desired && desired > 0
+        let isExempt = isCurrent && !pod.ready && (budget.alwaysAllowsUnhealthyEviction || hasEnoughHealthy)
+        let isGranted = isExempt || budget.allowedDisruptions(healthy: healthy, expected: expected) > 0
         self = isGranted ? .granted : .tooManyRequests(budget: budget.name)
     }
 }

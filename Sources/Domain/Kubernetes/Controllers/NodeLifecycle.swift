@@ -24,6 +24,7 @@ package struct NodeLifecycle: Sendable, Equatable {
         let due = lastRenewal &+ monitorGrace &+ 1
         guard monitorPeriod > 0 else { return due }
         let since = due &- monitorPhase
+        // Rounds up to a whole number of periods.
         let passes = since <= 0 ? 0 : (since &- 1) / monitorPeriod &+ 1
         return monitorPhase &+ passes &* monitorPeriod
     }
@@ -65,6 +66,7 @@ package struct EvictionLimiter: Sendable, Equatable {
     package mutating func admit(at time: Int64, perSecond rate: Double) -> Int64? {
         guard rate > 0 else { return nil }
         let admitted = max(time, freeAt)
+        // The cap keeps the interval within Int64.
         freeAt = admitted &+ Int64(min(1e9 / rate, 9e18))
         return admitted
     }

@@ -82,7 +82,7 @@ package struct StatefulSetController: Sendable {
     /// that it cannot parse; of two with one ordinal the first counts.
     package func next(_ pods: [Replica]) -> Pass {
         var pass = Pass()
-        if strategy == .recreate, clear(pods, &pass) { return pass }
+        if strategy == .recreate, deleteOldPods(pods, &pass) { return pass }
         repair(pods, &pass)
         if isBlocked(pass) { return pass }
         scaleDown(pods, &pass)
@@ -92,7 +92,7 @@ package struct StatefulSetController: Sendable {
     }
 
     /// Removes all old pods before any new one is created. Returns false if there are no old pods.
-    private func clear(_ pods: [Replica], _ pass: inout Pass) -> Bool {
+    private func deleteOldPods(_ pods: [Replica], _ pass: inout Pass) -> Bool {
         let old = pods.filter { $0.revision != .update }
         pass.actions = old.filter { !$0.isTerminating }.map { .delete(ordinal: $0.ordinal, because: .update) }
         pass.waiting = old.first.map { .forTermination(ordinal: $0.ordinal) }
@@ -103,6 +103,7 @@ package struct StatefulSetController: Sendable {
 
     private func isBlocked(_ pass: Pass) -> Bool { isOrdered && (pass.waiting != nil || !pass.actions.isEmpty) }
 
+    /// Creates missing pods and deletes finished ones, from the lowest ordinal up.
     private func repair(_ pods: [Replica], _ pass: inout Pass) {
         for ordinal in 0..<max(replicas, 0) {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }) else {
@@ -173,21 +174,24 @@ package struct StatefulSetController: Sendable {
     /// Replaces as many pods as may be unavailable at once, from the highest ordinal down, regardless of the others'
     /// templates (v1.35, updateStatefulSetAfterInvariantEstablished with the gate MaxUnavailableStatefulSet).
     private func updateSeveral(_ pods: [Replica], from partition: Int, _ pass: inout Pass) {
-        let away = (0..<replicas).filter { ordinal in !(pods.first { $0.ordinal == ordinal }?.isHealthy ?? false) }
-        var budget = maxUnavailable - away.count
+        let unavailable = (0..<replicas).filter { ordinal in
+            let pod = pods.first { $0.ordinal == ordinal }
+            return pod?.isHealthy != true
+        }
+        var budget = maxUnavailable - unavailable.count
         for ordinal in stride(from: replicas - 1, through: partition, by: -1) {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }), pod.revision != .update, !pod.isTerminating,
                 !pass.actions.contains(.delete(ordinal: ordinal, because: .finished))
             else { continue }
             // Under Parallel, a pod that is already unavailable is replaced regardless of `maxUnavailable`.
-            if policy == .parallel, away.contains(ordinal) {
+            if policy == .parallel, unavailable.contains(ordinal) {
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
             } else if budget > 0 {
                 budget -= 1
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
             }
         }
-        if pass.waiting == nil, let last = away.last { pass.waiting = .forReadiness(ordinal: last) }
+        if pass.waiting == nil, let last = unavailable.last { pass.waiting = .forReadiness(ordinal: last) }
     }
 
     private func isFinished(_ pod: Replica) -> Bool {

@@ -9,7 +9,7 @@ extension StatefulSet {
 
     /// The ordinal of a pod of this set; nil if the name does not belong to it.
     package func ordinal(ofPod podName: String) -> Int? {
-        if controller == .deployment, replicas <= 1 { return isOwn(podName) ? 0 : nil }
+        if controller == .deployment, replicas <= 1 { return isPodOfDeployment(podName) ? 0 : nil }
         guard podName.hasPrefix(name + "-"), let number = Int(podName.dropFirst(name.count + 1)),
             number >= firstNumber, podName == self.podName(ordinal: number - firstNumber)
         else { return nil }
@@ -17,13 +17,14 @@ extension StatefulSet {
     }
 
     /// Matches `NAME-HASH-RANDOM`. Both suffixes use the vowel-free alphabet of apimachinery/pkg/util/rand.
-    private func isOwn(_ podName: String) -> Bool {
+    private func isPodOfDeployment(_ podName: String) -> Bool {
         if podName == name { return true }
         let parts = podName.dropFirst(name.count).split(separator: "-", omittingEmptySubsequences: false)
-        guard podName.hasPrefix(name), parts.count == 3, parts[0].isEmpty, parts[2].count == 5,
-            (6...10).contains(parts[1].count)
-        else { return false }
-        return parts[1...].joined().allSatisfy { "bcdfghjklmnpqrstvwxz2456789".contains($0) }
+        guard podName.hasPrefix(name), parts.count == 3, parts[0].isEmpty else { return false }
+        let hash = parts[1]
+        let random = parts[2]
+        guard (6...10).contains(hash.count), random.count == 5 else { return false }
+        return [hash, random].joined().allSatisfy { "bcdfghjklmnpqrstvwxz2456789".contains($0) }
     }
 
     package func claimName(template: PersistentVolumeClaim, ordinal: Int) -> String {

@@ -13,10 +13,10 @@ package struct KubeletTiming: Sendable, Equatable {
     package static let round: Int64 = 10_000_000_000
 
     private static let second = 1_000_000_000.0
-    /// `backOffPeriod`.
-    private static let retry = 10 * second
-    /// `syncFrequency`, the upper bound on any wait.
-    private static let longest = 60 * second
+    /// The wait before a pod whose sync failed is synced again.
+    private static let backOffPeriod = 10 * second
+    /// The upper bound on any wait.
+    private static let syncFrequency = 60 * second
 
     package init(of release: KubernetesRelease) {
         removesAtStatusSync = !release.removesPodsPromptly
@@ -33,23 +33,24 @@ package struct KubeletTiming: Sendable, Equatable {
     package func noticeTime(from time: Int64, until end: Int64, _ rng: inout RandomStream) -> Int64 {
         var now = time
         while now < end {
-            let wait = syncsAtBackOffEnd ? min(Double(end - now), Self.longest) : Self.retry
+            let wait = syncsAtBackOffEnd ? min(Double(end - now), Self.syncFrequency) : Self.backOffPeriod
             now += Int64(wait * (1 + rng.uniform() / 2) + rng.uniform() * Self.second)
         }
         return now
     }
 
-    /// How long after a network partition of `length` the kubelet receives pod updates again. Its watch is retried
+    /// How long after a network partition of `partitionDuration` the kubelet receives pod updates again. Its watch is
+    /// retried
     /// after 0.8 s, doubling up to 30 s, with up to 100 % jitter (client-go, reflector.go). A partitioned kubelet's
     /// connection breaks when its health checks fail.
-    package static func watchReconnectDelay(after length: Int64, _ rng: inout RandomStream) -> Int64 {
-        var tried = connectionTimeout
+    package static func watchReconnectDelay(after partitionDuration: Int64, _ rng: inout RandomStream) -> Int64 {
+        var nextAttempt = connectionTimeout
         var wait = 0.8 * second
-        while tried < length {
-            tried += Int64(wait * (1 + rng.uniform()))
+        while nextAttempt < partitionDuration {
+            nextAttempt += Int64(wait * (1 + rng.uniform()))
             wait = min(2 * wait, 30 * second)
         }
-        return length > connectionTimeout ? tried - length : 0
+        return partitionDuration > connectionTimeout ? nextAttempt - partitionDuration : 0
     }
 
     /// 30 s without traffic, and 15 s without an answer to a ping (apimachinery, net/http.go).

@@ -1,5 +1,5 @@
-/// A container's `livenessProbe` or `startupProbe`: whether the kubelet keeps the container running. The server model
-/// decides the result.
+/// A container's `livenessProbe` or `startupProbe`: whether the kubelet keeps the container running. The simulated
+/// Redis server decides the result of each attempt.
 package struct LivenessProbe: Sendable, Equatable {
     /// The condition under which an attempt succeeds.
     package enum Requirement: String, Sendable {
@@ -52,6 +52,7 @@ package struct LivenessProbe: Sendable, Equatable {
     ///
     /// - Parameter phase: the offset of the tick within each period.
     package func tick(from time: Int64, phase: Int64) -> Int64 {
+        // The remainder is negative before the first tick, and 0 exactly at a tick.
         let passed = (time - phase) % period
         return passed > 0 ? time + period - passed : time - passed
     }

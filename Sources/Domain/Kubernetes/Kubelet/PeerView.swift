@@ -53,6 +53,7 @@ package struct PodAddressPool: Sendable, Equatable {
 
     /// The next free address; nil if all 253 are taken.
     package mutating func take() -> String? {
+        // Tries the host numbers 2 to 254, starting after `last` and wrapping around.
         for step in 1...253 {
             let host = (last - 2 + step + 253) % 253 + 2
             if used.contains(host) { continue }

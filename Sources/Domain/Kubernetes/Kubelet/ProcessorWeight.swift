@@ -16,22 +16,23 @@ extension KubernetesVersion {
     /// Newer runtimes (runc 1.3.2, crun 1.23) use a different formula, but only for the containers inside a pod.
     package func cpuShares(ofRequest milli: Int) -> Int {
         let shares = max(2, min(max(milli, 0), 256_000) * 1024 / 1000)
-        return self == .v117 ? shares : 1 + (shares - 2) * 9999 / 262_142
+        if self == .v117 { return shares }
+        // Maps the shares, 2 to 262,144, linearly to the weights of cgroup v2, 1 to 10,000.
+        return 1 + (shares - 2) * 9999 / 262_142
     }
 }
 
 extension PodSpec {
     /// ComputePodQOS: uses the pod-level resources if there are any, else those of the containers.
     package var qualityOfService: QualityOfService {
-        let whole = podLevel.flatMap { $0 == PodLevelResources() ? nil : $0 }
-        let parts = whole.map { [(requests: $0.requests, limits: $0.limits)] }
-        let asked = parts ?? (initContainers + containers).map { (requests: $0.requests, limits: $0.limits) }
-        let measures = [\ContainerResources.cpuMilli, \.memoryBytes]
-        let amounts = asked.flatMap { part in
+        var parts = (initContainers + containers).map { (requests: $0.requests, limits: $0.limits) }
+        if let podLevel, podLevel != PodLevelResources() { parts = [(podLevel.requests, podLevel.limits)] }
+        let resources = [\ContainerResources.cpuMilli, \.memoryBytes]
+        let amounts = parts.flatMap { part in
             // An omitted request defaults to the limit (API defaulting).
-            measures.map { measure in
-                let limit = part.limits[keyPath: measure]
-                return (request: part.requests[keyPath: measure] ?? limit ?? 0, limit: limit ?? 0)
+            resources.map { resource in
+                let limit = part.limits[keyPath: resource]
+                return (request: part.requests[keyPath: resource] ?? limit ?? 0, limit: limit ?? 0)
             }
         }
         if amounts.allSatisfy({ $0.request == 0 && $0.limit == 0 }) { return .bestEffort }

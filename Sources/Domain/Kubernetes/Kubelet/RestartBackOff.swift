@@ -9,6 +9,7 @@ package struct RestartBackOff: Sendable, Equatable {
     /// The back-off resets after twice the maximum without a restart.
     package static let expiry = 2 * maximum
 
+    /// The wait before the next restart, ns; nil before the first restart.
     private var backOff: Int64?
     private var lastStart: Int64 = 0
     /// When the last container ended; nil if this is the first.
@@ -19,13 +20,9 @@ package struct RestartBackOff: Sendable, Equatable {
     /// The instant (ns) at which a container that ended at `end` starts again. Records that start.
     package mutating func restart(endedAt end: Int64) -> Int64 {
         lastEnd = end
-        guard let current = backOff else {
-            record(Self.initial, end)
-            return end
-        }
-        let start = end &- lastStart > Self.expiry ? end : end &+ current
-        let isForgotten = start &- lastStart > Self.expiry
-        record(isForgotten ? Self.initial : min(current * 2, Self.maximum), start)
+        var start = end
+        if let backOff, !hasExpired(at: end) { start = end &+ backOff }
+        recordRestart(at: start)
         return start
     }
 
@@ -33,23 +30,27 @@ package struct RestartBackOff: Sendable, Equatable {
     /// the same sync, which sees only the previous container. So there is a wait only if that container exited too
     /// recently, and never after the first container (kuberuntime_manager.go: SyncPod, doBackOff).
     package mutating func restart(stoppedAt end: Int64) -> Int64 {
-        guard let before = lastEnd else {
+        guard let previousEnd = lastEnd else {
             lastEnd = end
             return end
         }
-        let isForgotten = before &- lastStart > Self.expiry
-        if let current = backOff, !isForgotten, end &- before < current { return restart(endedAt: end) }
+        if let backOff, !hasExpired(at: previousEnd), end &- previousEnd < backOff { return restart(endedAt: end) }
         lastEnd = end
-        let next = backOff.map { end &- lastStart > Self.expiry ? Self.initial : min($0 * 2, Self.maximum) }
-        record(next ?? Self.initial, end)
+        recordRestart(at: end)
         return end
     }
 
     /// Records the actual start, which may be later than the end of the back-off; the kubelet counts from it.
     package mutating func started(at time: Int64) { lastStart = time }
 
-    private mutating func record(_ next: Int64, _ start: Int64) {
-        backOff = next
+    private func hasExpired(at time: Int64) -> Bool { time &- lastStart > Self.expiry }
+
+    private mutating func recordRestart(at start: Int64) {
+        if let current = backOff, !hasExpired(at: start) {
+            backOff = min(current * 2, Self.maximum)
+        } else {
+            backOff = Self.initial
+        }
         lastStart = start
     }
 }

@@ -1,6 +1,5 @@
-/// The Kubernetes version whose rules the control plane follows.
-///
-/// `v117` is the release line of the reference deployment (v1.17); `current` was read from v1.34.1.
+/// One of the two rule sets that are simulated: `v117` follows the source of v1.17, and `current` that of v1.34.1.
+/// Smaller differences between releases are properties of `KubernetesRelease`.
 package enum KubernetesVersion: String, Sendable, CaseIterable {
     case v117 = "1.17"
     case current

@@ -56,19 +56,19 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
     /// digits × 2^binary × 10^(decimal − fraction digits) × 1000, rounded up.
     private static func value(whole: Substring, fraction: Substring, scale: Scale) throws(ParseError) -> Int {
         var digits: [UInt8] = []
-        for character in whole + fraction { digits.append(character.asciiValue.map { $0 &- 48 } ?? 0) }
+        for character in whole + fraction { digits.append(character.asciiValue.map { $0 &- UInt8(ascii: "0") } ?? 0) }
         // Leading zeros are insignificant, and 19 digits can overflow Int64.
         let significant = Array(digits.drop { $0 == 0 })
         var decimal = scale.decimal + 3 - fraction.count
         // Kept wide: 19 digits times 2^60 fits 128 bits.
         var number: UInt128 = 0
-        var lost = false
+        var hasRemainder = false
         for (index, digit) in significant.enumerated() {
             if index < 19 {
                 number = number * 10 + UInt128(digit)
             } else {
                 decimal += 1
-                lost = lost || digit != 0
+                hasRemainder = hasRemainder || digit != 0
             }
         }
         if number == 0 { return 0 }
@@ -79,11 +79,11 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
             decimal -= 1
         }
         while decimal < 0 && number > 0 {
-            lost = lost || number % 10 != 0
+            hasRemainder = hasRemainder || number % 10 != 0
             number /= 10
             decimal += 1
         }
-        if lost { number += 1 }
+        if hasRemainder { number += 1 }
         guard let result = Int(exactly: number) else { throw .tooLarge }
         return result
     }

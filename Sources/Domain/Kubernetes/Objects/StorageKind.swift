@@ -7,8 +7,8 @@ package enum StorageKind: Sendable, Equatable {
     /// Another kind of network storage, by name, whose delays and locks have not been measured.
     case unknown(String)
 
-    /// Drivers and provisioners whose names don't reveal the kind of storage that they mount.
-    private static let overNFS = [
+    /// Drivers and provisioners that mount NFS.
+    private static let nfsDrivers = [
         "efs.csi.aws.com", "openebs.io/nfsrwx", "fuseim.pri/ifs", "filestore.csi.storage.gke.io",
         "com.google.csi.filestore", "nasplugin.csi.alibabacloud.com", "alicloud/nas", "sfsturbo.csi.everest.io",
         "nas.csi.everest.io", "com.tencent.cloud.csi.cfs", "fsx.openzfs.csi.aws.com", "fss.csi.oraclecloud.com",
@@ -16,7 +16,8 @@ package enum StorageKind: Sendable, Equatable {
         "aws-efs.csi.aws.com", "openebs.io/provisioner-nfs",
     ]
 
-    private static let others: [(part: String, name: String)] = [
+    /// A part of a driver's name, and the display name of its storage.
+    private static let otherNetworkStorage: [(part: String, name: String)] = [
         ("smb", "SMB"), ("cifs", "SMB"), ("azure-file", "SMB (Azure Files)"),
         ("file.csi.azure.com", "SMB (Azure Files)"),
         ("azureFile", "SMB (Azure Files)"), ("blob.csi.azure.com", "object storage (Azure Blob)"),
@@ -27,8 +28,8 @@ package enum StorageKind: Sendable, Equatable {
         ("sshfs", "SSHFS"), ("moosefs", "MooseFS"), ("rclone", "object storage (rclone)"),
     ]
 
-    /// Drivers that mount either disks or NFS, depending on the class or the volume's access modes.
-    private static let choices: [(driver: String, parameter: String, overNFS: [String])] = [
+    /// Drivers that mount NFS only if a parameter starts with one of these values.
+    private static let configurableDrivers: [(driver: String, parameter: String, nfsValues: [String])] = [
         ("file.csi.azure.com", "protocol", ["nfs"]), ("kubernetes.io/azure-file", "protocol", ["nfs"]),
         ("blob.csi.azure.com", "protocol", ["nfs"]), ("csi.trident.netapp.io", "backendType", ["ontap-nas"]),
         ("netapp.io/trident", "backendType", ["ontap-nas"]), ("csi.hpe.com", "nfsResources", ["true"]),
@@ -44,23 +45,25 @@ package enum StorageKind: Sendable, Equatable {
     ///   - parameters: the class's parameters, or the volume's attributes.
     ///   - isShared: several workers may write to it (ReadWriteMany).
     package init(driver: String, parameters: Labels = [:], isShared: Bool = false) {
-        func says(_ name: String, _ values: [String]) -> Bool {
+        func hasParameter(_ name: String, _ valuePrefixes: [String]) -> Bool {
             parameters.entries.contains { entry in
                 entry.key.lowercased() == name.lowercased()
-                    && values.contains { entry.value.lowercased().hasPrefix($0) }
+                    && valuePrefixes.contains { entry.value.lowercased().hasPrefix($0) }
             }
         }
         let name = driver.lowercased()
-        let isObjects = says("csi.storage.k8s.io/csi-driver-name", ["obs."])
-        let isSMB = says("protocol", ["smb", "cifs"])
-        let isChosen = StorageKind.choices.contains { $0.driver == name && says($0.parameter, $0.overNFS) }
+        let isObjectStorage = hasParameter("csi.storage.k8s.io/csi-driver-name", ["obs."])
+        let isSMB = hasParameter("protocol", ["smb", "cifs"])
+        let isConfiguredForNFS = StorageKind.configurableDrivers.contains {
+            $0.driver == name && hasParameter($0.parameter, $0.nfsValues)
+        }
         // Longhorn exports shared volumes over NFS (share-manager).
         let isExported = name == "driver.longhorn.io" && isShared
-        if isChosen || isExported || name.contains("nfs") || StorageKind.overNFS.contains(name) {
+        if isConfiguredForNFS || isExported || name.contains("nfs") || StorageKind.nfsDrivers.contains(name) {
             self = .nfs
-        } else if isObjects || isSMB {
+        } else if isObjectStorage || isSMB {
             self = .unknown(isSMB ? "SMB" : "object storage")
-        } else if let other = StorageKind.others.first(where: { name.contains($0.part.lowercased()) }) {
+        } else if let other = StorageKind.otherNetworkStorage.first(where: { name.contains($0.part.lowercased()) }) {
             self = .unknown(other.name)
         } else {
             self = .disk

@@ -67,7 +67,7 @@ extension VolumeTopology {
     /// A node in the zone chosen for a volume that is provisioned before its pod is scheduled. Zones are assigned round
     /// robin by claim ordinal, starting at a hash of the name (external-provisioner, topology.go,
     /// getPVCNameHashAndIndexOffset).
-    func turn(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
+    func provisioningNode(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
         guard self != .everywhere else { return nil }
         var domains: [(name: String, node: KubernetesNode)] = []
         for node in nodes {
@@ -77,11 +77,12 @@ extension VolumeTopology {
         }
         guard !domains.isEmpty else { return nil }
         domains.sort { $0.name < $1.name }
+        // For a StatefulSet's claim, such as `data-redis-2`, only `redis` is hashed, and 2 is the offset.
         let parts = claim.split(separator: "-", omittingEmptySubsequences: false)
         let ordinal = parts.count > 1 ? parts.last.flatMap { UInt32($0) } : nil
-        let base = ordinal == nil ? claim : String(parts[parts.count - 2])
+        let hashedName = ordinal == nil ? claim : String(parts[parts.count - 2])
         // FNV-1 of 32 bits.
-        let hash = base.utf8.reduce(2_166_136_261 as UInt32) { ($0 &* 16_777_619) ^ UInt32($1) }
+        let hash = hashedName.utf8.reduce(2_166_136_261 as UInt32) { ($0 &* 16_777_619) ^ UInt32($1) }
         return domains[Int((hash &+ (ordinal ?? 0)) % UInt32(domains.count))].node
     }
 }

@@ -52,9 +52,11 @@ package struct StatefulSet: Sendable, Equatable {
         }
     }
 
+    /// A change of the template replaces every pod.
     package var rollsOutByItself: Bool { replacedOrdinals.count == replicas }
 
-    /// `apply` can replace all its pods in an order of its own. A partition is the user's wish to keep some.
+    /// Whether `rehearse apply` can choose the order in which all its pods are replaced. It can't if the user has set a
+    /// partition, which is meant to keep some pods at the old revision.
     package var isSteerable: Bool { controller != .deployment && (rollsOutByItself || updateStrategy == .onDelete) }
 
     package init(

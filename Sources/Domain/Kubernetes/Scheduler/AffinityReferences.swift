@@ -4,16 +4,18 @@
 /// API server writes a pod's own labels into the selectors when it is created (registry/core/pod/strategy.go,
 /// applyMatchLabelKeysAndMismatchLabelKeys). A namespace without an object has only the standard name label.
 struct AffinityReferences {
-    private var known: [Namespace] = []
+    private var namespaces: [Namespace] = []
 
     init(objects: ClusterObjects, pod: Pod) {
-        let named = objects.namespaces.map(\.name)
+        let listedNames = objects.namespaces.map(\.name)
         for name in [pod.namespace] + objects.pods.map(\.namespace)
-        where !named.contains(name) && !known.contains(where: { $0.name == name }) {
-            known.append(Namespace(name: name))
+        where !listedNames.contains(name) && !namespaces.contains(where: { $0.name == name }) {
+            namespaces.append(Namespace(name: name))
         }
-        known += objects.namespaces
-        for index in known.indices { known[index].labels["kubernetes.io/metadata.name"] = known[index].name }
+        namespaces += objects.namespaces
+        for index in namespaces.indices {
+            namespaces[index].labels["kubernetes.io/metadata.name"] = namespaces[index].name
+        }
     }
 
     func resolved(_ pod: Pod) -> Pod {
@@ -30,15 +32,16 @@ struct AffinityReferences {
     }
 
     private func resolve(_ term: inout PodAffinityTerm, of labels: Labels) {
-        func own(_ keys: [String], _ operator: LabelRequirement.Operator) -> [LabelRequirement] {
+        func requirements(_ keys: [String], _ operator: LabelRequirement.Operator) -> [LabelRequirement] {
             keys.compactMap { key in
                 labels[key].map { LabelRequirement(key: key, operator: `operator`, values: [$0]) }
             }
         }
-        term.labelSelector?.matchExpressions += own(term.matchLabelKeys, .isIn) + own(term.mismatchLabelKeys, .notIn)
+        term.labelSelector?.matchExpressions +=
+            requirements(term.matchLabelKeys, .isIn) + requirements(term.mismatchLabelKeys, .notIn)
         guard let selector = term.namespaceSelector else { return }
         term.namespaceSelector = nil
-        term.namespaces += known.filter { selector.matches($0.labels) }.map(\.name)
+        term.namespaces += namespaces.filter { selector.matches($0.labels) }.map(\.name)
         // Without any name the term would mean its pod's own namespace.
         if term.namespaces.isEmpty { term.labelSelector = nil }
     }

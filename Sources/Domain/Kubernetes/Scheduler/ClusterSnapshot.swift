@@ -4,7 +4,7 @@ struct NodeSnapshot {
     let pods: [Pod]
     /// The sum of the requests as written; an omitted request counts as 0.
     let requested: Resources
-    /// Σ requests with upstream's defaults for omitted ones.
+    /// The sum of the requests, with upstream's defaults for omitted ones.
     let nonZeroRequested: Resources
 
     var name: String { node.name }
@@ -18,20 +18,20 @@ struct ClusterSnapshot {
 
     /// Finished pods use no resources: the scheduler's informers leave them out.
     ///
-    /// - Parameter placedTotals: cached totals for the leading pods in `objects`.
+    /// - Parameter placedTotals: cached totals for a prefix of `objects.pods`. Only the other pods are summed here.
     init(objects: ClusterObjects, version: KubernetesVersion, placedTotals: PlacedPodTotals? = nil) {
         self.objects = objects
-        let known = placedTotals.flatMap { $0.count <= objects.pods.count ? $0 : nil }
-        let placedTotals = known ?? PlacedPodTotals([], version)
-        let added = PlacedPodTotals(objects.pods[placedTotals.count...], version)
+        var cached = PlacedPodTotals([], version)
+        if let placedTotals, placedTotals.count <= objects.pods.count { cached = placedTotals }
+        let uncached = PlacedPodTotals(objects.pods[cached.count...], version)
         nodes = objects.nodes.map { node in
-            var here = added.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
-            if var earlier = placedTotals.byNode[node.name] {
-                if !here.pods.isEmpty { earlier.add(here) }
-                here = earlier
+            var totals = uncached.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
+            if var combined = cached.byNode[node.name] {
+                if !totals.pods.isEmpty { combined.add(totals) }
+                totals = combined
             }
             return NodeSnapshot(
-                node: node, pods: here.pods, requested: here.requested, nonZeroRequested: here.nonZero)
+                node: node, pods: totals.pods, requested: totals.requested, nonZeroRequested: totals.nonZero)
         }
     }
 }
@@ -56,6 +56,7 @@ struct PlacedPodTotals: Sendable {
         }
     }
 
+    /// The number of pods that were appended, including finished ones.
     private(set) var count: Int = 0
     private(set) var byNode: [String: NodeTotals] = [:]
 
@@ -67,10 +68,10 @@ struct PlacedPodTotals: Sendable {
         var nonZero = Resources()
         var previous: Pod?
         for pod in pods where !pod.isFinished {
-            // The pods of one workload usually follow each other.
+            // The pods of one workload usually follow each other, so the previous pod's sums can often be reused.
             if previous?.spec.hasSameResources(as: pod.spec) != true {
-                requested = PodRequests.written(pod.spec, .inPlace(version))
-                nonZero = PodRequests.nonZeroInPlace(pod.spec, version)
+                requested = PodRequests.written(pod.spec, .placed(version))
+                nonZero = PodRequests.nonZeroOfPlaced(pod.spec, version)
                 previous = pod
             }
             byNode[pod.nodeName ?? "", default: NodeTotals()].add(pod, requested: requested, nonZero: nonZero)

@@ -1,4 +1,4 @@
-/// The default filters of one cycle, in upstream's order.
+/// kube-scheduler's default filters for one pod. Each returns its reasons for rejecting a node, or none.
 ///
 /// v1.17 orders them by predicates.Ordering and reports one reason per node; the current release orders them as its
 /// default plugins and reports every reason of the first filter that fails.
@@ -79,9 +79,9 @@ struct Filters {
         if request.others.isEmpty, used.others.isEmpty { return reasons }
         // Ephemeral storage comes first; upstream iterates over the rest in Go map order.
         let names = [storage] + request.others.entries.map(\.key).filter { $0 != storage }
-        for name in names
-        where exceeds(request.others[name] ?? 0, (all.others[name] ?? 0) &- (used.others[name] ?? 0)) {
-            reasons.append("Insufficient \(name)")
+        for name in names {
+            let free = (all.others[name] ?? 0) &- (used.others[name] ?? 0)
+            if exceeds(request.others[name] ?? 0, free) { reasons.append("Insufficient \(name)") }
         }
         return reasons
     }

@@ -4,8 +4,9 @@
 /// `docker.io/library/redis:latest` does not match it. Upstream knows and accepts that.
 enum ImageLocality {
     private static let mebibyte = 1 << 20
-    private static let least = 23 * mebibyte
-    private static let most = 1000 * mebibyte
+    /// Total image sizes up to the first threshold score 0, and from the second on they score 100.
+    private static let minThreshold = 23 * mebibyte
+    private static let maxThreshold = 1000 * mebibyte
 
     static func score(_ cycle: ScoringCycle) -> [Int] {
         guard cycle.snapshot.nodes.contains(where: { !$0.node.images.isEmpty }) else {
@@ -14,15 +15,16 @@ enum ImageLocality {
         var containers = cycle.pod.spec.containers
         // The current release counts init containers, and scales the upper bound with the number of containers.
         if cycle.version == .current { containers += cycle.pod.spec.initContainers }
-        let bound = cycle.version == .current ? most * max(containers.count, 1) : most
+        let bound = cycle.version == .current ? maxThreshold * max(containers.count, 1) : maxThreshold
         let images = containers.map { container in
             let name = normalized(container.image)
             return (name: name, scaledSize: scaledSize(of: name, in: cycle.snapshot.nodes))
         }
         return cycle.feasible.map { node in
-            let sum = images.reduce(0) { size(of: $1.name, on: node) == nil ? $0 : $0 &+ $1.scaledSize }
-            let clamped = min(max(sum, least), bound)
-            return ScorePlugin.maximum * (clamped - least) / (bound - least)
+            var sum = 0
+            for image in images where size(of: image.name, on: node) != nil { sum &+= image.scaledSize }
+            let clamped = min(max(sum, minThreshold), bound)
+            return ScorePlugin.maximum * (clamped - minThreshold) / (bound - minThreshold)
         }
     }
 

@@ -1,10 +1,11 @@
-/// Preferred pod affinity, both ways: Σ of weights over all pods in the node's topologies.
+/// kube-scheduler's score for preferred pod affinity: the sum of weights over all pods in the node's topology domains.
 ///
 /// For each existing pod, the score adds the weights of the incoming pod's preferred affinity terms that match it, and
 /// subtracts those of the matching anti-affinity terms. The existing pod's own preferred terms count in the same way if
 /// they match the incoming pod, and each of its matching *required* affinity terms adds the hard weight. v1.17:
 /// priorities/interpod_affinity.go; current: interpodaffinity/scoring.go.
 enum InterPodAffinityScore {
+    /// The total weight of one topology domain: the nodes whose label `key` has this value.
     private struct Tally {
         let key: String
         let value: String
@@ -15,7 +16,9 @@ enum InterPodAffinityScore {
         let tallies = tally(cycle)
         guard !tallies.isEmpty else { return cycle.feasible.map { _ in 0 } }
         let raw = cycle.feasible.map { node in
-            tallies.reduce(0) { node.node.labels[$1.key] == $1.value ? $0 &+ $1.weight : $0 }
+            var sum = 0
+            for tally in tallies where node.node.labels[tally.key] == tally.value { sum &+= tally.weight }
+            return sum
         }
         return normalized(raw, version: cycle.version)
     }

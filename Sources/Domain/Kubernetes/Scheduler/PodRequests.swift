@@ -1,4 +1,4 @@
-/// How much a pod requests.
+/// A pod's total resource requests, as kube-scheduler computes them.
 enum PodRequests {
     /// A container that omits a request counts this much in scores (pkg/scheduler/util, DefaultMilliCPURequest and
     /// DefaultMemoryRequest: 200 × 2^20 bytes).
@@ -14,12 +14,13 @@ enum PodRequests {
         case everything
 
         /// v1.17 sums only the regular containers, for placed pods and in scores.
-        static func inPlace(_ version: KubernetesVersion) -> Scope { version == .v117 ? .containers : .everything }
+        static func placed(_ version: KubernetesVersion) -> Scope { version == .v117 ? .containers : .everything }
 
         /// The requests for which an incoming pod needs room.
         static func incoming(_ version: KubernetesVersion) -> Scope { version == .v117 ? .withInit : .everything }
     }
 
+    /// The requests as the manifest states them. Without a request or a limit, a container counts as 0.
     static func written(_ spec: PodSpec, _ scope: Scope) -> Resources {
         total(spec, omitted: Resources(), scope)
     }
@@ -32,21 +33,22 @@ enum PodRequests {
 
     /// The requests of a placed pod for scoring. If it has pod-level resources, `defaults` apply only to resources that
     /// none of its containers requests (framework/types.go, getNonMissingContainerRequests).
-    static func nonZeroInPlace(_ spec: PodSpec, _ version: KubernetesVersion) -> Resources {
+    static func nonZeroOfPlaced(_ spec: PodSpec, _ version: KubernetesVersion) -> Resources {
         var omitted = defaults
-        if version == .current, let whole = spec.podLevel, whole != PodLevelResources() {
-            for (asked, amount) in measures where isRequested(asked, by: spec) || spec.overhead[keyPath: asked] != nil {
-                omitted[keyPath: amount] = 0
+        if version == .current, let podLevel = spec.podLevel, podLevel != PodLevelResources() {
+            for (field, totalField) in podLevelFields
+            where isRequested(field, by: spec) || spec.overhead[keyPath: field] != nil {
+                omitted[keyPath: totalField] = 0
             }
         }
-        return total(spec, omitted: omitted, .inPlace(version))
+        return total(spec, omitted: omitted, .placed(version))
     }
 
     /// v1.17: GetResourceRequest; current: component-helpers' PodRequests.
     private static func total(_ spec: PodSpec, omitted: Resources, _ scope: Scope) -> Resources {
         var sum = containers(spec, omitted: omitted, scope)
         guard scope == .everything else { return sum }
-        if let whole = spec.podLevel { replace(&sum, of: spec, by: whole) }
+        if let podLevel = spec.podLevel { replace(&sum, of: spec, by: podLevel) }
         let overhead = spec.overhead
         return sum.adding(
             Resources(
@@ -56,27 +58,32 @@ enum PodRequests {
     /// Pod-level requests replace those of the containers. If the pod has limits, an omitted request defaults to the
     /// containers' total, or to its limit if they request none (defaults.go, defaultPodRequests). Huge pages are
     /// ignored.
-    private static func replace(_ sum: inout Resources, of spec: PodSpec, by whole: PodLevelResources) {
+    private static func replace(_ sum: inout Resources, of spec: PodSpec, by podLevel: PodLevelResources) {
         let written = containers(spec, omitted: Resources(), .everything)
-        let isCompleted = whole.limits != ContainerResources()
-        for (asked, amount) in measures {
-            let completion = isRequested(asked, by: spec) ? written[keyPath: amount] : whole.limits[keyPath: asked]
-            let request = whole.requests[keyPath: asked] ?? (isCompleted ? completion : nil)
-            if let request { sum[keyPath: amount] = request }
+        let hasLimits = podLevel.limits != ContainerResources()
+        for (field, totalField) in podLevelFields {
+            if let request = podLevel.requests[keyPath: field] {
+                sum[keyPath: totalField] = request
+            } else if hasLimits, isRequested(field, by: spec) {
+                sum[keyPath: totalField] = written[keyPath: totalField]
+            } else if let limit = podLevel.limits[keyPath: field] {
+                sum[keyPath: totalField] = limit
+            }
         }
     }
 
     /// For each pod-level resource, the key paths to its request and to its total.
-    private static var measures: [(KeyPath<ContainerResources, Int?>, WritableKeyPath<Resources, Int>)] {
+    private static var podLevelFields: [(KeyPath<ContainerResources, Int?>, WritableKeyPath<Resources, Int>)] {
         [(\.cpuMilli, \.cpuMilli), (\.memoryBytes, \.memoryBytes)]
     }
 
-    private static func isRequested(_ measure: KeyPath<ContainerResources, Int?>, by spec: PodSpec) -> Bool {
+    private static func isRequested(_ field: KeyPath<ContainerResources, Int?>, by spec: PodSpec) -> Bool {
         (spec.containers + spec.initContainers).contains {
-            $0.requests[keyPath: measure] ?? $0.limits[keyPath: measure] != nil
+            $0.requests[keyPath: field] != nil || $0.limits[keyPath: field] != nil
         }
     }
 
+    /// The peak of the containers' requests. An init container runs alongside the sidecars that are listed before it.
     private static func containers(_ spec: PodSpec, omitted: Resources, _ scope: Scope) -> Resources {
         var sum = Resources()
         for container in spec.containers { sum.add(request(of: container, omitted: omitted)) }

@@ -4,7 +4,7 @@ enum ResourceScores {
     ///
     /// v1.17: least_requested.go; current: noderesources/least_allocated.go, which skips a resource of capacity 0.
     static func leastAllocated(_ cycle: ScoringCycle) -> [Int] {
-        let request = PodRequests.nonZero(cycle.pod.spec, .inPlace(cycle.version))
+        let request = PodRequests.nonZero(cycle.pod.spec, .placed(cycle.version))
         return cycle.feasible.map { node in
             let total = node.nonZeroRequested.adding(request)
             let capacity = node.node.allocatable
@@ -27,19 +27,19 @@ enum ResourceScores {
     /// How similar the used fractions of CPU and memory are.
     static func balanced(_ cycle: ScoringCycle) -> [Int] {
         switch cycle.version {
-        case .v117: balancedBefore(cycle)
-        case .current: balancedNow(cycle)
+        case .v117: balancedV117(cycle)
+        case .current: balancedCurrent(cycle)
         }
     }
 
     /// balanced_resource_allocation.go: 1 minus the difference of the two fractions, or 0 if either resource is full.
     /// With the volume feature gate and volume counts on the node: 1 minus the variance of the three fractions.
-    private static func balancedBefore(_ cycle: ScoringCycle) -> [Int] {
-        let request = PodRequests.nonZero(cycle.pod.spec, .inPlace(cycle.version))
+    private static func balancedV117(_ cycle: ScoringCycle) -> [Int] {
+        let request = PodRequests.nonZero(cycle.pod.spec, .placed(cycle.version))
         return cycle.feasible.map { node in
             let total = node.nonZeroRequested.adding(request)
-            let cpu = share(total.cpuMilli, of: node.node.allocatable.cpuMilli)
-            let memory = share(total.memoryBytes, of: node.node.allocatable.memoryBytes)
+            let cpu = fraction(total.cpuMilli, of: node.node.allocatable.cpuMilli)
+            let memory = fraction(total.memoryBytes, of: node.node.allocatable.memoryBytes)
             if cpu >= 1 || memory >= 1 { return 0 }
             if cycle.scheduler.balancesAttachedVolumes, let volumes = node.node.attachedVolumes, volumes.allocatable > 0
             {
@@ -52,24 +52,26 @@ enum ResourceScores {
 
     /// noderesources/balanced_allocation.go: 1 minus the standard deviation of the fractions, from requests as written.
     /// A pod that requests nothing is not scored.
-    private static func balancedNow(_ cycle: ScoringCycle) -> [Int] {
+    private static func balancedCurrent(_ cycle: ScoringCycle) -> [Int] {
         let request = cycle.pod.spec.requests(cycle.version)
         guard request.cpuMilli != 0 || request.memoryBytes != 0 else { return cycle.feasible.map { _ in 0 } }
         return cycle.feasible.map { node in
             let total = node.requested.adding(request)
             let capacity = node.node.allocatable
             guard capacity.cpuMilli != 0, capacity.memoryBytes != 0 else { return ScorePlugin.maximum }
-            let cpu = min(share(total.cpuMilli, of: capacity.cpuMilli), 1)
-            let memory = min(share(total.memoryBytes, of: capacity.memoryBytes), 1)
+            let cpu = min(fraction(total.cpuMilli, of: capacity.cpuMilli), 1)
+            let memory = min(fraction(total.memoryBytes, of: capacity.memoryBytes), 1)
             return percent(1 - abs((cpu - memory) / 2))
         }
     }
 
-    private static func share(_ requested: Int, of capacity: Int) -> Double {
+    private static func fraction(_ requested: Int, of capacity: Int) -> Double {
         capacity == 0 ? 1 : Double(requested) / Double(capacity)
     }
 
-    private static func percent(_ share: Double) -> Int { ScorePlugin.truncated(share * Double(ScorePlugin.maximum)) }
+    private static func percent(_ fraction: Double) -> Int {
+        ScorePlugin.truncated(fraction * Double(ScorePlugin.maximum))
+    }
 
     private static func variance(_ a: Double, _ b: Double, _ c: Double) -> Double {
         let mean = (a + b + c) / 3

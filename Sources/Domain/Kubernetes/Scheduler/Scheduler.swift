@@ -48,20 +48,23 @@ package struct Scheduler: Sendable {
         guard !objects.nodes.isEmpty else {
             return Decision(nodes: [], tied: [], unschedulableReason: "no nodes available to schedule pods")
         }
-        let refers = refersToLabels(pod, in: objects)
-        let (pod, objects) = refers ? resolvingReferences(of: pod, in: objects) : (pod, objects)
-        let snapshot = ClusterSnapshot(objects: objects, version: version, placedTotals: refers ? nil : placedTotals)
+        let needsResolving = refersToLabels(pod, in: objects)
+        let (pod, objects) = needsResolving ? resolvingReferences(of: pod, in: objects) : (pod, objects)
+        let snapshot = ClusterSnapshot(
+            objects: objects, version: version, placedTotals: needsResolving ? nil : placedTotals)
         var verdicts = filter(pod, snapshot)
-        let refusal = refusal(of: pod, in: objects)
-        if let refusal { for index in verdicts.indices { verdicts[index].refuse(refusal) } }
+        let preFilterFailure = preFilterFailure(of: pod, in: objects)
+        if let preFilterFailure { for index in verdicts.indices { verdicts[index].refuse(preFilterFailure) } }
         if explainingAll {
+            // Keep only the rejected nodes' scores. The feasible nodes are scored again below, among themselves.
             score(pod, snapshot, &verdicts, where: { _ in true })
             for index in verdicts.indices where verdicts[index].feasible { verdicts[index].scores = [] }
             for index in verdicts.indices { verdicts[index].total = 0 }
         }
-        if let refusal {
-            let all = "0/\(verdicts.count) nodes are available: \(refusal.reasons[0])."
-            return Decision(nodes: verdicts, tied: [], unschedulableReason: version == .v117 ? refusal.reasons[0] : all)
+        if let preFilterFailure {
+            var reason = preFilterFailure.reasons[0]
+            if version != .v117 { reason = "0/\(verdicts.count) nodes are available: \(reason)." }
+            return Decision(nodes: verdicts, tied: [], unschedulableReason: reason)
         }
         if let failure = VolumeFilter.abortingProblem(of: pod, version: version, verdicts: verdicts) {
             for index in verdicts.indices { verdicts[index].feasible = false }
@@ -73,6 +76,8 @@ package struct Scheduler: Sendable {
         return Decision(nodes: verdicts, tied: tied, unschedulableReason: tied.isEmpty ? fitError(verdicts) : nil)
     }
 
+    /// Whether any affinity term has a namespace selector or label keys. Resolving them changes the pods, so the cached
+    /// totals can't be used then.
     private func refersToLabels(_ pod: Pod, in objects: ClusterObjects) -> Bool {
         guard version == .current else { return false }
         return placedPodsReferToLabels || pod.spec.refersToLabels
@@ -105,9 +110,8 @@ package struct Scheduler: Sendable {
         let named = version == .current ? RequiredNodeAffinity.nodeNames(pod.spec) : nil
         return snapshot.nodes.map { node in
             let verdicts = filters.verdicts(on: node)
-            let reasons =
-                named?.contains(node.name) == false
-                ? ["node(s) didn't satisfy plugin(s) [NodeAffinity]"] : verdicts.first { !$0.passes }?.reasons ?? []
+            var reasons = verdicts.first { !$0.passes }?.reasons ?? []
+            if let named, !named.contains(node.name) { reasons = ["node(s) didn't satisfy plugin(s) [NodeAffinity]"] }
             return NodeVerdict(
                 node: node.name, feasible: reasons.isEmpty, filters: verdicts, reasons: reasons, scores: [], total: 0)
         }
@@ -132,7 +136,7 @@ package struct Scheduler: Sendable {
     }
 
     /// The problem that ends the cycle before any node is checked, with its filter; nil if there is none.
-    private func refusal(of pod: Pod, in objects: ClusterObjects) -> FilterVerdict? {
+    private func preFilterFailure(of pod: Pod, in objects: ClusterObjects) -> FilterVerdict? {
         if version == .current, RequiredNodeAffinity.nodeNames(pod.spec)?.isEmpty == true {
             return FilterVerdict(name: "NodeAffinity", reasons: ["pod affinity terms conflict"])
         }
@@ -143,11 +147,9 @@ package struct Scheduler: Sendable {
 
     /// Upstream's FitError: each reason with the number of nodes that gave it, sorted as text.
     private func fitError(_ verdicts: [NodeVerdict]) -> String {
-        var counts: Labels = [:]
-        for reason in verdicts.flatMap(\.reasons) {
-            counts[reason] = String((counts[reason].flatMap { Int($0) } ?? 0) + 1)
-        }
-        let parts = counts.entries.map { "\($0.value) \($0.key)" }.sorted()
+        var counts: [String: Int] = [:]
+        for reason in verdicts.flatMap(\.reasons) { counts[reason, default: 0] += 1 }
+        let parts = counts.map { "\($0.value) \($0.key)" }.sorted()
         return "0/\(verdicts.count) nodes are available: \(parts.joined(separator: ", "))."
     }
 }

@@ -2,28 +2,32 @@
 /// metadata.go).
 enum SelectorSpread {
     /// If there are zones, the zone makes up two thirds of the score.
-    private static let zoneShare = 2.0 / 3.0
+    private static let zoneWeight = 2.0 / 3.0
 
     static func score(_ cycle: ScoringCycle) -> [Int] {
         let selectors = selectors(of: cycle.pod, in: cycle.snapshot.objects)
         let counts = cycle.feasible.map { matching($0, selectors, namespace: cycle.pod.namespace) }
         let largest = counts.max() ?? 0
         let zones = cycle.feasible.map { Zone.key(of: $0.node) }
-        let zoneCounts = zones.map { zone in
-            zone.map { key in zip(zones, counts).reduce(0) { $1.0 == key ? $0 + $1.1 : $0 } }
+        // For each node, the matching pods in its whole zone; nil if it has no zone.
+        let zoneCounts = zones.map { zone -> Int? in
+            guard let zone else { return nil }
+            var sum = 0
+            for (otherZone, count) in zip(zones, counts) where otherZone == zone { sum += count }
+            return sum
         }
         let largestZone = zoneCounts.compactMap(\.self).max() ?? 0
         return counts.indices.map { index in
-            var score = share(of: counts[index], largest)
+            var score = spreadScore(of: counts[index], largest)
             if let zoneCount = zoneCounts[index] {
-                score = score * (1 - zoneShare) + zoneShare * share(of: zoneCount, largestZone)
+                score = score * (1 - zoneWeight) + zoneWeight * spreadScore(of: zoneCount, largestZone)
             }
             return ScorePlugin.truncated(score)
         }
     }
 
     /// 100·(largest − count)/largest, or 100 if there are no matching pods.
-    private static func share(of count: Int, _ largest: Int) -> Double {
+    private static func spreadScore(of count: Int, _ largest: Int) -> Double {
         let maximum = Double(ScorePlugin.maximum)
         return largest > 0 ? maximum * (Double(largest - count) / Double(largest)) : maximum
     }

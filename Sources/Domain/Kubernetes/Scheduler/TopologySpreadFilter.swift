@@ -35,10 +35,10 @@ struct TopologySpreadFilter {
             let known = domains[index]
             // Without any domain upstream's minimum stays at its initial 2^31 − 1, which no count exceeds.
             let smallest = known.map(\.count).min() ?? Int(Int32.max)
-            let least = known.count < constraint.minDomains ? 0 : smallest
-            let here = known.first { $0.value == value }?.count ?? 0
-            let itself = constraint.selector?.matches(pod.labels) == true ? 1 : 0
-            if here + itself - least > constraint.maxSkew { return [mismatch] }
+            let globalMinimum = known.count < constraint.minDomains ? 0 : smallest
+            let podsInDomain = known.first { $0.value == value }?.count ?? 0
+            let incomingPod = constraint.selector?.matches(pod.labels) == true ? 1 : 0
+            if podsInDomain + incomingPod - globalMinimum > constraint.maxSkew { return [mismatch] }
         }
         return []
     }

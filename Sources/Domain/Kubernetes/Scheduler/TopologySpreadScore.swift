@@ -20,14 +20,18 @@ enum TopologySpreadScore {
         for constraint in constraints {
             let domains = constraint.domains(
                 cycle, scored: scored, requiresAllKeys: !isDefault, constraints: constraints)
-            let size = constraint.topologyKey == Zone.hostname ? scored.count(where: \.self) : domains.count
-            let weight = log(Double(size + 2))
+            let isByHostname = constraint.topologyKey == Zone.hostname
+            let domainCount = isByHostname ? scored.count(where: \.self) : domains.count
+            // Upstream's topologyNormalizingWeight: a pod weighs more in a topology with many domains.
+            let weight = log(Double(domainCount + 2))
             for (index, node) in cycle.feasible.enumerated() where scored[index] {
                 guard let value = node.node.labels[constraint.topologyKey] else { continue }
                 let count =
-                    constraint.topologyKey == Zone.hostname
-                    ? constraint.matching(in: node, namespace: cycle.pod.namespace)
-                    : domains.first { $0.value == value }?.count ?? 0
+                    if isByHostname {
+                        constraint.matching(in: node, namespace: cycle.pod.namespace)
+                    } else {
+                        domains.first { $0.value == value }?.count ?? 0
+                    }
                 raw[index] += Double(count) * weight + Double(constraint.maxSkew &- 1)
             }
         }
@@ -36,7 +40,7 @@ enum TopologySpreadScore {
 
     /// ⌊100·(max + min − s)/max⌋ over the scored nodes, 100 where max is 0; 0 for the others.
     private static func normalized(_ raw: [Int], scored: [Bool]) -> [Int] {
-        let values = zip(raw, scored).filter(\.1).map(\.0)
+        let values = raw.indices.filter { scored[$0] }.map { raw[$0] }
         let largest = max(values.max() ?? 0, 0)
         let smallest = values.min() ?? 0
         return zip(raw, scored).map { value, isScored in

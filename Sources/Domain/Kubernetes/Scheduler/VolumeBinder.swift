@@ -33,27 +33,30 @@ package enum VolumeBinder {
         // Most volumes belong to other claims, so that is tested first, without copying them.
         let fitting = objects.persistentVolumes.withUnsafeBufferPointer { volumes in
             volumes.indices.filter { index in
-                (volumes[index].claim?.name ?? claim.name) == claim.name
-                    && volumes[index].volumeMode == claim.volumeMode
+                if let owner = volumes[index].claim?.name, owner != claim.name { return false }
+                return volumes[index].volumeMode == claim.volumeMode
                     && volumes[index].capacityBytes >= claim.requestBytes
                     && claim.accessModes.allSatisfy(volumes[index].accessModes.contains)
             }.map { volumes[$0] }
         }
         if fitting.isEmpty { return [] }
         if let wanted = claim.volumeName {
-            return fitting.filter { $0.name == wanted && ($0.claim == nil && isFree($0) || isReserved($0, for: claim)) }
+            return fitting.filter { volume in
+                guard volume.name == wanted else { return false }
+                return (volume.claim == nil && isFree(volume)) || isReserved(volume, for: claim)
+            }
         }
-        var group = fitting.filter { isReserved($0, for: claim) || isOpen($0, to: claim, in: objects) }
+        var eligible = fitting.filter { isReserved($0, for: claim) || isAvailable($0, to: claim, in: objects) }
         if node == nil {
-            let modes = group.map(\.accessModes.count).min()
-            group.removeAll { $0.accessModes.count != modes }
+            let modes = eligible.map(\.accessModes.count).min()
+            eligible.removeAll { $0.accessModes.count != modes }
         }
-        if let reserved = group.first(where: { isReserved($0, for: claim) }) {
-            return mounts(reserved, node) ? [reserved] : []
+        if let reserved = eligible.first(where: { isReserved($0, for: claim) }) {
+            return isMountable(reserved, node) ? [reserved] : []
         }
-        let open = group.filter { mounts($0, node) }
-        let smallest = open.map(\.capacityBytes).min()
-        return open.filter { $0.capacityBytes == smallest }
+        let mountable = eligible.filter { isMountable($0, node) }
+        let smallest = mountable.map(\.capacityBytes).min()
+        return mountable.filter { $0.capacityBytes == smallest }
     }
 
     /// Binds one claim, choosing at random among equal volumes, and writes the outcome into `objects`.
@@ -96,13 +99,13 @@ package enum VolumeBinder {
     static func canBind(
         _ claims: [PersistentVolumeClaim], on node: KubernetesNode, in objects: ClusterObjects
     ) -> Bool {
-        var rest = objects
+        var remaining = objects
         return smallestFirst(claims).allSatisfy { claim in
             if let selected = claim.selectedNode, selected != node.name { return false }
-            guard let volume = candidates(for: claim, in: rest, on: node).first else {
+            guard let volume = candidates(for: claim, in: remaining, on: node).first else {
                 return storageClass(of: claim, in: objects).map { $0.provisions && $0.allows(node) } ?? false
             }
-            rest.persistentVolumes.removeAll { $0.name == volume.name }
+            remaining.persistentVolumes.removeAll { $0.name == volume.name }
             return true
         }
     }
@@ -126,13 +129,14 @@ package enum VolumeBinder {
             return .pending
         }
         let name = "pvc-\(claim.uid ?? "\(claim.namespace)-\(claim.name)")"
-        let home = node ?? storage.reach.turn(of: claim.name, among: objects.nodes.filter(storage.allows))
+        let targetNode =
+            node ?? storage.reach.provisioningNode(of: claim.name, among: objects.nodes.filter(storage.allows))
         objects.persistentVolumes.append(
             PersistentVolume(
                 name: name, capacityBytes: claim.requestBytes, accessModes: claim.accessModes,
                 storageClass: storage.name,
                 volumeMode: claim.volumeMode, reclaimPolicy: .delete,
-                nodeAffinity: home.flatMap(storage.reach.affinity)))
+                nodeAffinity: targetNode.flatMap(storage.reach.affinity)))
         join(claim: index, to: name, in: &objects)
         return .provisioned(volume: name)
     }
@@ -151,8 +155,8 @@ package enum VolumeBinder {
         guard let reference = volume.claim, reference.name == claim.name, reference.namespace == claim.namespace else {
             return false
         }
-        // A claim without a UID comes straight from a manifest; the volume states that it is bound to it, or was bound
-        // to a deleted claim of that name (Released).
+        // A claim from a manifest has no UID to compare, so the volume's phase decides: Bound means bound to this
+        // claim, and Released means that it belonged to a deleted claim of the same name.
         if volume.phase == .bound, claim.uid == nil { return true }
         return isFree(volume) && (reference.uid == nil || reference.uid == claim.uid)
     }
@@ -161,7 +165,7 @@ package enum VolumeBinder {
         volume.phase == .available || volume.phase == .pending
     }
 
-    private static func isOpen(
+    private static func isAvailable(
         _ volume: PersistentVolume, to claim: PersistentVolumeClaim, in objects: ClusterObjects
     ) -> Bool {
         guard volume.phase == .available, volume.claim == nil else { return false }
@@ -169,7 +173,7 @@ package enum VolumeBinder {
         return volume.storageClass == className(of: claim, in: objects)
     }
 
-    private static func mounts(_ volume: PersistentVolume, _ node: KubernetesNode?) -> Bool {
+    private static func isMountable(_ volume: PersistentVolume, _ node: KubernetesNode?) -> Bool {
         guard let node, let terms = volume.nodeAffinity else { return true }
         return terms.contains { $0.matches(node) }
     }

@@ -30,11 +30,11 @@ package struct Fraction: Sendable, Hashable, CustomStringConvertible {
 
     package func plus(_ other: Fraction) -> Fraction? {
         let divisor = Self.commonDivisor(denominator, other.denominator)
-        let (left, first) = numerator.multipliedReportingOverflow(by: other.denominator / divisor)
-        let (right, second) = other.numerator.multipliedReportingOverflow(by: denominator / divisor)
-        let (top, third) = left.addingReportingOverflow(right)
-        let (bottom, fourth) = denominator.multipliedReportingOverflow(by: other.denominator / divisor)
-        return first || second || third || fourth ? nil : Fraction(top, bottom)
+        let (left, leftOverflow) = numerator.multipliedReportingOverflow(by: other.denominator / divisor)
+        let (right, rightOverflow) = other.numerator.multipliedReportingOverflow(by: denominator / divisor)
+        let (top, topOverflow) = left.addingReportingOverflow(right)
+        let (bottom, bottomOverflow) = denominator.multipliedReportingOverflow(by: other.denominator / divisor)
+        return leftOverflow || rightOverflow || topOverflow || bottomOverflow ? nil : Fraction(top, bottom)
     }
 
     private static func commonDivisor(_ a: Int, _ b: Int) -> Int {

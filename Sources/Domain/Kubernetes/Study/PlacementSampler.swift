@@ -1,18 +1,19 @@
 package import Randomness
 
-/// Draws fresh deployments lazily, one at a time; each costs the scheduling of its pods.
+/// Draws random placements of a cluster's pods. Each draw creates the pods in order, binds their claims and schedules
+/// them, and breaks all ties at random.
 ///
 /// A draw depends only on the study and the two random streams. Earlier decisions are cached, which only affects speed.
 package struct PlacementSampler {
     private let study: PlacementStudy
-    private var memory: DecisionCache
+    private var cache: DecisionCache
     /// The objects after the last draw, with claims bound and volumes provisioned.
     package private(set) var settled: ClusterObjects
 
     package init(_ study: PlacementStudy) {
         self.study = study
         settled = study.start
-        memory = DecisionCache(
+        cache = DecisionCache(
             isCacheable: study.start.persistentVolumes.isEmpty
                 || study.start.storageClasses.allSatisfy { $0.bindingMode == .immediate },
             distinguishesVolumes: study.start.persistentVolumes.contains { $0.nodeAffinity != nil }
@@ -23,6 +24,7 @@ package struct PlacementSampler {
     ///   - choice: breaks the scheduler's ties.
     ///   - binding: breaks the volume binder's ties.
     package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Draw {
+        // All objects of the cluster. Only the claims and volumes change during a draw.
         var volumes = study.start
         var sample = PlacementStudy.Draw(assignment: [], volumes: [])
         var placed = PlacedPods(study)
@@ -35,7 +37,7 @@ package struct PlacementSampler {
             for name in pod.spec.claimNames {
                 _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &volumes, random: &binding)
             }
-            let verdict = memory.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
+            let verdict = cache.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
                 placed.evaluate(pod, after: sample.assignment, in: volumes)
             }
             let node = Scheduler.choose(among: verdict.tied, random: &choice)
@@ -43,14 +45,17 @@ package struct PlacementSampler {
                 volumes = pick(study.bindingAfterPlacement(of: pod, on: node, in: volumes), &binding)
             }
             sample.assignment.append(node.map { .node($0) } ?? .pending(reason: verdict.unschedulableReason))
-            sample.volumes.append(
-                PlacementSampler.claims(of: pod, in: volumes).map { $0?.phase == .bound ? $0?.volumeName : nil })
+            let boundVolumes = PlacementSampler.claims(of: pod, in: volumes).map { claim in
+                claim?.phase == .bound ? claim?.volumeName : nil
+            }
+            sample.volumes.append(boundVolumes)
         }
         settled = volumes
         return PlacementStudy.Draw(
             assignment: study.byNumber(sample.assignment), volumes: study.byNumber(sample.volumes))
     }
 
+    /// Picks one way of binding the claims, by its probability.
     private func pick(_ branches: [VolumeBranches], _ random: inout RandomStream) -> ClusterObjects {
         guard branches.count > 1 else { return branches[0].objects }
         var rest = random.uniform()
@@ -81,9 +86,9 @@ private struct PlacedPods {
     }
 
     mutating func evaluate(_ pod: Pod, after placements: [Placement], in volumes: ClusterObjects) -> Decision {
-        for turn in known..<placements.count {
-            guard let node = placements[turn].node else { continue }
-            let running = created[turn].running(on: node)
+        for position in known..<placements.count {
+            guard let node = placements[position].node else { continue }
+            let running = created[position].running(on: node)
             pods.append(running)
             scheduler.cache(running)
         }
@@ -99,6 +104,7 @@ private struct PlacedPods {
 /// remaining volumes, so nothing is cached then, unless every volume is provisioned for its claim.
 private struct DecisionCache {
     struct Key: Hashable {
+        /// The placements of the earlier pods, in creation order.
         let path: [Placement]
         /// For each claim: nil if unbound, the volume's name if that matters, else empty.
         let claims: [String?]

@@ -1,6 +1,7 @@
 import Randomness
 
-/// Where the pods of a roster land when they are created one after another on the cluster as it is.
+/// Finds the nodes on which the pods of some StatefulSets (a `PodRoster`) land if they are created one after another.
+/// The scheduler breaks ties at random, so the result is a distribution: exact if it is small, else sampled.
 ///
 /// Each pod's claims are bound, the pod is scheduled and taken to be Running and Ready before the next is created.
 /// Under OrderedReady a pod that stays pending ends the creation of its set; under Parallel the others are still tried.
@@ -49,12 +50,12 @@ package struct PlacementStudy: Sendable {
         self.pods = pods
         self.numbers = numbers
         created = numbers.map { pods[$0] }
-        var turns = numbers
-        for (turn, number) in numbers.enumerated() { turns[number] = turn }
+        var positions = numbers
+        for (position, number) in numbers.enumerated() { positions[number] = position }
         predecessors = numbers.map { number in
             let seat = roster.seats[number]
             guard seat.ordinal > 0, roster.sets[seat.set].podManagementPolicy == .orderedReady else { return nil }
-            return turns[roster.number(set: seat.set, ordinal: seat.ordinal - 1)]
+            return positions[roster.number(set: seat.set, ordinal: seat.ordinal - 1)]
         }
     }
 
@@ -99,11 +100,11 @@ package struct PlacementStudy: Sendable {
 
     /// Independent deployments; the same seed gives the same ones.
     package func run(trials: Int, seed: UInt64) -> [Draw] {
-        var drawing = PlacementSampler(self)
+        var sampler = PlacementSampler(self)
         return (0..<max(trials, 0)).map { index in
             var choice = RandomStream(seed: seed, runNumber: UInt64(index), purpose: .scheduler, entity: 0)
             var binding = RandomStream(seed: seed, runNumber: UInt64(index), purpose: .volumeBinding, entity: 0)
-            return drawing.draw(choice: &choice, binding: &binding)
+            return sampler.draw(choice: &choice, binding: &binding)
         }
     }
 
@@ -111,19 +112,19 @@ package struct PlacementStudy: Sendable {
 
     /// Every assignment with its probability, by walking all ties; nil if more than `limit` leaves would be reached.
     package func exact(limit: Int = 20_000) -> PlacementDistribution? {
-        var walk = Walk(limit: limit)
-        visit(volumes: start, path: [], probability: 1, fraction: .one, &walk)
-        return walk.isComplete ? PlacementDistribution(outcomes: walk.outcomes, trials: nil) : nil
+        var tally = OutcomeTally(limit: limit)
+        visit(volumes: start, path: [], probability: 1, fraction: .one, &tally)
+        return tally.isComplete ? PlacementDistribution(outcomes: tally.outcomes, trials: nil) : nil
     }
 
     /// The exact distribution if it is small enough, else one sampled from trials.
     package func distribution(trials: Int, seed: UInt64, limit: Int = 20_000) -> PlacementDistribution {
         if let exact = exact(limit: limit) { return exact }
-        var walk = Walk(limit: .max)
+        var tally = OutcomeTally(limit: .max)
         for draw in run(trials: trials, seed: seed) {
-            walk.end(draw.assignment, 1 / Double(trials), Fraction(1, trials))
+            tally.add(draw.assignment, 1 / Double(trials), Fraction(1, trials))
         }
-        return PlacementDistribution(outcomes: walk.outcomes, trials: trials)
+        return PlacementDistribution(outcomes: tally.outcomes, trials: trials)
     }
 
     /// The most evaluations of one node for one pod that `likely` spends on sampling, which take about 0.3 s.
@@ -136,16 +137,21 @@ package struct PlacementStudy: Sendable {
         return distribution(trials: max(50, trials), seed: seed, limit: 4000)
     }
 
+    /// Follows every choice of volumes and of a node for the next pod, depth first.
+    ///
+    /// - Parameter path: the placements so far, in creation order. `probability` and `fraction` are both the
+    ///   probability of that path; the latter is exact, or nil after an overflow.
     private func visit(
-        volumes: ClusterObjects, path: [Placement], probability: Double, fraction: Fraction?, _ walk: inout Walk
+        volumes: ClusterObjects, path: [Placement], probability: Double, fraction: Fraction?,
+        _ tally: inout OutcomeTally
     ) {
-        guard walk.isComplete else { return }
+        guard tally.isComplete else { return }
         guard path.count < created.count else {
-            walk.end(byNumber(path), probability, fraction)
+            tally.add(byNumber(path), probability, fraction)
             return
         }
         guard !awaitsPredecessor(path) else {
-            visit(volumes: volumes, path: path + [.notCreated], probability: probability, fraction: fraction, &walk)
+            visit(volumes: volumes, path: path + [.notCreated], probability: probability, fraction: fraction, &tally)
             return
         }
         let pod = created[path.count]
@@ -156,7 +162,7 @@ package struct PlacementStudy: Sendable {
             if decision.tied.isEmpty {
                 visit(
                     volumes: bound.objects, path: path + [placement(nil, decision)], probability: probability,
-                    fraction: fraction, &walk)
+                    fraction: fraction, &tally)
             }
             for node in decision.tied {
                 for settled in bindingAfterPlacement(of: pod, on: node, in: bound.objects) {
@@ -164,7 +170,7 @@ package struct PlacementStudy: Sendable {
                     visit(
                         volumes: settled.objects, path: path + [.node(node)],
                         probability: probability * settled.probability / Double(decision.tied.count),
-                        fraction: share.flatMap { fraction?.times($0) }, &walk)
+                        fraction: share.flatMap { fraction?.times($0) }, &tally)
                 }
             }
         }
@@ -210,7 +216,7 @@ package struct PlacementStudy: Sendable {
     /// Reorders values from creation order to pod number.
     func byNumber<Element>(_ values: [Element]) -> [Element] {
         var ordered = values
-        for (turn, number) in numbers.enumerated() where turn != number { ordered[number] = values[turn] }
+        for (position, number) in numbers.enumerated() where position != number { ordered[number] = values[position] }
         return ordered
     }
 
@@ -268,8 +274,10 @@ extension Pod {
             container.startupProbe = nil
             return container
         }
-        var (pod, spec) = (self, spec)
-        (spec.containers, spec.initContainers) = (spec.containers.map(stripped), spec.initContainers.map(stripped))
+        var pod = self
+        var spec = self.spec
+        spec.containers = spec.containers.map(stripped)
+        spec.initContainers = spec.initContainers.map(stripped)
         spec.volumes.removeAll { if case .configMap = $0.source { true } else { false } }
         spec.terminationGraceSeconds = 0
         pod.spec = spec
@@ -278,19 +286,20 @@ extension Pod {
 }
 
 /// The leaves of the enumeration, equal ones merged.
-private struct Walk {
+private struct OutcomeTally {
     let limit: Int
     var outcomes: [PlacementOutcome] = []
     var isComplete = true
     private var positions: [[Placement]: Int] = [:]
-    private var ends = 0
+    private var leafCount = 0
 
     init(limit: Int) { self.limit = limit }
 
-    mutating func end(_ assignment: [Placement], _ probability: Double, _ fraction: Fraction?) {
-        ends += 1
-        // If all leaves are about as unlikely as the first, there are too many.
-        guard ends <= limit, ends > 1 || probability * Double(limit) > 0.5 else {
+    mutating func add(_ assignment: [Placement], _ probability: Double, _ fraction: Fraction?) {
+        leafCount += 1
+        // The first leaf suggests that there are about 1 / probability of them. Give up if that is twice the limit.
+        let mayFit = leafCount > 1 || probability * Double(limit) > 0.5
+        guard leafCount <= limit, mayFit else {
             isComplete = false
             return
         }

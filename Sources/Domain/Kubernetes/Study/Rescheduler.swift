@@ -9,11 +9,11 @@ package struct Rescheduler {
     package final class Volumes {
         fileprivate let objects: ClusterObjects
         /// By pod and node: the node can mount the pod's volumes.
-        fileprivate let reach: [[Bool]]
+        fileprivate let canMount: [[Bool]]
 
-        fileprivate init(objects: ClusterObjects, reach: [[Bool]]) {
+        fileprivate init(objects: ClusterObjects, canMount: [[Bool]]) {
             self.objects = objects
-            self.reach = reach
+            self.canMount = canMount
         }
     }
 
@@ -25,7 +25,9 @@ package struct Rescheduler {
     private let nodeKeys: [UInt64]
     /// The keys of the best nodes, by the hash of the whole scheduling input.
     private var decisions: [UInt64: [UInt64]] = [:]
-    private var keys: [UInt64]
+    /// By node, during one decision: a hash of its traits, its state and the pods on it. Nodes with the same key get
+    /// the same score. It is a property only to avoid an allocation for each decision.
+    private var stateKeys: [UInt64]
 
     /// The number of decisions that were not in the cache.
     package var evaluations: Int { decisions.count }
@@ -36,26 +38,31 @@ package struct Rescheduler {
         pods = study.pods
         setKeys = roster.seats.map { Self.hash(UInt64($0.set)) }
         let decisions = roster.sets.map { set in
-            var alone = set
-            alone.volumeClaimTemplates = []
-            return study.scheduler.evaluate(pod: alone.pod(ordinal: 0, version: version), in: study.start)
+            var withoutClaims = set
+            withoutClaims.volumeClaimTemplates = []
+            return study.scheduler.evaluate(pod: withoutClaims.pod(ordinal: 0, version: version), in: study.start)
         }
         let others = Dictionary(grouping: study.start.pods.filter { !$0.isFinished }) { $0.nodeName ?? "" }
         let traits = study.start.nodes.enumerated().map { index, node in
             NodeTraits(node, pods: others[node.name] ?? [], verdicts: decisions.map { $0.nodes[index] })
         }
-        nodeKeys = traits.map { own in Self.hash(UInt64(traits.firstIndex(of: own) ?? 0) << 32) }
-        keys = nodeKeys
+        nodeKeys = traits.map { nodeTraits in
+            let firstEqualNode = traits.firstIndex(of: nodeTraits) ?? 0
+            // The shift separates these numbers from those of the sets.
+            return Self.hash(UInt64(firstEqualNode) << 32)
+        }
+        stateKeys = nodeKeys
     }
 
+    /// Binds the claims of pods that run on these nodes, given by pod number.
     package func volumes(placedAt nodes: [String?]) -> Volumes {
         let objects = study.settled(nodes.map { $0.map(Placement.node) ?? .notCreated })
-        let reach = pods.map { pod in
+        let canMount = pods.map { pod in
             evaluate(pod, in: objects, placements: []).nodes.map { node in
                 node.filters.allSatisfy { $0.passes || !$0.name.hasPrefix("Volume") }
             }
         }
-        return Volumes(objects: objects, reach: reach)
+        return Volumes(objects: objects, canMount: canMount)
     }
 
     /// The node that the scheduler picks for a pod, by its index among the objects' nodes; nil if none takes it.
@@ -66,26 +73,32 @@ package struct Rescheduler {
     package mutating func node(
         for pod: Int, nodeOfPod: [Int], isClosed: [Bool], volumes: Volumes, random: inout RandomStream
     ) -> Int? {
-        let reach = volumes.reach[pod]
-        for node in keys.indices { keys[node] = nodeKeys[node] &+ (isClosed[node] ? 1 : 0) &+ (reach[node] ? 2 : 0) }
+        let canMount = volumes.canMount[pod]
+        for node in stateKeys.indices {
+            let closedBit: UInt64 = isClosed[node] ? 1 : 0
+            let mountBit: UInt64 = canMount[node] ? 2 : 0
+            stateKeys[node] = nodeKeys[node] &+ closedBit &+ mountBit
+        }
         for other in nodeOfPod.indices where other != pod && nodeOfPod[other] >= 0 {
-            keys[nodeOfPod[other]] &+= setKeys[other]
+            stateKeys[nodeOfPod[other]] &+= setKeys[other]
         }
         // A sum does not depend on the order of the nodes.
-        let question = keys.reduce(setKeys[pod]) { $0 &+ Self.hash($1) }
-        let answer = decisions[question] ?? decide(question, pod, nodeOfPod, isClosed, volumes)
-        let tied = keys.count(where: answer.contains)
+        let inputHash = stateKeys.reduce(setKeys[pod]) { $0 &+ Self.hash($1) }
+        let bestKeys = decisions[inputHash] ?? decide(inputHash, pod, nodeOfPod, isClosed, volumes)
+        // Picks one of the best nodes at random.
+        let tied = stateKeys.count(where: bestKeys.contains)
         guard tied > 0 else { return nil }
         var rank = random.below(tied)
-        for node in keys.indices where answer.contains(keys[node]) {
+        for node in stateKeys.indices where bestKeys.contains(stateKeys[node]) {
             if rank == 0 { return node }
             rank -= 1
         }
         return nil
     }
 
+    /// Runs the scheduler, and caches the state keys of the nodes that tie for the best score.
     private mutating func decide(
-        _ question: UInt64, _ pod: Int, _ nodeOfPod: [Int], _ isClosed: [Bool], _ volumes: Volumes
+        _ inputHash: UInt64, _ pod: Int, _ nodeOfPod: [Int], _ isClosed: [Bool], _ volumes: Volumes
     ) -> [UInt64] {
         var objects = volumes.objects
         for node in objects.nodes.indices where isClosed[node] { objects.nodes[node].unschedulable = true }
@@ -93,9 +106,10 @@ package struct Rescheduler {
             other == pod || node < 0 ? .notCreated : .node(objects.nodes[node].name)
         }
         let tied = Set(evaluate(pods[pod], in: objects, placements: placements).tied)
-        let answer = Set(keys.indices.filter { tied.contains(objects.nodes[$0].name) }.map { keys[$0] }).sorted()
-        decisions[question] = answer
-        return answer
+        let bestKeys = Set(stateKeys.indices.filter { tied.contains(objects.nodes[$0].name) }.map { stateKeys[$0] })
+            .sorted()
+        decisions[inputHash] = bestKeys
+        return bestKeys
     }
 
     private func evaluate(_ pod: Pod, in objects: ClusterObjects, placements: [Placement]) -> Decision {

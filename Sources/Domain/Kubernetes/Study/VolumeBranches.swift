@@ -1,4 +1,4 @@
-/// The ways in which the pending claims of a pod can be bound.
+/// One of the ways in which the pending claims of a pod can be bound: the resulting objects, and their probability.
 ///
 /// Volumes that differ in nothing but their names lead to the same placements, so they share a branch.
 struct VolumeBranches {
@@ -22,27 +22,28 @@ struct VolumeBranches {
         guard let index = objects.indexOfClaim(name, in: namespace) else { return [self] }
         let claim = objects.persistentVolumeClaims[index]
         let waits = VolumeBinder.waitsForConsumer(claim, in: objects)
-        guard claim.phase != .bound, waits == (node != nil) else { return [self] }
+        let isDue = node == nil ? !waits : waits
+        guard claim.phase != .bound, isDue else { return [self] }
         let candidates = VolumeBinder.candidates(for: claim, in: objects, on: node)
         guard !candidates.isEmpty else {
             var branch = self
             _ = VolumeBinder.provision(claim: index, in: &branch.objects, on: node)
             return [branch]
         }
-        var classes: [(kind: PersistentVolume, first: String, count: Int)] = []
+        var groups: [(kind: PersistentVolume, firstName: String, count: Int)] = []
         for candidate in candidates {
             let kind = candidate.anonymous
-            if let known = classes.firstIndex(where: { $0.kind == kind }) {
-                classes[known].count += 1
+            if let known = groups.firstIndex(where: { $0.kind == kind }) {
+                groups[known].count += 1
             } else {
-                classes.append((kind: kind, first: candidate.name, count: 1))
+                groups.append((kind: kind, firstName: candidate.name, count: 1))
             }
         }
-        return classes.map { kind in
+        return groups.map { group in
             var branch = self
-            VolumeBinder.join(claim: index, to: kind.first, in: &branch.objects)
-            branch.probability *= Double(kind.count) / Double(candidates.count)
-            branch.fraction = Fraction(kind.count, candidates.count).flatMap { branch.fraction?.times($0) }
+            VolumeBinder.join(claim: index, to: group.firstName, in: &branch.objects)
+            branch.probability *= Double(group.count) / Double(candidates.count)
+            branch.fraction = Fraction(group.count, candidates.count).flatMap { branch.fraction?.times($0) }
             return branch
         }
     }
