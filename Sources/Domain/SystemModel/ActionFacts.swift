@@ -1,4 +1,4 @@
-/// The properties of an action, kept in one place so that a new action defines them once.
+/// The properties of a scenario's `Action`, kept in one place so that a new action defines them once.
 package struct ActionFacts: Sendable, Equatable {
     package enum Kind: Sendable {
         /// Servers fail, or lose what they need.
@@ -59,41 +59,47 @@ package struct ActionFacts: Sendable, Equatable {
     fileprivate init(_ action: Action) {
         self =
             switch action {
-            case .deletePod(let whom, let grace):
-                Self(.serverFault, "the deletion of a pod", whom).causing(grace == 0 ? .other : .gracefulStop)
-            case .kill(let whom, let time, let moves):
-                Self(.serverFault, "a SIGKILL", whom, for: time).causing(.ends(atNewAddress: moves))
-            case .terminate(let whom, let time, let moves):
-                Self(.serverFault, "a SIGTERM", whom, for: time).causing(.ends(atNewAddress: moves))
-            case .outOfMemory(let whom, _, let shortage, let restart):
+            case .deletePod(let target, let grace):
+                Self(.serverFault, "the deletion of a pod", target).causing(grace == 0 ? .other : .gracefulStop)
+            case .kill(let target, let duration, let newAddress):
+                Self(.serverFault, "a SIGKILL", target, for: duration).causing(.ends(atNewAddress: newAddress))
+            case .terminate(let target, let duration, let newAddress):
+                Self(.serverFault, "a SIGTERM", target, for: duration).causing(.ends(atNewAddress: newAddress))
+            case .outOfMemory(let target, _, let shortage, let restart):
                 Self(
-                    .serverFault, "a memory limit on a server", whom,
+                    .serverFault, "a memory limit on a server", target,
                     for: [shortage, restart].compactMap(\.self).max())
-            case .freeze(let whom, let time): Self(.serverFault, "a frozen server", whom, for: time).causing(.silent)
-            case .fillDisk(let whom, let time): Self(.serverFault, "a full disk", whom, for: time)
-            case .loseVolume(let whom, let time): Self(.serverFault, "the loss of a server's files", whom, for: time)
-            case .crashNode(let whom, let time):
-                Self(.workerFault, "a host power failure", whom, for: time).causing(.poweredOff)
-            case .cutNode(let whom, let time):
-                Self(.workerFault, "a host that is cut off", whom, for: time).causing(.cutOff)
-            case .nfs(_, let whom, let time): Self(.storageFault, "an outage of the NFS server", whom, for: time)
-            case .partition(let groups, let time):
-                Self(.networkFault, "a network partition", groups, for: time).causing(.silent)
-            case .link(let one, let other, _, let time): Self(.networkFault, "a slow link", one, other, for: time)
-            case .failover(let whom, _): Self(.order, "CLUSTER FAILOVER", whom)
-            case .replicate(let whom, let master): Self(.order, "CLUSTER REPLICATE", whom, with: master)
-            case .forget(let whom, let others): Self(.order, "CLUSTER FORGET", whom, with: others)
-            case .reset(let whom, _): Self(.order, "CLUSTER RESET", whom)
-            case .meet(let whom, let member): Self(.order, "CLUSTER MEET", whom, with: member)
-            case .moveSlots(let whom, let recipient, _, let time):
-                Self(.order, "a slot migration", whom, with: recipient, for: time)
+            case .freeze(let target, let duration):
+                Self(.serverFault, "a frozen server", target, for: duration).causing(.silent)
+            case .fillDisk(let target, let duration): Self(.serverFault, "a full disk", target, for: duration)
+            case .loseVolume(let target, let duration):
+                Self(.serverFault, "the loss of a server's files", target, for: duration)
+            case .crashNode(let target, let duration):
+                Self(.workerFault, "a host power failure", target, for: duration).causing(.poweredOff)
+            case .cutNode(let target, let duration):
+                Self(.workerFault, "a host that is cut off", target, for: duration).causing(.cutOff)
+            case .nfs(_, let target, let duration):
+                Self(.storageFault, "an outage of the NFS server", target, for: duration)
+            case .partition(let groups, let duration):
+                Self(.networkFault, "a network partition", groups, for: duration).causing(.silent)
+            case .link(let one, let other, _, let duration):
+                Self(.networkFault, "a slow link", one, other, for: duration)
+            case .failover(let target, _): Self(.order, "CLUSTER FAILOVER", target)
+            case .replicate(let target, let master): Self(.order, "CLUSTER REPLICATE", target, with: master)
+            case .forget(let target, let others): Self(.order, "CLUSTER FORGET", target, with: others)
+            case .reset(let target, _): Self(.order, "CLUSTER RESET", target)
+            case .meet(let target, let member): Self(.order, "CLUSTER MEET", target, with: member)
+            case .moveSlots(let target, let recipient, _, let duration):
+                Self(.order, "a slot migration", target, with: recipient, for: duration)
             case .rollingRestart: Self(.maintenance, "a rolling restart").causing(.gracefulStop)
             case .restartServers: Self(.maintenance, "a rolling restart")
-            case .drain(let whom): Self(.maintenance, "the drain of a worker", whom).causing(.gracefulStop)
-            case .upgradeWorkers(let whom, _): Self(.maintenance, "an upgrade of workers", whom).causing(.gracefulStop)
-            case .shutDownNode(let whom): Self(.maintenance, "the shutdown of a worker", whom).causing(.gracefulStop)
-            case .uncordon(let whom): Self(.preparation, "the return of a drained worker", whom)
-            case .outOfService(let whom): Self(.preparation, "a worker's taint", whom)
+            case .drain(let target): Self(.maintenance, "the drain of a worker", target).causing(.gracefulStop)
+            case .upgradeWorkers(let target, _):
+                Self(.maintenance, "an upgrade of workers", target).causing(.gracefulStop)
+            case .shutDownNode(let target):
+                Self(.maintenance, "the shutdown of a worker", target).causing(.gracefulStop)
+            case .uncordon(let target): Self(.preparation, "the return of a drained worker", target)
+            case .outOfService(let target): Self(.preparation, "a worker's taint", target)
             case .handOverBeforeStop: Self(.preparation, "a pod's preStop hook")
             case .create: Self(.creation, "the creation of the cluster")
             }

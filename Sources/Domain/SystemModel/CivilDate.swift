@@ -18,6 +18,8 @@ package struct CivilDate: Sendable, Equatable, Comparable, CustomStringConvertib
 
     /// Counts from 1 March of year 0, so that the leap day is the last day of a year (Howard Hinnant, chrono-compatible
     /// low-level date algorithms).
+    ///
+    /// An era is 400 years, or 146,097 days. From March on, every five months have 153 days. 1970-01-01 is day 719,468.
     private init(year: Int, month: Int, day: Int) {
         let shifted = month <= 2 ? year - 1 : year
         let era = shifted / 400
@@ -26,7 +28,8 @@ package struct CivilDate: Sendable, Equatable, Comparable, CustomStringConvertib
         days = era * 146_097 + yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear - 719_468
     }
 
-    private var parts: (Int, Int, Int) {
+    /// The inverse of `init(year:month:day:)`.
+    private var parts: (year: Int, month: Int, day: Int) {
         let shifted = days + 719_468
         let era = shifted / 146_097
         let dayOfEra = shifted - era * 146_097
@@ -38,7 +41,7 @@ package struct CivilDate: Sendable, Equatable, Comparable, CustomStringConvertib
         return (year, month, dayOfYear - (153 * monthFromMarch + 2) / 5 + 1)
     }
 
-    /// Whole months by the calendar, where the month has that day; else mean months of 30.44 days.
+    /// Adds whole months by the calendar if every month has this day. Otherwise it adds mean months of 30.44 days.
     package func adding(months: Double) -> CivilDate {
         let (year, month, day) = parts
         if months == months.rounded(), day <= 28, (0...12_000).contains(months) {

@@ -184,7 +184,8 @@ package struct Demand: Sendable {
 
     /// The number of keys with a TTL at which as many expire as are created; nil if either figure is unknown.
     package var levelOfExpiringKeys: Double? {
-        lifetime.flatMap { newKeys.value > 0 && expiring > 0 ? newKeys.value * $0 : nil }
+        guard let lifetime, newKeys.value > 0, expiring > 0 else { return nil }
+        return newKeys.value * lifetime
     }
 
     /// The keys that the cluster would come to hold if it evicted none.
@@ -200,9 +201,9 @@ package struct Demand: Sendable {
 
     /// The source of a setting; nil if it has its default value.
     package func source(of path: String) -> String? {
-        let line = provenance.first { $0.path == path || $0.path.hasPrefix("\(path)[") }
-        return [Environment.Provenance.defaultSource, Server.defaultRateSource].contains(line?.source)
-            ? nil : line?.source
+        let source = provenance.first { $0.path == path || $0.path.hasPrefix("\(path)[") }?.source
+        let isDefault = source == Environment.Provenance.defaultSource || source == Server.defaultRateSource
+        return isDefault ? nil : source
     }
 
     /// Everything that grows, `months` from now.
@@ -211,6 +212,7 @@ package struct Demand: Sendable {
         for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
             later[keyPath: amount].value = self[keyPath: amount].after(months: months)
         }
+        // If all keys expire, their number stops growing once as many expire as are created.
         if let level = later.levelOfExpiringKeys, expiring == 1 {
             later.keys.value = min(later.keys.value, max(keys.value, level))
         }

@@ -14,10 +14,12 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
     /// the rules of its minor version: `redis:7.4.2` is 7.4.
     package init?(rawValue: String) {
         let numbers = rawValue.split(separator: ".", omittingEmptySubsequences: false)
-        let isRelease = numbers.count == 3 && Int(numbers[2]) != nil
-        let words = rawValue.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
-        let release = isRelease && words.count == 2 ? ServerVersion(product: words[0], version: words[1]) : nil
-        let name = release?.name ?? rawValue
+        let hasPatchNumber = numbers.count == 3 && Int(numbers[2]) != nil
+        let productAndVersion = rawValue.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
+        var name = rawValue
+        if hasPatchNumber, productAndVersion.count == 2 {
+            name = ServerVersion(product: productAndVersion[0], version: productAndVersion[1])?.name ?? rawValue
+        }
         let found =
             Engine.allCases.first { $0.rawValue == name }
             ?? Engine.allCases.last { $0.rawValue.hasPrefix(name + ".") }
@@ -56,7 +58,7 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
 
     /// The newest of a product, or of one major version of it; nil if none is modelled.
     package static func newest(of product: ServerVersion.Product, major: Int? = nil) -> Engine? {
-        allCases.filter { $0.version.product == product && major ?? $0.version.major == $0.version.major }
+        allCases.filter { $0.version.product == product && (major == nil || $0.version.major == major) }
             .max { $0.version.isOlder(than: $1.version) }
     }
 

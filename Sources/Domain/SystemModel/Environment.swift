@@ -1,7 +1,8 @@
 package import DiscreteEvent
 package import Kubernetes
 
-/// The latencies, which manifests don't show. Distributions are of nanoseconds.
+/// The latencies of the network, the disks and Kubernetes, which manifests don't show: the content of environment.yaml.
+/// Distributions are of nanoseconds.
 package struct Environment: Sendable {
     package var network = Network()
     package var process = Process()
@@ -43,23 +44,24 @@ package struct Environment: Sendable {
     ///
     /// - Parameters:
     ///   - path: the key path in environment.yaml.
-    ///   - open: the source label that marks an omitted duration.
+    ///   - omittedSource: the source label that marks an omitted duration.
     package mutating func fillIn(
         _ path: String, _ setting: WritableKeyPath<Environment, Distribution>, _ value: Distribution,
-        _ source: String, insteadOf open: String
+        _ source: String, insteadOf omittedSource: String
     ) {
-        guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
+        guard provenance.contains(where: { $0.path == path && $0.source == omittedSource }) else { return }
         self[keyPath: setting] = value
-        recordDefault(path, value.description, source, insteadOf: open)
+        recordDefault(path, value.description, source, insteadOf: omittedSource)
     }
 
     /// Records a new value and source for a setting that the file omits.
     ///
-    /// - Parameter open: the source label that marks an omitted setting.
+    /// - Parameter omittedSource: the source label that marks an omitted setting.
     package mutating func recordDefault(
-        _ path: String, _ value: String, _ source: String, insteadOf open: String = Provenance.defaultSource
+        _ path: String, _ value: String, _ source: String, insteadOf omittedSource: String = Provenance.defaultSource
     ) {
-        for index in provenance.indices where provenance[index].path == path && provenance[index].source == open {
+        for index in provenance.indices
+        where provenance[index].path == path && provenance[index].source == omittedSource {
             provenance[index].value = value
             provenance[index].source = source
         }
@@ -67,12 +69,13 @@ package struct Environment: Sendable {
 
     /// Uses the pod removal time of kubelets since 1.27, unless the file sets one.
     ///
-    /// - Parameter open: the source label that marks an omitted setting.
-    package mutating func setPromptRemoval(insteadOf open: String) {
+    /// - Parameter omittedSource: the source label that marks an omitted setting.
+    package mutating func setPromptRemoval(insteadOf omittedSource: String) {
         let path = "kubernetesTimings.removal"
-        guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
+        guard provenance.contains(where: { $0.path == path && $0.source == omittedSource }) else { return }
         kubernetes.removal = KubernetesTimings.promptRemoval
-        recordDefault(path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: open)
+        recordDefault(
+            path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: omittedSource)
     }
 
     /// Sets the default for delayed acknowledgements, which occur when bus messages fit in one segment.

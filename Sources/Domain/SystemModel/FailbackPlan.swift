@@ -1,5 +1,5 @@
-/// The only rule for spreading masters over workers and zones. The planner and rollouts use it through `Promotions`,
-/// and the script of the failback job is tested against it.
+/// Chooses the replicas to promote so that the masters are spread over workers and zones. Servers, workers and zones
+/// are given by their numbers. The shell script of the failback CronJob has the same rule, and is tested against this.
 ///
 /// The cost of a set of masters is, in this order: the masters that workers hold beyond what the quorum tolerates, the
 /// same for zones, and how unevenly zones and workers are loaded. The job takes the promotion that lowers the cost
@@ -11,10 +11,11 @@ package struct FailbackPlan {
     private let shards: [[Int]]
     private let workerOfServer: [Int]
     private let zoneOfWorker: [Int]
+    /// The most masters that can be lost without losing the quorum.
     private let tolerated: Int
     private(set) var masters: [Int]
-    private var onWorker: [Int]
-    private var inZone: [Int]
+    private var mastersOnWorker: [Int]
+    private var mastersInZone: [Int]
     private var cost = 0
 
     /// Weights that keep the four parts of the cost apart for up to 1,000 masters.
@@ -31,10 +32,10 @@ package struct FailbackPlan {
         self.workerOfServer = workerOfServer
         self.zoneOfWorker = zoneOfWorker
         tolerated = Quorum(of: shards.count).tolerated
-        onWorker = Array(repeating: 0, count: zoneOfWorker.count)
-        inZone = Array(repeating: 0, count: (zoneOfWorker.max() ?? -1) + 1)
-        for master in masters { count(master, 1) }
-        while !isEven, let moves = bestMove().map({ [$0.move] }) ?? bestPair() {
+        mastersOnWorker = Array(repeating: 0, count: zoneOfWorker.count)
+        mastersInZone = Array(repeating: 0, count: (zoneOfWorker.max() ?? -1) + 1)
+        for master in masters { adjustCounts(for: master, by: 1) }
+        while !isEven, let moves = nextMoves() {
             for move in moves {
                 promote(move)
                 promotions.append(move.server)
@@ -45,34 +46,36 @@ package struct FailbackPlan {
     /// No set of masters costs less than one that is spread evenly over all workers and zones.
     private var isEven: Bool {
         func isEven(_ counts: [Int]) -> Bool { (counts.max() ?? 0) - (counts.min() ?? 0) <= 1 }
-        return isEven(onWorker) && isEven(inZone) && (inZone.isEmpty || !zoneOfWorker.contains(-1))
+        return isEven(mastersOnWorker) && isEven(mastersInZone) && (mastersInZone.isEmpty || !zoneOfWorker.contains(-1))
     }
 
     private typealias Move = (shard: Int, server: Int)
 
-    private mutating func count(_ master: Int, _ change: Int) {
-        func part(_ masters: Int, excess: Int, squares: Int) -> Int {
+    /// Adds a master to the counts of its worker and zone (+1) or removes it (-1), and updates the cost.
+    private mutating func adjustCounts(for master: Int, by change: Int) {
+        // A sum of squares is smallest if the masters are spread evenly.
+        func domainCost(_ masters: Int, excess: Int, squares: Int) -> Int {
             max(0, masters - tolerated) * excess + masters * masters * squares
         }
         let worker = workerOfServer[master]
         let weights = Self.weights
-        cost -= part(onWorker[worker], excess: weights.workerExcess, squares: 1)
-        onWorker[worker] += change
-        cost += part(onWorker[worker], excess: weights.workerExcess, squares: 1)
+        cost -= domainCost(mastersOnWorker[worker], excess: weights.workerExcess, squares: 1)
+        mastersOnWorker[worker] += change
+        cost += domainCost(mastersOnWorker[worker], excess: weights.workerExcess, squares: 1)
         let zone = zoneOfWorker[worker]
         guard zone >= 0 else { return }
-        cost -= part(inZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
-        inZone[zone] += change
-        cost += part(inZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
+        cost -= domainCost(mastersInZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
+        mastersInZone[zone] += change
+        cost += domainCost(mastersInZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
     }
 
     /// Returns the move that undoes it.
     @discardableResult
     private mutating func promote(_ move: Move) -> Move {
         let old = masters[move.shard]
-        count(old, -1)
+        adjustCounts(for: old, by: -1)
         masters[move.shard] = move.server
-        count(move.server, 1)
+        adjustCounts(for: move.server, by: 1)
         return (move.shard, old)
     }
 
@@ -82,27 +85,37 @@ package struct FailbackPlan {
         return cost
     }
 
+    /// Nil if neither one promotion nor two lower the cost.
+    private mutating func nextMoves() -> [Move]? {
+        if let single = bestMove() { return [single.move] }
+        return bestPair()
+    }
+
     /// The cheapest promotion among some shards, if it costs less than `limit`; by default, less than now.
     private mutating func bestMove(from firstShard: Int = 0, below limit: Int? = nil) -> (move: Move, cost: Int)? {
         var best: (move: Move, cost: Int)?
+        var lowestCost = limit ?? cost
         for shard in firstShard..<shards.count {
             for server in shards[shard] where server != masters[shard] {
-                let then = cost(after: (shard, server))
-                if then < best?.cost ?? limit ?? cost { best = ((shard, server), then) }
+                let newCost = cost(after: (shard, server))
+                guard newCost < lowestCost else { continue }
+                best = ((shard, server), newCost)
+                lowestCost = newCost
             }
         }
         return best
     }
 
+    /// The two promotions that together lower the cost most. The one that costs less by itself comes first.
     private mutating func bestPair() -> [Move]? {
         var pair: (Move, Move)? = nil
-        var least: Int = cost
+        var lowestCost: Int = cost
         for shard in shards.indices {
             for server in shards[shard] where server != masters[shard] {
                 let undo = promote((shard, server))
-                if let second = bestMove(from: shard + 1, below: least) {
+                if let second = bestMove(from: shard + 1, below: lowestCost) {
                     pair = ((shard, server), second.move)
-                    least = second.cost
+                    lowestCost = second.cost
                 }
                 promote(undo)
             }

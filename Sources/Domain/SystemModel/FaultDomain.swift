@@ -22,9 +22,11 @@ package struct FaultDomain: Sendable, Hashable {
 }
 
 extension FaultDomain {
-    /// A topology with one domain, or with one worker per domain, adds nothing. Clouds report the same zones under
-    /// several labels.
-    fileprivate static func dividing(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
+    /// The domains whose loss needs a verdict of its own. A topology is the list of domains of one label key.
+    ///
+    /// It leaves out a topology with a single domain, or with one worker per domain. It also leaves out duplicates,
+    /// because clouds report the same zones under several labels.
+    fileprivate static func significant(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
         var kept: [[FaultDomain]] = []
         for domains in topologies where domains.count > 1 && domains.contains(where: { $0.workers.count > 1 }) {
             if !kept.contains(where: { $0.map(\.workers) == domains.map(\.workers) }) { kept.append(domains) }
@@ -35,7 +37,7 @@ extension FaultDomain {
 
 extension SystemModel {
     /// Zones and other fault domains whose loss differs from that of one worker, or of all.
-    package var faultDomains: [FaultDomain] { FaultDomain.dividing(topologies) }
+    package var faultDomains: [FaultDomain] { FaultDomain.significant(topologies) }
 
     /// All zones, including a single zone or zones of one worker; empty if the files name none.
     package var zones: [FaultDomain] { topologies.first { $0.first?.kind == "zone" } ?? [] }
@@ -58,11 +60,11 @@ extension KubernetesNode {
 
 extension KubernetesDeployment {
     /// The fault domains with several workers, zones first, for each topology that divides the workers.
-    package var faultDomains: [FaultDomain] { FaultDomain.dividing(topologies) }
+    package var faultDomains: [FaultDomain] { FaultDomain.significant(topologies) }
 
     fileprivate var topologies: [[FaultDomain]] {
-        let held = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
-        let workers = objects.nodes.filter { held.contains($0.name) }
+        let workerNames = Set((placement ?? []).compactMap(\.self)).union(usableWorkers)
+        let workers = objects.nodes.filter { workerNames.contains($0.name) }
         var topologies: [[FaultDomain]] = []
         for key in topologyKeys(of: workers) {
             var domains: [(name: String, workers: [String])] = []
@@ -81,15 +83,15 @@ extension KubernetesDeployment {
 
     /// Zones, other Kubernetes topology labels, racks, and the keys used to spread the pods.
     private func topologyKeys(of workers: [KubernetesNode]) -> [String] {
-        let asked = roster.sets.flatMap { set in
-            let apart = set.template.spec.affinity.podAnti
-            return (apart.required + apart.preferred.map(\.term)).map(\.topologyKey)
+        let spreadKeys = roster.sets.flatMap { set in
+            let antiAffinity = set.template.spec.affinity.podAnti
+            return (antiAffinity.required + antiAffinity.preferred.map(\.term)).map(\.topologyKey)
                 + set.template.spec.topologySpreadConstraints.map(\.topologyKey)
         }
         var keys = KubernetesNode.zoneKeys
         for key in workers.flatMap({ $0.labels.entries.map(\.key) }) where !keys.contains(key) {
             let isTopology = key.hasPrefix("topology.kubernetes.io/") || key.split(separator: "/").last == "rack"
-            if isTopology || asked.contains(key) { keys.append(key) }
+            if isTopology || spreadKeys.contains(key) { keys.append(key) }
         }
         return keys.filter { $0 != "kubernetes.io/hostname" }
     }

@@ -2,8 +2,11 @@ package import RedisCluster
 
 /// The initial state of the cluster. A nil field means the state in which `redis-cli --cluster create` leaves it: slots
 /// in equal ranges, epochs 1, 2, 3... for the masters, the current epoch being the number of nodes.
+///
+/// The simulation gives each master one contiguous range of slots, called a part. If the real masters own scattered
+/// ranges, the slots are renumbered.
 package struct InitialClusterState: Sendable, Equatable {
-    /// By process; nil draws them at random.
+    /// Indexed by server number; nil draws them at random.
     package var nodeIDs: [NodeName]?
     /// By pod. An address outside its worker's range is ignored.
     package var addresses: [String]?
@@ -19,7 +22,7 @@ package struct InitialClusterState: Sendable, Equatable {
 
     /// Slots that no master owns. They are simulated as if their neighbours' master owned them.
     package var unownedSlots = 0
-    /// The real slots behind those of `slots`, ascending by `start`. Empty if they are the same.
+    /// Maps the simulated slot numbers back to the real ones, ascending by `start`. Empty if they are the same.
     package var renumberedSlots: [RenumberedSlots] = []
 
     package init() {}
@@ -68,12 +71,17 @@ package struct InitialClusterState: Sendable, Equatable {
     /// The real slots behind a simulated range, as shown in output: `0-99,200-8191`. Long lists are truncated.
     package func slotText(of simulated: ClosedRange<Int>) -> String {
         let ranges = realSlots(of: simulated)
-        let named = ranges.prefix(4).map { $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)" }
-        let others = ranges.dropFirst(4).reduce(0) { $0 + $1.count }
-        return ranges.isEmpty ? "none" : named.joined(separator: ",") + (others > 0 ? " and \(others) more" : "")
+        guard !ranges.isEmpty else { return "none" }
+        let maxListed = 4
+        let listed = ranges.prefix(maxListed).map { range in
+            range.count == 1 ? "\(range.lowerBound)" : "\(range.lowerBound)-\(range.upperBound)"
+        }
+        let text = listed.joined(separator: ",")
+        let omittedSlots = ranges.dropFirst(maxListed).reduce(0) { $0 + $1.count }
+        return omittedSlots > 0 ? "\(text) and \(omittedSlots) more" : text
     }
 
-    /// The ranges that masters own, ascending, as the slots' parts.
+    /// The masters' ranges, ascending.
     package func layout(_ shape: ClusterShape) -> SlotLayout {
         guard let slots else { return .evenly(masters: shape.masters) }
         return SlotLayout(parts: slots.compactMap { $0 }.sorted { $0.lowerBound < $1.lowerBound })
@@ -95,7 +103,8 @@ package struct InitialClusterState: Sendable, Equatable {
     }
 
     package func configEpoch(ofMaster index: Int) -> UInt64 {
-        configEpochs.flatMap { $0.indices.contains(index) ? $0[index] : nil } ?? UInt64(index + 1)
+        guard let configEpochs, configEpochs.indices.contains(index) else { return UInt64(index + 1) }
+        return configEpochs[index]
     }
 
     package func currentEpoch(_ shape: ClusterShape) -> UInt64 {

@@ -18,31 +18,32 @@ extension KubernetesDeployment {
 
     /// Ties the volumes of some pods to their current nodes, in the same way as the other pods' volumes.
     package mutating func pinVolumes(of pods: Range<Int>, to placement: [String?]) {
-        guard let tied = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
-            let terms = tied.nodeAffinity
+        guard let pinnedVolume = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
+            let terms = pinnedVolume.nodeAffinity
         else { return }
         for pod in pods {
             guard let node = objects.nodes.first(where: { $0.name == placement[pod] }) else { continue }
             for claim in roster.set(of: pod).claims(ordinal: roster.seats[pod].ordinal) {
-                guard
-                    let free = objects.persistentVolumes.firstIndex(where: { $0.claim == nil && $0.nodeAffinity == nil }
-                    )
-                else { return }
+                let free = objects.persistentVolumes.firstIndex { $0.claim == nil && $0.nodeAffinity == nil }
+                guard let free else { return }
                 objects.persistentVolumes[free].claim = ClaimReference(namespace: claim.namespace, name: claim.name)
-                objects.persistentVolumes[free].nodeAffinity = terms.map { term in
-                    var term = term
-                    for index in term.matchExpressions.indices {
-                        guard let value = node.labels[term.matchExpressions[index].key] else { continue }
-                        term.matchExpressions[index].values = [value]
-                    }
-                    return term
-                }
+                objects.persistentVolumes[free].nodeAffinity = terms.map { Self.retarget($0, to: node) }
             }
         }
     }
 
-    /// Adds `count` copies of the last unreserved volume, if volumes are not provisioned dynamically. They are created
-    /// where the pods will run.
+    /// A copy of the term that requires this node's values for the same label keys.
+    private static func retarget(_ term: NodeSelectorTerm, to node: KubernetesNode) -> NodeSelectorTerm {
+        var term = term
+        for index in term.matchExpressions.indices {
+            guard let value = node.labels[term.matchExpressions[index].key] else { continue }
+            term.matchExpressions[index].values = [value]
+        }
+        return term
+    }
+
+    /// Adds `count` unclaimed copies of the last volume, if volumes are not provisioned dynamically. They have no node
+    /// affinity, because the user would create them where the pods run.
     package mutating func addVolumes(_ count: Int) {
         guard !makesVolumes, var volume = objects.persistentVolumes.last else { return }
         volume.claim = nil
@@ -59,7 +60,9 @@ extension KubernetesDeployment {
 extension KubernetesDeployment {
     /// The name of the failback job and of its objects. A CronJob's name has at most 52 characters.
     package var failbackName: String {
-        let stem = roster.sets[0].name.prefix(43).reversed().drop { "-.".contains($0) }.reversed()
-        return "\(String(stem))-failback"
+        let suffix = "-failback"
+        var stem = roster.sets[0].name.prefix(52 - suffix.count)
+        while stem.last == "-" || stem.last == "." { stem.removeLast() }
+        return String(stem) + suffix
     }
 }

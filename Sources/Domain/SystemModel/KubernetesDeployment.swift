@@ -1,8 +1,12 @@
 package import Kubernetes
 
-/// The manifests' objects that matter to a run, and the choices made among them.
+/// A Redis cluster as it is deployed on Kubernetes: the objects of its manifests, and the facts derived from them.
+///
+/// The roster lists the StatefulSets ("sets") that run the servers, and numbers their pods. A pod's seat is its set and
+/// its ordinal. `containers`, `stops`, `files`, `announced` and `ports` are parallel to `roster.sets`.
 package struct KubernetesDeployment: Sendable {
     package var version: KubernetesVersion
+    /// The kubelet's timing of probes and restarts.
     package var rhythm: KubeletTiming
     package var objects: ClusterObjects
     /// The pods that run Redis: server p runs in pod p. Other sets may have the same name as one of the roster's.
@@ -67,7 +71,7 @@ package struct KubernetesDeployment: Sendable {
         self.dataOnNFS = dataOnNFS
         self.nfsServerNode = nfsServerNode
         self.placement = placement
-        listSets()
+        copySetsToObjects()
     }
 
     package var simulatedRelease: KubernetesRelease { release ?? version.release }
@@ -102,13 +106,13 @@ package struct KubernetesDeployment: Sendable {
 
     /// Workers that a pod could run on if it were alone. Volume claims are ignored.
     package var usableWorkers: [String] {
-        var alone = objects
-        alone.pods.removeAll(where: roster.owns)
+        var withoutServers = objects
+        withoutServers.pods.removeAll(where: roster.owns)
         let scheduler = Scheduler(version: version)
         let usable = roster.sets.flatMap { set in
-            var lone = set
-            lone.volumeClaimTemplates = []
-            let decision = scheduler.evaluate(pod: lone.pod(ordinal: 0, version: version), in: alone)
+            var withoutClaims = set
+            withoutClaims.volumeClaimTemplates = []
+            let decision = scheduler.evaluate(pod: withoutClaims.pod(ordinal: 0, version: version), in: withoutServers)
             return decision.nodes.filter(\.feasible).map(\.node)
         }
         return objects.nodes.map(\.name).filter(Set(usable).contains)
@@ -131,10 +135,10 @@ package struct KubernetesDeployment: Sendable {
     /// Changes the roster, and the sets among the objects with it.
     package mutating func changeRoster(_ change: (inout PodRoster) -> Void) {
         change(&roster)
-        listSets()
+        copySetsToObjects()
     }
 
-    private mutating func listSets() {
+    private mutating func copySetsToObjects() {
         for set in roster.sets {
             for index in objects.statefulSets.indices
             where objects.statefulSets[index].name == set.name
@@ -149,8 +153,8 @@ package struct KubernetesDeployment: Sendable {
 extension SystemModel {
     /// Reuses the placements that were computed for another version of this cluster, if the scheduler sees no change.
     package mutating func sharePlacements(with other: SystemModel) {
-        guard var own = kubernetes, let cache = other.kubernetes?.placementCache else { return }
-        own.placementCache = cache
-        deployment = .kubernetes(own)
+        guard var updated = kubernetes, let cache = other.kubernetes?.placementCache else { return }
+        updated.placementCache = cache
+        deployment = .kubernetes(updated)
     }
 }

@@ -21,9 +21,10 @@ extension SystemModel {
         let product: String? = kubernetes?.nfsProduct
         let servers: [String] = kubernetes?.nfsServers ?? []
         let addresses: String? = servers.isEmpty ? nil : servers.joined(separator: ", ")
-        return NFSService(
-            name: kubernetes?.nfsServerNode ?? product ?? addresses,
-            isRedundant: stated == .auto ? product != nil : stated == .redundant, isStated: stated != .auto)
+        let name = kubernetes?.nfsServerNode ?? product ?? addresses
+        // Unless the user says otherwise, only a recognised product, such as Amazon EFS, counts as redundant.
+        if stated == .auto { return NFSService(name: name, isRedundant: product != nil, isStated: false) }
+        return NFSService(name: name, isRedundant: stated == .redundant, isStated: true)
     }
 
     /// The failure of one host takes the files of all servers away.

@@ -4,7 +4,8 @@ import RedisCluster
 
 /// How workers are upgraded and repaired, and how soon people and jobs react. Times are ns.
 package struct Operations: Sendable, Equatable {
-    /// From a worker's failure until it runs pods again. The mean is that of `EventRate.Cause.workerFailure`'s source.
+    /// From a worker's failure until it runs pods again. The mean of 113 minutes is from the same study as the default
+    /// rate of worker failures in `EventRate`.
     package var repairTime = Distribution.exponential(mean: 113 * 60e9)
     package var zoneRepairTime = Distribution.exponential(mean: 702 * 60e9)
     /// The time from the start of downtime that does not end by itself until an operator's commands take effect.
@@ -69,10 +70,10 @@ extension KubernetesDeployment {
         let volumes = objects.persistentVolumes.filter {
             $0.claim?.namespace == roster.namespace && names.contains($0.claim?.name ?? "")
         }
-        return volumes.contains { objects.nodes.contains(where: $0.isLocal) }
-            || (claims + roster.sets.flatMap(\.volumeClaimTemplates)).contains {
-                VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node
-            }
+        let hasLocalVolume = volumes.contains { volume in objects.nodes.contains(where: volume.isLocal) }
+        if hasLocalVolume { return true }
+        let claimsAndTemplates = claims + roster.sets.flatMap(\.volumeClaimTemplates)
+        return claimsAndTemplates.contains { VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node }
     }
 }
 

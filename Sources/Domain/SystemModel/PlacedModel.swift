@@ -2,21 +2,20 @@ package import Kubernetes
 
 /// Copies of a model with other roles, placement or PodDisruptionBudgets.
 extension SystemModel {
-    /// The same cluster in another situation. Servers are numbered by role, masters first: a server that takes
-    /// another's role gets that number, but keeps its name, its ordinal and its files.
+    /// The same cluster with the placement and roles of a situation. Servers are numbered by role, masters first: a
+    /// server that takes another's role gets that number, but keeps its name, its ordinal and its files.
     package func placed(_ situation: Situation) -> SystemModel {
         var model = self
-        var left = (0..<shape.nodes).filter { !situation.serversByPosition(in: shape).contains($0) }[...]
-        let order = situation.serversByPosition(in: shape).enumerated().map {
-            $0.element ?? left.popFirst() ?? $0.offset
-        }
+        let order = oldServerNumbers(in: situation)
         func ordered<Value>(_ values: [Value]) -> [Value] {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
         // A replica that is never promoted, or a failed server, has no worker in a situation but stays where it is.
         let staying = Set(impairedReplicas.keys).union(servers.down)
-        let workers = ordered(
-            situation.workers.enumerated().map { staying.contains($0.offset) ? worker(of: $0.offset) : $0.element })
+        let workersByOldNumber = situation.workers.enumerated().map { server, newWorker in
+            staying.contains(server) ? worker(of: server) : newWorker
+        }
+        let workers = ordered(workersByOldNumber)
         model.servers = servers.reordered(order)
         model.initialState.nodeIDs = initialState.nodeIDs.map(ordered)
         model.initialState.addresses = initialState.addresses.map(ordered)
@@ -33,6 +32,17 @@ extension SystemModel {
             model.deployment = .kubernetes(kubernetes)
         }
         return model
+    }
+
+    /// For each server number in the new situation, the number that this server has now. Servers that are in none of
+    /// the situation's shards fill the vacant positions.
+    private func oldServerNumbers(in situation: Situation) -> [Int] {
+        let assigned = situation.serversByPosition(in: shape)
+        var unassigned = ArraySlice((0..<shape.nodes).filter { !assigned.contains($0) })
+        return assigned.enumerated().map { position, server in
+            if let server { return server }
+            return unassigned.popFirst() ?? position
+        }
     }
 
     private func worker(of server: Int) -> String? {

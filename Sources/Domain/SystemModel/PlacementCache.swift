@@ -1,21 +1,23 @@
 import Kubernetes
 import Parallelism
 
-/// The distributions of placements that a deployment and its variants have needed so far. Most changes, such as a hook
-/// or a setting, don't affect the scheduler, and a distribution can take seconds.
+/// Caches the probabilities with which the scheduler puts the pods on each set of workers, which can take seconds to
+/// compute. Changed copies of a deployment share it, because most changes, such as a hook or a setting, don't affect
+/// the scheduler.
 final class PlacementCache: Sendable {
-    private struct Question: Equatable {
+    private struct Key: Equatable {
         let method: PlacementMethod
         let inputs: PlacementStudy.Inputs
     }
 
-    private let known = Memo<Question, PlacementDistribution?>()
+    private let known = Memo<Key, PlacementDistribution?>()
 
     func distribution(of study: PlacementStudy, by method: PlacementMethod) -> PlacementDistribution? {
-        known.value(for: Question(method: method, inputs: study.inputs)) {
+        known.value(for: Key(method: method, inputs: study.inputs)) {
             switch method {
             case .likely: study.likely()
             case .exact(let limit): study.exact(limit: limit)
+            // A limit of 1 makes the study give up the exact enumeration at once.
             case .sampled(let trials): study.distribution(trials: trials, seed: 1, limit: 1)
             }
         }

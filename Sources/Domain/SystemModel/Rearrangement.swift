@@ -14,61 +14,65 @@ package struct Rearrangement: Sendable, Equatable {
     /// topology.
     package init?(separating situation: Situation, domains: [FaultDomain] = []) {
         var shards = situation.shards
-        let seats = shards.indices.flatMap { shard in shards[shard].indices.dropFirst().map { (shard, $0) } }
+        let replicaPositions = shards.indices.flatMap { shard in
+            shards[shard].indices.dropFirst().map { (shard: shard, position: $0) }
+        }
         // Each server's worker and its domain in each topology.
         let faultDomains = situation.faultDomains(in: domains)
-        func together(_ shard: [Int]) -> Int {
+        // The number of levels (worker, zone, rack) at which all servers of the shard are in one place.
+        func confinement(_ shard: [Int]) -> Int {
             faultDomains.count { domain in shard.allSatisfy { domain[$0] == domain[shard[0]] } }
         }
-        var isBetter = true
-        while isBetter {
-            isBetter = false
-            for (index, one) in seats.enumerated() {
-                for other in seats[(index + 1)...] where other.0 != one.0 {
-                    var left = shards[one.0]
-                    var right = shards[other.0]
-                    let before = together(left) + together(right)
+        var didSwap = true
+        while didSwap {
+            didSwap = false
+            for (index, one) in replicaPositions.enumerated() {
+                for other in replicaPositions[(index + 1)...] where other.shard != one.shard {
+                    var left = shards[one.shard]
+                    var right = shards[other.shard]
+                    let before = confinement(left) + confinement(right)
                     guard before > 0 else { continue }
-                    (left[one.1], right[other.1]) = (right[other.1], left[one.1])
-                    guard together(left) + together(right) < before else { continue }
-                    shards[one.0] = left
-                    shards[other.0] = right
-                    isBetter = true
+                    (left[one.position], right[other.position]) = (right[other.position], left[one.position])
+                    guard confinement(left) + confinement(right) < before else { continue }
+                    shards[one.shard] = left
+                    shards[other.shard] = right
+                    didSwap = true
                 }
             }
         }
-        func sum(_ shards: [[Int]]) -> Int { shards.reduce(0) { $0 + together($1) } }
-        guard sum(shards) < sum(situation.shards) else { return nil }
+        func totalConfinement(_ shards: [[Int]]) -> Int { shards.reduce(0) { $0 + confinement($1) } }
+        guard totalConfinement(shards) < totalConfinement(situation.shards) else { return nil }
         result = Situation(workers: situation.workers, shards: shards)
         moves = zip(situation.shards, shards).flatMap { before, after in
             after.dropFirst().filter { !before.contains($0) }.map { Move(replica: $0, master: after[0]) }
         }.sorted { $0.replica < $1.replica }
     }
 
-    /// "a-3 follow a-0, and a-4 follow a-1".
+    /// The moves as part of a sentence: "a-3 follow a-0 and a-4 follow a-1".
     package func displayName(_ name: (Int) -> String) -> String {
-        let listedMoves = moves.prefix(6).map { "\(name($0.replica)) follow \(name($0.master))" }
-        let rest =
-            moves.count > listedMoves.count ? ["\(moves.count - listedMoves.count) others follow another master"] : []
-        let parts = listedMoves + rest
-        return parts.count < 2
-            ? parts.joined() : parts.dropLast().joined(separator: ", ") + " and " + parts[parts.count - 1]
+        var parts = moves.prefix(6).map { "\(name($0.replica)) follow \(name($0.master))" }
+        let omitted = moves.count - parts.count
+        if omitted > 0 { parts.append("\(omitted) others follow another master") }
+        guard parts.count > 1, let last = parts.last else { return parts.joined() }
+        return parts.dropLast().joined(separator: ", ") + " and " + last
     }
 }
 
 extension Situation {
     /// Each server's location by topology, workers first. A server without a domain shares it with no other.
     fileprivate func faultDomains(in domains: [FaultDomain]) -> [[String]] {
-        let alone = workers.indices.map { "#\($0)" }
         var faultDomains = [workers.map { $0 ?? "" }]
         var keys: [String] = []
         for key in domains.map(\.key) where !keys.contains(key) {
             keys.append(key)
             let ofKey = domains.filter { $0.key == key }
-            faultDomains.append(
-                zip(workers, alone).map { worker, alone in
-                    ofKey.first { domain in worker.map(domain.workers.contains) ?? false }?.name ?? alone
-                })
+            let domainNames = workers.enumerated().map { server, worker in
+                guard let worker, let domain = ofKey.first(where: { $0.workers.contains(worker) }) else {
+                    return "#\(server)"
+                }
+                return domain.name
+            }
+            faultDomains.append(domainNames)
         }
         return faultDomains
     }
@@ -93,22 +97,27 @@ package struct Promotions: Sendable, Equatable {
         }
         let before = fatal([])
         guard !before.isEmpty else { return nil }
-        // The rule knows one level above the workers, so zones and racks are tried in turn.
+        // `FailbackPlan` knows only one level above the workers, so zones, racks and no such level are tried in turn.
         let topologies = Set(domains.map(\.key)).sorted().map { key in domains.filter { $0.key == key } }
         let choices = (topologies + [[]]).map { zones in
             var promoted = situation.spreadMasters(over: zones).filter { !situation.masters.contains($0) }
-            let left = fatal(promoted)
-            for replica in promoted.reversed() where fatal(promoted.filter { $0 != replica }).isSubset(of: left) {
-                promoted.removeAll { $0 == replica }
+            let stillFatal = fatal(promoted)
+            // Drop each promotion without which the result is as safe.
+            for replica in promoted.reversed() {
+                let others = promoted.filter { $0 != replica }
+                if fatal(others).isSubset(of: stillFatal) { promoted = others }
             }
             return (promoted: promoted, fatal: fatal(promoted))
         }
+        // Prefer the fewest newly fatal losses, then the fewest fatal losses, then the fewest promotions.
         let best = choices.filter { $0.fatal.count < before.count }.min { one, other in
             (one.fatal.subtracting(before).count, one.fatal.count, one.promoted.count)
                 < (other.fatal.subtracting(before).count, other.fatal.count, other.promoted.count)
         }
         guard let best else { return nil }
-        (replicas, result, newlyFatal) = (best.promoted, after(best.promoted), best.fatal.subtracting(before).sorted())
+        replicas = best.promoted
+        result = after(best.promoted)
+        newlyFatal = best.fatal.subtracting(before).sorted()
     }
 }
 

@@ -72,6 +72,7 @@ package struct ServerLogin: Sendable, Equatable {
 extension ServerLogin {
     /// Why a script in the server's container could not run these commands; nil if it could.
     package func obstacle(toRunning commands: [String]) -> String? {
-        commands.isEmpty ? nil : obstacle ?? commands.lazy.compactMap { unavailableCommands[$0] }.first
+        guard !commands.isEmpty else { return nil }
+        return obstacle ?? commands.lazy.compactMap { unavailableCommands[$0] }.first
     }
 }

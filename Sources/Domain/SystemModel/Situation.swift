@@ -32,34 +32,40 @@ package struct Situation: Sendable, Equatable {
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
     /// Every replica that the next failover can promote; none if there is no quorum of running masters.
-    package var successors: [Int] { losing { _ in false }.hasMajority ? replicas.filter { workers[$0] != nil } : [] }
+    package var successors: [Int] {
+        let hasQuorum = losing { _ in false }.hasMajority
+        return hasQuorum ? replicas.filter { workers[$0] != nil } : []
+    }
 
-    /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
-    /// no vote and nothing to lose; the CLUSTER NODES reader puts them last.
+    /// A copy with only the servers that count in a failover.
+    ///
+    /// Replicas that can't be promoted are treated as unplaced. Masters without slots are dropped, because they have no
+    /// vote and nothing to lose. The CLUSTER NODES reader puts them last.
     package func counting(_ model: SystemModel) -> Situation { counting(model.initialState, model.impairedReplicas) }
 
     func counting(_ initialState: InitialClusterState, _ impaired: [Int: ReplicaProblem]) -> Situation {
-        let owning = (initialState.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
-        guard !impaired.isEmpty || owning < shards.count else { return self }
+        var shardsWithSlots = shards.count
+        if let lastOwner = initialState.slots?.lastIndex(where: { $0 != nil }) { shardsWithSlots = lastOwner + 1 }
+        guard !impaired.isEmpty || shardsWithSlots < shards.count else { return self }
         return Situation(
-            workers: workers.enumerated().map { impaired[$0.offset] != nil ? nil : $0.element },
-            shards: Array(shards.prefix(owning)))
+            workers: workers.enumerated().map { server, worker in impaired[server] == nil ? worker : nil },
+            shards: Array(shards.prefix(shardsWithSlots)))
     }
 
     /// Servers that are already down are unplaced. If the running masters form a quorum, any replica of such a master
     /// may have replaced it. The result lists every possibility, all equally likely, and is never empty.
     func afterFailovers(down: [Int]) -> [Situation] {
         guard !down.isEmpty else { return [self] }
-        let workers = workers.enumerated().map { down.contains($0.offset) ? nil : $0.element }
-        var ways = [Situation(workers: workers, shards: shards)]
-        guard losing(down.contains).hasMajority else { return ways }
+        let workers = workers.enumerated().map { server, worker in down.contains(server) ? nil : worker }
+        var possibilities = [Situation(workers: workers, shards: shards)]
+        guard losing(down.contains).hasMajority else { return possibilities }
         for shard in shards where down.contains(shard[0]) {
             let candidates = shard.dropFirst().filter { workers[$0] != nil }
             guard !candidates.isEmpty else { continue }
-            let tried = candidates.prefix(max(1, Self.maxCombinations / ways.count))
-            ways = ways.flatMap { way in tried.map(way.promoting) }
+            let tried = candidates.prefix(max(1, Self.maxCombinations / possibilities.count))
+            possibilities = possibilities.flatMap { possibility in tried.map(possibility.promoting) }
         }
-        return ways
+        return possibilities
     }
 
     /// Each master that is down multiplies the possibilities by its replica count. Beyond this limit, only its first
@@ -68,11 +74,11 @@ package struct Situation: Sendable, Equatable {
 
     /// The cluster that remains after these servers are lost permanently.
     package func losing(_ lost: (Int) -> Bool) -> Loss {
-        func gone(_ server: Int) -> Bool {
+        func isGone(_ server: Int) -> Bool {
             lost(server) || workers[server] == nil
         }
-        let mastersLost = masters.filter(gone)
-        let uncovered = shards.indices.filter { shards[$0].allSatisfy(gone) }
+        let mastersLost = masters.filter(isGone)
+        let uncovered = shards.indices.filter { shards[$0].allSatisfy(isGone) }
         return Loss(
             mastersLost: mastersLost, votersLeft: shards.count - mastersLost.count, quorum: quorum,
             shardsWithoutCopy: uncovered)
@@ -98,7 +104,7 @@ package struct Situation: Sendable, Equatable {
 
         package var hasMajority: Bool { votersLeft >= quorum }
         /// Every slot gets a master again: no master is lost, or a majority can elect a running replica of each.
-        package var recovers: Bool { mastersLost.isEmpty || hasMajority && shardsWithoutCopy.isEmpty }
+        package var recovers: Bool { mastersLost.isEmpty || (hasMajority && shardsWithoutCopy.isEmpty) }
     }
 }
 
@@ -110,6 +116,7 @@ package struct WeightedSituation: Sendable {
 
 /// The situations that a model can be in when a fault strikes.
 package struct Situations: Sendable {
+    /// The likeliest placement comes first. Never empty.
     package let all: [WeightedSituation]
     /// The files say where every server is.
     package let isKnown: Bool
@@ -131,9 +138,9 @@ package struct Situations: Sendable {
     }
 
     private init(_ model: SystemModel, workers: [String?], down: [Int]) {
-        let ways = Situation(workers: workers, shape: model.shape).counting(model)
+        let possibilities = Situation(workers: workers, shape: model.shape).counting(model)
             .afterFailovers(down: down)
-        all = ways.map { WeightedSituation(situation: $0, probability: 1 / Double(ways.count)) }
+        all = possibilities.map { WeightedSituation(situation: $0, probability: 1 / Double(possibilities.count)) }
         isKnown = true
         trials = nil
     }
@@ -143,9 +150,11 @@ package struct Situations: Sendable {
         let impaired = model.impairedReplicas
         let down = model.servers.down
         all = distribution.outcomes.flatMap { outcome in
-            let ways = Situation(workers: outcome.assignment.map(\.node), shape: model.shape)
+            let possibilities = Situation(workers: outcome.assignment.map(\.node), shape: model.shape)
                 .counting(model.initialState, impaired).afterFailovers(down: down)
-            return ways.map { WeightedSituation(situation: $0, probability: outcome.probability / Double(ways.count)) }
+            return possibilities.map {
+                WeightedSituation(situation: $0, probability: outcome.probability / Double(possibilities.count))
+            }
         }
         isKnown = false
         trials = distribution.trials
@@ -153,7 +162,9 @@ package struct Situations: Sendable {
 
     /// The probability that something holds.
     package func probability(_ holds: (Situation) -> Bool) -> Double {
-        min(1, all.reduce(0) { holds($1.situation) ? $0 + $1.probability : $0 })
+        var sum = 0.0
+        for weighted in all where holds(weighted.situation) { sum += weighted.probability }
+        return min(1, sum)
     }
 
     /// The likeliest. With a known placement it is the only one, unless several replicas could replace a master.

@@ -14,7 +14,7 @@ package struct Workload: Sendable {
     package var volumeBytes: Int?
     /// False if the input does not show the number of keys.
     package var isSizeKnown: Bool
-    /// The settings that the user has not stated.
+    /// The settings that are computed from this workload, because the user has not stated them.
     package var derived: Set<Setting>
 
     package init(
@@ -42,10 +42,13 @@ package struct ShardLoad: Sendable, Equatable {
     /// The amounts of the replication stream, since the fork, beyond which a full resync fails. A negative amount
     /// means that it fails even without writes.
     package struct StreamLimits: Sendable, Equatable {
+        /// The master reaches `client-output-buffer-limit`.
         package var outputBuffer = Double.infinity
-        /// The master reaches its memory limit while its child runs, or afterwards.
+        /// The master reaches its memory limit while its forked child writes the snapshot.
         package var masterWithChild = Double.infinity
+        /// The master reaches its memory limit after the child has exited.
         package var master = Double.infinity
+        /// The replica reaches its memory limit.
         package var replica = Double.infinity
 
         package init() {}

@@ -41,7 +41,7 @@ extension Fragment: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, Exp
     package init(integerLiteral value: Int) { self = .plain("\(value)") }
     package init(arrayLiteral elements: Fragment...) { self = .list(elements) }
     package init(dictionaryLiteral elements: (String, Fragment)...) {
-        self = .map(elements.map { Entry($0.0, $0.1) })
+        self = .map(elements.map { key, value in Entry(key, value) })
     }
 }
 
@@ -49,7 +49,7 @@ extension Fragment: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, Exp
 
 extension Fragment {
     /// Short mappings fit on one line, as people write labels.
-    private static let longestLine = 60
+    private static let maxInlineLength = 60
 
     /// The lines of a mapping's entries, or of a list's items.
     ///
@@ -87,34 +87,38 @@ extension Fragment {
         case .plain(let text): return text
         case .string(let text): return Fragment.quoted(text)
         case .script: return nil
-        case .list: return word.flatMap { $0.count <= Fragment.longestLine ? $0 : nil }
+        case .list: return flowValue.flatMap { $0.count <= Fragment.maxInlineLength ? $0 : nil }
         case .map(let entries):
-            let texts = entries.compactMap { entry in entry.value.word.map { "\(Fragment.quoted(entry.key)): \($0)" } }
+            let texts = entries.compactMap { entry in
+                entry.value.flowValue.map { "\(Fragment.quoted(entry.key)): \($0)" }
+            }
             guard texts.count == entries.count else { return nil }
             let line = "{\(texts.joined(separator: ", "))}"
-            return line.count <= Fragment.longestLine ? line : nil
+            return line.count <= Fragment.maxInlineLength ? line : nil
         }
     }
 
     /// The inline form for use inside brackets.
-    private var word: String? {
+    private var flowValue: String? {
         switch self {
         case .plain(let text): text
         case .string(let text): Fragment.quoted(text)
         case .list(let items):
-            items.allSatisfy { $0.word != nil } ? "[\(items.compactMap(\.word).joined(separator: ", "))]" : nil
+            items.allSatisfy { $0.flowValue != nil }
+                ? "[\(items.compactMap(\.flowValue).joined(separator: ", "))]" : nil
         case .script, .map: nil
         }
     }
 
     /// Quotes text that YAML would read as a number, a boolean or null, or that contains special characters.
     package static func quoted(_ text: String) -> String {
-        let words = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"]
-        // `-c` is a word, `- c` an item.
+        let reservedWords = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"]
+        // A dash before a letter, as in `-c`, needs no quotes. Before a blank it would start a list item.
         let first = text.first == "-" ? text.dropFirst().first : text.first
-        let isPlain =
-            first.map { $0.isASCII && $0.isLetter } == true && !words.contains(text.lowercased())
-            && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-._/".contains($0)) }
+        guard let first, first.isASCII, first.isLetter, !reservedWords.contains(text.lowercased()) else {
+            return json(text)
+        }
+        let isPlain = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-._/".contains($0)) }
         return isPlain ? text : json(text)
     }
 }

@@ -57,7 +57,7 @@ extension SystemModel {
     /// The workers that are labelled as spot or preemptible, and may run a server.
     package var spotWorkers: [String] { spotNodes.map(\.name) }
 
-    /// The default rate for each of the spot workers. The highest counts for all.
+    /// The default number of interruptions per spot worker and year. If the workers differ, the highest rate is used.
     var spotRate: EventRate {
         let workers = spotNodes
         if workers.isEmpty { return EventRate(0, low: 0, high: 0, .estimate, source: "no worker is labelled as spot") }

@@ -1,7 +1,7 @@
 import Kubernetes
 
-/// The way in which a cluster's workers are upgraded: as stated, or else as their service does by default. Times are
-/// ns.
+/// The way in which a cluster's workers are upgraded. The user's settings come first, and then the defaults of the
+/// service that manages the workers, such as EKS or Karpenter. Times are ns.
 package struct UpgradeProcedure: Sendable, Equatable {
     /// Nil if none is known, or if the workers are upgraded in place.
     package let service: WorkerService?
@@ -23,16 +23,22 @@ package struct UpgradeProcedure: Sendable, Equatable {
         if case .kubernetes(let kubernetes) = model.deployment {
             workers = kubernetes.eligibleWorkers
             let isCloud = workers.contains { $0.isCloudInstance || $0.service != nil }
-            strategy = chosen ?? operations.upgradeStrategy ?? (isCloud ? .surge : .inPlace)
+            let defaultStrategy: UpgradeStrategy = isCloud ? .surge : .inPlace
+            strategy = chosen ?? operations.upgradeStrategy ?? defaultStrategy
         } else {
             strategy = .inPlace
         }
-        // The services are listed with the fastest first, which is the least favourable.
+        // If the workers have several services, the fastest counts, because it leaves the servers the least time to
+        // recover. `allCases` lists it first.
         service = strategy == .surge ? WorkerService.allCases.first(where: workers.map(\.service).contains) : nil
         let documented = service?.rules.betweenDrains ?? (operations.upgradeTime, operations.upgradePause)
         time = operations.stated.contains("upgradeTime") ? operations.upgradeTime : documented.time
         pause = operations.stated.contains("upgradePause") ? operations.upgradePause : documented.pause
-        workersAtOnce = operations.upgradeAtOnce ?? service.map { Self.workersAtOnce($0, among: workers) } ?? 1
+        if let stated = operations.upgradeAtOnce {
+            workersAtOnce = stated
+        } else {
+            workersAtOnce = service.map { Self.workersAtOnce($0, among: workers) } ?? 1
+        }
     }
 
     /// Karpenter disrupts each of its pools independently. The others take one pool at a time.
@@ -41,6 +47,7 @@ package struct UpgradeProcedure: Sendable, Equatable {
         let pools = Dictionary(grouping: workers.filter { $0.service == service }) {
             $0.labels[service.rules.poolLabel]
         }
+        // The percentage of each pool, rounded up.
         let counts = pools.values.map { ($0.count * percent + 99) / 100 }
         return service == .karpenter ? counts.reduce(0, +) : counts.max() ?? 1
     }

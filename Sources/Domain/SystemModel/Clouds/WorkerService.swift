@@ -73,11 +73,12 @@ extension KubernetesDeployment {
     package var eligibleWorkers: [KubernetesNode] {
         objects.nodes.filter { node in
             if placement?.contains(node.name) == true { return true }
-            return !node.isControlPlane
-                && roster.sets.map(\.template.spec).contains { spec in
-                    LabelSelector(matchLabels: spec.nodeSelector).matches(node.labels)
-                        && spec.affinity.node.required?.contains { $0.matches(node) } ?? true
-                }
+            if node.isControlPlane { return false }
+            return roster.sets.map(\.template.spec).contains { spec in
+                guard LabelSelector(matchLabels: spec.nodeSelector).matches(node.labels) else { return false }
+                guard let requiredTerms = spec.affinity.node.required else { return true }
+                return requiredTerms.contains { $0.matches(node) }
+            }
         }
     }
 }

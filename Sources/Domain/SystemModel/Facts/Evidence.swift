@@ -13,14 +13,16 @@ package struct Evidence: Sendable, Equatable {
     /// be matched with the pods.
     package var hasStaleAddresses = false
 
+    /// The hooks, sidecars and other parts of the input that Rehearse does not understand.
     package var unread: [UnreadItem] = []
     /// The user's reason for each item that they declare harmless, by ID.
     package var vouched: [String: String] = [:]
     /// The user accepts that events lose keys, so only their downtime is judged.
     package var acceptsLostKeys = false
-    /// The roles, and the placement if it is unknown, are an example of what `apply` leaves after choosing safe roles.
+    /// The roles were not read from the input. They are an example of those that `rehearse apply` would choose so that
+    /// the cluster survives the loss of a worker. An unknown placement is such an example too.
     package var hasChosenRoles: Bool = false
-    /// The change that removes the model's defect, from the finding that reports it.
+    /// The advice that fixes `SystemModel.defect`, a fatal configuration error.
     package var remedy: String?
     /// Nil if the input has no server's CLIENT LIST.
     package var clients: ConnectedClients?

@@ -1,6 +1,6 @@
 package import RedisCluster
 
-/// The health and the own configuration of one server.
+/// The health and the individual settings of one server. Each `Fact` has a value and the kind of input that it is from.
 package struct ServerRecord: Sendable, Equatable {
     package var health = Fact(Health.ready, .assumed)
     /// Why it refuses writes as a master, now or after a promotion.
@@ -86,9 +86,9 @@ extension SystemModel {
 
     /// The same once the server's pod has the current template.
     package func updatedConf(of server: Int) -> RedisConf {
-        var own = conf
-        for (name, fact) in servers[server].directives { _ = RedisDirective.named(name)?.take(&own, fact.value) }
-        return own
+        var serverConf = conf
+        for (name, fact) in servers[server].directives { _ = RedisDirective.named(name)?.take(&serverConf, fact.value) }
+        return serverConf
     }
 
     /// The longest `cluster-node-timeout` of any server, ms.

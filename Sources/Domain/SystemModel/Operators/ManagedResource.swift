@@ -1,6 +1,9 @@
 import Kubernetes
 
-/// A RedisCluster or a ValkeyCluster. Its operator decides the names and labels of the servers' workloads.
+/// The custom resource of an operator: redis-operator's RedisCluster, or valkey-operator's ValkeyCluster.
+///
+/// The operator decides the names and labels of the servers' workloads. redis-operator creates a leader and a follower
+/// StatefulSet, and valkey-operator creates one workload for each server.
 package struct ManagedResource: Sendable, Equatable {
     package let name: String
     package let release: OperatorRelease
@@ -20,10 +23,10 @@ package struct ManagedResource: Sendable, Equatable {
     /// Selects its servers, including replicas and shards that don't exist yet.
     func selector(for roster: PodRoster) -> LabelSelector {
         guard release.kind == .redisOperator else { return LabelSelector(matchLabels: [Self.clusterLabel: name]) }
-        // A label app of the resource itself replaces the operator's.
+        // If the resource has an `app` label, its pods get that value in place of the operator's two.
         let apps = Set(["\(name)-leader", "\(name)-follower"] + roster.sets.compactMap { $0.template.labels["app"] })
         var labels: Labels = ["redis_setup_type": "cluster"]
-        // Another resource may have the same label app.
+        // A third value is such a custom label. Another resource may share it, so the cluster's name is required too.
         if apps.count > 2 { labels["cluster"] = roster.sets[0].template.labels["cluster"] }
         return LabelSelector(
             matchLabels: labels,
@@ -38,14 +41,15 @@ extension KubernetesDeployment {
             ? roster.set(of: pod).template.labels[ManagedResource.shardLabel] : nil
     }
 
-    /// Adds a pod for each master, as the operator would. Without one, the sets that have replicas grow.
+    /// Adds a pod for each master, as the operator would. Without an operator, the StatefulSets with the replicas grow.
     package mutating func addReplicas(to shape: ClusterShape) {
         let followers = roster.sets.firstIndex { $0.template.labels["role"] == "follower" }
         switch resource {
         case let resource? where resource.release.kind == .valkeyOperator:
             for master in 0..<shape.masters {
                 let node = roster.seats.indices.count { shardLabel(of: $0) == shardLabel(of: master) }
-                let instance = "\(resource.name)-\(shardLabel(of: master) ?? "\(master)")-\(node)"
+                let shard = shardLabel(of: master) ?? "\(master)"
+                let instance = "\(resource.name)-\(shard)-\(node)"
                 let labels: Labels = [ManagedResource.nodeLabel: "\(node)", "app.kubernetes.io/instance": instance]
                 addCopy(of: roster.seats[master].set, named: "valkey-\(instance)", labels)
             }
@@ -87,7 +91,7 @@ extension SystemModel {
         }
     }
 
-    /// New masters for replicas that share a place with theirs; nil if none helps, or if the shards are fixed.
+    /// New masters for replicas that share a worker or zone with theirs; nil if none helps, or if the shards are fixed.
     package func separation(of situation: Situation, domains: [FaultDomain]) -> Rearrangement? {
         hasFixedShards ? nil : Rearrangement(separating: situation, domains: domains)
     }
@@ -96,7 +100,8 @@ extension SystemModel {
 extension SystemModel {
     /// Whether a change restarts the pods. valkey-operator also restarts them for a new configuration.
     package func restartsPods(for change: FileChange) -> Bool {
-        change.restartsPods
-            || hasFixedShards && change.edits.contains { if case .directive = $0 { true } else { false } }
+        if change.restartsPods { return true }
+        let changesDirective = change.edits.contains { if case .directive = $0 { true } else { false } }
+        return hasFixedShards && changesDirective
     }
 }

@@ -13,6 +13,7 @@ package struct OperatorRelease: Sendable, Equatable {
         version = self.tag.flatMap(Self.numbers) ?? Self.numbers(kind.newestTag) ?? []
     }
 
+    /// Major, minor and patch: `0.22-rc1` is [0, 22, 0]. Nil if the tag is not a version.
     private static func numbers(_ tag: String) -> [Int]? {
         let numbers = tag.prefix { $0 != "-" }.split(separator: ".").compactMap { Int($0) }
         return (2...3).contains(numbers.count) ? Array((numbers + [0]).prefix(3)) : nil
@@ -28,19 +29,78 @@ package struct OperatorRelease: Sendable, Equatable {
 
     package func has(_ feature: Feature) -> Bool {
         let row = feature.row
-        return row.kind == kind && !version.lexicographicallyPrecedes(row.since)
-            && row.before.map(version.lexicographicallyPrecedes) ?? true
+        guard row.kind == kind, !version.lexicographicallyPrecedes(row.since) else { return false }
+        guard let removedIn = row.before else { return true }
+        return version.lexicographicallyPrecedes(removedIn)
     }
 
     package enum Feature: Sendable {
         // redis-operator
-        case flushesServers, meetsMasters, meetsAllServers, followersWait, preStopHook, probeNeedsPong, probeCommands
-        case roleResources, roleSpread, dynamicConfig, losesDynamicConfig, longAgentTimeout, optionalAuthority
-        case clusterLabel, nodeConfVolume, minReadySeconds, podManagementPolicy, pausedByAnyValue, agentReadsConfig
+
+        /// It resets and flushes the servers if nearly all of them look failed.
+        case flushesServers
+        /// It sends CLUSTER MEET for masters that have new addresses.
+        case meetsMasters
+        /// It does so for replicas too, and repairs their replication.
+        case meetsAllServers
+        /// It updates the followers only after the leaders are Ready.
+        case followersWait
+        /// Its pods have a preStop hook.
+        case preStopHook
+        /// Its probes require PONG, not just any reply.
+        case probeNeedsPong
+        /// The resource can set the commands of the probes.
+        case probeCommands
+        /// Leaders and followers can have their own resources, and their own topology spread constraints.
+        case roleResources, roleSpread
+        /// The resource has `redisConfig.dynamicConfig`.
+        case dynamicConfig
+        /// It may not set `dynamicConfig` again after a pod restarts.
+        case losesDynamicConfig
+        /// Its agent, which generates redis.conf, defaults to a node timeout of 15 s.
+        case longAgentTimeout
+        /// The agent reads `additionalRedisConfig`.
+        case agentReadsConfig
+        /// TLS needs no CA certificate.
+        case optionalAuthority
+        /// Its pods have the label `cluster`.
+        case clusterLabel
+        /// The resource has the field of this name.
+        case nodeConfVolume, minReadySeconds, podManagementPolicy
+        /// The annotation skip-reconcile pauses it with any value, not only "true".
+        case pausedByAnyValue
+        /// It can shrink a cluster without breaking it.
         case removesShards
+
         // valkey-operator
-        case budget, validityFactor, rolloutHandover, retriesHandover, shutdownHandover, takeover, healsAddresses
-        case operatorLogin, roleCommand, dataVolume, gracePeriod, schedulingSection, zoneRules, spreadsByShard
+
+        /// It creates a PodDisruptionBudget.
+        case budget
+        /// It sets `cluster-replica-validity-factor 0`, and turns replica migration off.
+        case validityFactor
+        /// It sends CLUSTER FAILOVER before it replaces a master's pod.
+        case rolloutHandover
+        /// If that failover times out, it tries again instead of replacing the pod.
+        case retriesHandover
+        /// It sets `shutdown-on-sigterm failover`.
+        case shutdownHandover
+        /// It answers a lost quorum with CLUSTER FAILOVER TAKEOVER.
+        case takeover
+        /// It reconnects servers that look for each other at old addresses.
+        case healsAddresses
+        /// Its containers get the passwords of the operator's own ACL users.
+        case operatorLogin
+        /// Its ACL user may run ROLE.
+        case roleCommand
+        /// Its pods have a data volume even without persistence.
+        case dataVolume
+        /// It sets `terminationGracePeriodSeconds`.
+        case gracePeriod
+        /// The resource has the section `scheduling`, and rules for zones.
+        case schedulingSection, zoneRules
+        /// It narrows topology spread constraints to the pods of one shard.
+        case spreadsByShard
+        /// Its replication user may not move keys, so a resharding never finishes.
         case lacksMigrationRights
     }
 }
@@ -89,7 +149,7 @@ extension OperatorRelease.Feature {
 }
 
 extension ClusterOperator.Kind {
-    /// The oldest first.
+    /// The releases whose source code the table is based on, the oldest first.
     package var readTags: [String] {
         switch self {
         case .redisOperator:

@@ -2,6 +2,7 @@ package import Kubernetes
 
 /// A change of a cluster's workloads, at the moment before its rollout begins.
 package struct ClusterChange: Sendable {
+    /// The cluster before the change, and after it.
     package let today: SystemModel
     package let after: SystemModel
     /// The pods of both versions, with today's roles and revisions and the new templates. Added pods have no worker.
@@ -19,18 +20,21 @@ package struct ClusterChange: Sendable {
         guard let old = today.kubernetes, let new = after.kubernetes,
             new.roster.sets.contains(where: { set in old.roster.sets.contains { $0.name == set.name } })
         else { return nil }
-        var pods = new.including(old)
-        let roster = pods.roster
+        var merged = new.including(old)
+        let roster = merged.roster
         self.today = today
         self.after = after
         model = after
         addedPods = Array(roster.names.dropFirst(old.roster.count))
-        removedPods = old.roster.sets.flatMap { (0..<$0.replicas).map($0.podName) }.filter {
-            new.roster.number(ofPod: $0) == nil
-        }
-        sizes = roster.sets.indices.map { new.roster.sets.dropFirst($0).first?.replicas ?? 0 }
-        pods.placement = (old.placement ?? Situations(today).likeliest.workers) + addedPods.map { _ in nil }
-        model.deployment = .kubernetes(pods)
+        let oldPods = old.roster.sets.flatMap { set in (0..<set.replicas).map(set.podName) }
+        removedPods = oldPods.filter { new.roster.number(ofPod: $0) == nil }
+        // The sets that only the old version has come last, and shrink to 0.
+        sizes = roster.sets.indices.map { $0 < new.roster.sets.count ? new.roster.sets[$0].replicas : 0 }
+
+        let oldPlacement = old.placement ?? Situations(today).likeliest.workers
+        merged.placement = oldPlacement + addedPods.map { _ in nil }
+        model.deployment = .kubernetes(merged)
+        // A shape needs a role for every pod, so the added pods are listed as replicas of master 0.
         model.shape = ClusterShape(
             masters: today.shape.masters,
             attachments: (0..<today.shape.nodes).compactMap(today.shape.master) + addedPods.map { _ in 0 })
@@ -38,10 +42,12 @@ package struct ClusterChange: Sendable {
         model.servers = today.servers
         model.defect = today.defect
         if !addedPods.isEmpty { model.forgetIdentities() }
+        // The load per shard depends on the number of shards, and no slots have moved yet.
         if after.shape.masters != today.shape.masters {
             model.environment = today.environment
             model.shardLoad = today.shardLoad
         }
+        // Each pod keeps its old revision until the rollout replaces it.
         model.outdatedPods = today.outdatedPods
         let revisions = today.revisions(forPodsOf: roster)
         for (pod, name) in roster.names.enumerated() where replaced.contains(roster.set(of: pod).name) {
@@ -65,10 +71,13 @@ package struct ClusterChange: Sendable {
     package var impliedShards: Int {
         let before = today.shape.nodes
         let pods = after.shape.nodes
-        guard before.isMultiple(of: shards), pods.isMultiple(of: before / shards), pods / (before / shards) >= 3,
-            before > shards || !pods.isMultiple(of: shards)
-        else { return min(shards, pods) }
-        return pods / (before / shards)
+        let unchanged = min(shards, pods)
+        guard before.isMultiple(of: shards) else { return unchanged }
+        let serversPerShard = before / shards
+        let minimumShards = 3
+        guard pods.isMultiple(of: serversPerShard), pods / serversPerShard >= minimumShards else { return unchanged }
+        let getsFirstReplicas = before <= shards && pods.isMultiple(of: shards)
+        return getsFirstReplicas ? unchanged : pods / serversPerShard
     }
 }
 
@@ -77,24 +86,27 @@ extension KubernetesDeployment {
     fileprivate func including(_ old: KubernetesDeployment) -> KubernetesDeployment {
         var both = self
         var sets = roster.sets
+        // The index in `sets` of each of the old version's sets.
         var positions: [Int] = []
         for (index, set) in old.roster.sets.enumerated() {
-            positions.append(sets.firstIndex { $0.name == set.name } ?? sets.count)
-            guard positions[index] == sets.count else {
-                sets[positions[index]].replicas = max(sets[positions[index]].replicas, set.replicas)
+            if let position = sets.firstIndex(where: { $0.name == set.name }) {
+                positions.append(position)
+                sets[position].replicas = max(sets[position].replicas, set.replicas)
                 continue
             }
+            positions.append(sets.count)
             sets.append(set)
             both.objects.statefulSets.append(set)
             both.containers.append(old.containers[index])
             both.stops.append(old.stops[index])
             both.files.append(old.files[index])
             both.announced.append(old.announced[index])
-            both.ports = both.ports.map { $0 + [old.ports?[index] ?? $0[0]] }
+            if let ports = both.ports { both.ports = ports + [old.ports?[index] ?? ports[0]] }
         }
         let known = old.roster.seats.map { PodRoster.Seat(set: positions[$0.set], ordinal: $0.ordinal) }
         let added = sets.indices.flatMap { set in
-            (known.count { $0.set == set }..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
+            let oldSize = known.count { $0.set == set }
+            return (oldSize..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
         }
         both.changeRoster { $0 = PodRoster(sets, order: known + added) }
         let workers = Set(objects.nodes.map(\.name))
@@ -113,7 +125,7 @@ extension SystemModel {
         initialState.endpoints = nil
     }
 
-    /// The same pods, all healthy, as these shards with equal numbers of slots.
+    /// A copy in which the same pods form the situation's shards. All are healthy, and the slots are divided evenly.
     package func resharded(as situation: Situation) -> SystemModel {
         var model = self
         let attachments = situation.shards.enumerated().flatMap { index, shard in shard.dropFirst().map { _ in index } }

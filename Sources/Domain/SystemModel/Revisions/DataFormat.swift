@@ -26,6 +26,7 @@ package struct DataFormat: Sendable, Equatable {
         (ServerVersion(.redis, 7, 2), 11), (ServerVersion(.redis, 7, 4), 12), (ServerVersion(.redis, 8, 6), 13),
         (ServerVersion(.redis, 8, 8), 14), (ServerVersion(.valkey, 7, 2), 11), (ServerVersion(.valkey, 9, 0), 80),
     ]
+    /// The newest RDB version that both Redis and Valkey write.
     private static let lastCommonFormat: Int = 11
 
     package let rdbVersion: Int
@@ -46,17 +47,16 @@ package struct DataFormat: Sendable, Equatable {
     }
 
     package func readsRDB(of writer: DataFormat) -> Bool {
-        guard writer.version.product != version.product, writer.rdbVersion > Self.lastCommonFormat else {
-            return writer.rdbVersion <= rdbVersion
-        }
-        // Valkey then loads the files of Redis 7.4. Later ones have opcodes that it does not know.
+        let isForeignFormat = writer.version.product != version.product && writer.rdbVersion > Self.lastCommonFormat
+        guard isForeignFormat else { return writer.rdbVersion <= rdbVersion }
+        // With the relaxed check, Valkey loads version 12 (Redis 7.4). Later ones have opcodes that it does not know.
         return options.triesNewerFiles && writer.rdbVersion == 12
     }
 
     /// Since 9.1, Valkey sends the last common format to older replicas, unless a hash field has a TTL.
     package func canSync(from master: DataFormat) -> Bool {
-        readsRDB(of: master)
-            || master.version.isAtLeast(ServerVersion(.valkey, 9, 1)) && rdbVersion >= Self.lastCommonFormat
+        if readsRDB(of: master) { return true }
+        return master.version.isAtLeast(ServerVersion(.valkey, 9, 1)) && rdbVersion >= Self.lastCommonFormat
     }
 
     package func start(after writer: DataFormat) -> Start {
@@ -66,7 +66,7 @@ package struct DataFormat: Sendable, Equatable {
             return writer.hasAOF && !writer.hasSavePoints ? .empty : .loads
         }
         // With an AOF, a server ignores dump.rdb. Since 7.0 the AOF is a folder, which older servers ignore too.
-        if !writer.hasAOF || version.major < 7 && writer.version.major >= 7 { return .empty }
+        if !writer.hasAOF || (version.major < 7 && writer.version.major >= 7) { return .empty }
         return writer.options.writesPlainAOF || readsRDB(of: writer) ? .loads : .exits
     }
 }
@@ -83,7 +83,8 @@ extension SystemModel {
 
     /// The version as the user wrote it: the image, or else the engine.
     package var versionName: String {
-        kubernetes?.containers.first { !$0.image.isEmpty }.map { String($0.image.prefix { $0 != "@" }) }
-            ?? engine.rawValue
+        guard let container = kubernetes?.containers.first(where: { !$0.image.isEmpty }) else { return engine.rawValue }
+        let withoutDigest = container.image.prefix { $0 != "@" }
+        return String(withoutDigest)
     }
 }

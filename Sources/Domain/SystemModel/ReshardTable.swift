@@ -7,14 +7,14 @@ package enum ReshardTable {
     ///   - wanted: the number of slots. Nil, or more than the masters have, means all.
     ///   - sizes: each master's slot count.
     package static func amounts(_ wanted: Int?, of sizes: [Int]) -> [(source: Int, amount: Int)] {
-        let all = sizes.reduce(0, +)
-        let total = min(wanted ?? all, all)
-        var left = total
-        let order = sizes.indices.sorted { (-sizes[$0], $0) < (-sizes[$1], $1) }
-        return order.enumerated().map { index, source in
-            let share = Double(total) * Double(sizes[source]) / Double(max(all, 1))
-            let amount = min(left, Int(share.rounded(index == 0 ? .up : .down)))
-            left -= amount
+        let available = sizes.reduce(0, +)
+        let total = min(wanted ?? available, available)
+        var remaining = total
+        let largestFirst = sizes.indices.sorted { (-sizes[$0], $0) < (-sizes[$1], $1) }
+        return largestFirst.enumerated().map { index, source in
+            let share = Double(total) * Double(sizes[source]) / Double(max(available, 1))
+            let amount = min(remaining, Int(share.rounded(index == 0 ? .up : .down)))
+            remaining -= amount
             return (source, amount)
         }
     }
