@@ -1,8 +1,8 @@
 import JSON
 import RedisCluster
 
-/// The members of one line, accessed by name and type. Unknown members are ignored, because later versions of the
-/// program may add some.
+/// The JSON members of one line of a recording, accessed by name and type. Unknown members are ignored, because later
+/// versions of the program may add some.
 struct RecordingFields {
     private var members: [(name: String, value: JSONValue)]
 
@@ -36,13 +36,13 @@ struct RecordingFields {
     /// µs after the start. No recording is longer than a century, so sums of times can't overflow.
     func time(_ name: String) throws(RecordingLineFault) -> Int64 {
         let time = try integer(name)
-        guard abs(time.clamped) < RecordingFields.longest else {
+        guard time.magnitude < RecordingFields.centuryInMicroseconds else {
             throw RecordingLineFault("\(name): \(time) µs is more than a century")
         }
         return time
     }
 
-    static let longest: Int64 = 100 * 366 * 86_400 * 1_000_000
+    static let centuryInMicroseconds: Int64 = 100 * 366 * 86_400 * 1_000_000
 
     func boolean(_ name: String) throws(RecordingLineFault) -> Bool {
         guard case .boolean(let value) = try value(name) else {
@@ -119,11 +119,6 @@ struct RecordingFields {
             throw RecordingLineFault("nodes: \(error)")
         }
     }
-}
-
-extension Int64 {
-    /// Clamped so that negating it can't overflow.
-    fileprivate var clamped: Int64 { Swift.max(self, -Int64.max) }
 }
 
 /// An error in one line.

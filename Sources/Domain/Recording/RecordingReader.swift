@@ -57,7 +57,8 @@ package struct RecordingReader {
     }
 
     private mutating func read(_ line: ArraySlice<UInt8>) throws(RecordingLineFault) {
-        if line.allSatisfy({ $0 == 0x20 || $0 == 0x09 || $0 == 0x0D }), header != nil { return }
+        let isBlank = line.allSatisfy { " \t\r".utf8.contains($0) }
+        if isBlank, header != nil { return }
         let fields = try RecordingFields(line)
         if fields.has("format") {
             try begin(Recording.Header(fields))
@@ -76,7 +77,7 @@ package struct RecordingReader {
             }
             // A wall clock that was set back must not make time run backwards here.
             shift = max(found.startedAt - header.startedAt, latest)
-            guard shift < RecordingFields.longest else {
+            guard shift < RecordingFields.centuryInMicroseconds else {
                 throw RecordingLineFault("startedAt: more than a century after the recording's start")
             }
             seenInPart.removeAll()

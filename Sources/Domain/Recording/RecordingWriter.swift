@@ -21,18 +21,18 @@ package final class RecordingWriter {
     /// Opens the file and writes the header. Throws RecordingError, also if an existing file is not a recording.
     package init(path: String, mode: Mode, header: Recording.Header) throws(RecordingError) {
         var part = header
-        var end: Int64?
+        var endOfCompleteLines: Int64?
         if mode == .append, access(path, F_OK) == 0 {
-            end = try RecordingWriter.endOfLastLine(path, continuedBy: header)
+            endOfCompleteLines = try RecordingWriter.endOfLastLine(path, continuedBy: header)
             part.version = Recording.formatVersion
         }
         let flags = O_WRONLY | O_CLOEXEC | O_CREAT | O_APPEND
         let flagOfMode: [Mode: Int32] = [.create: O_EXCL, .replace: O_TRUNC]
-        let special = flagOfMode[mode, default: 0]
-        descriptor = open(path, flags | special, 0o644)
+        let modeFlag = flagOfMode[mode, default: 0]
+        descriptor = open(path, flags | modeFlag, 0o644)
         self.path = path
         guard descriptor >= 0 else { throw RecordingError(file: path, line: nil, what: systemError()) }
-        if let end, ftruncate(descriptor, off_t(end)) != 0 {
+        if let endOfCompleteLines, ftruncate(descriptor, off_t(endOfCompleteLines)) != 0 {
             throw RecordingError(file: path, line: nil, what: systemError())
         }
         try write(part.line)

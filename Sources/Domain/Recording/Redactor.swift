@@ -8,7 +8,8 @@ package import RedisCluster
 /// IPv6 addresses to 2001:db8::/32 (RFC 3849), in order of appearance.
 package struct Redactor {
     private let key = (UInt64.random(in: .min ... .max), UInt64.random(in: .min ... .max))
-    private var names: [String: String] = [:]
+    /// The pseudonym of each real name or address so far.
+    private var pseudonyms: [String: String] = [:]
     private var counts: [Kind: Int] = [:]
 
     private enum Kind: String { case ipv4, ipv6, host, pod, worker, name }
@@ -20,7 +21,7 @@ package struct Redactor {
         case .server(var server):
             server.id = redact(server.id)
             server.address = redact(server.address)
-            server.runID = redactDigits(server.runID)
+            server.runID = redactIfID(server.runID)
             server.pod = server.pod.map { pseudonym($0, .pod) }
             server.worker = server.worker.map { pseudonym($0, .worker) }
             return .server(server)
@@ -67,21 +68,23 @@ package struct Redactor {
             let value = String(field[field.index(after: equals)...])
             // Only ports and shard ids are known fields; any other value may be a name.
             var hidden = value
-            if Int(value) == nil, !value.isEmpty { hidden = isID(value) ? redactDigits(value) : hide(value) }
+            if Int(value) == nil, !value.isEmpty {
+                hidden = isID(value) ? redactIfID(value) : redactAddressOrName(value)
+            }
             return field[...equals] + hidden
         }
         return redacted
     }
 
     /// An auxiliary field's value: an address or any name.
-    private mutating func hide(_ value: String) -> String {
+    private mutating func redactAddressOrName(_ value: String) -> String {
         Redactor.addressKind(value) == nil ? pseudonym(value, .name) : redact(host: value)
     }
 
     private mutating func redact(_ field: ObservedServer.Setting) -> ObservedServer.Setting {
         switch field.name {
         case "master_host": ObservedServer.Setting(name: field.name, value: redact(host: field.value))
-        case "master_replid": ObservedServer.Setting(name: field.name, value: redactDigits(field.value))
+        case "master_replid": ObservedServer.Setting(name: field.name, value: redactIfID(field.value))
         default: field
         }
     }
@@ -92,29 +95,29 @@ package struct Redactor {
     }
 
     private mutating func pseudonym(_ name: String, _ kind: Kind) -> String {
-        if let known = names[name] { return known }
+        if let known = pseudonyms[name] { return known }
         let number = counts[kind, default: 0] + 1
         counts[kind] = number
-        let made =
+        let replacement =
             switch kind {
-            case .ipv4: "198.\(18 + number >> 16 & 1).\(number >> 8 & 255).\(number & 255)"
+            case .ipv4: "198.\(18 + ((number >> 16) & 1)).\((number >> 8) & 255).\(number & 255)"
             case .ipv6: "2001:db8::\(String(number, radix: 16))"
             case .host, .pod, .worker, .name: "\(kind.rawValue)-\(number)"
             }
-        names[name] = made
-        return made
+        pseudonyms[name] = replacement
+        return replacement
     }
 
     // MARK: Ids
 
     package func redact(_ id: NodeName) -> NodeName {
-        let digits = hashed(id.text)
-        return NodeName(high: digits.0, middle: digits.1, low: UInt32(truncatingIfNeeded: digits.2))
+        let (high, middle, low) = hashed(id.text)
+        return NodeName(high: high, middle: middle, low: UInt32(truncatingIfNeeded: low))
     }
 
     private func isID(_ text: String) -> Bool { NodeName(text) != nil }
 
-    private func redactDigits(_ text: String) -> String { NodeName(text).map { redact($0).text } ?? text }
+    private func redactIfID(_ text: String) -> String { NodeName(text).map { redact($0).text } ?? text }
 
     /// SipHash, with both the process's key and the redactor's own.
     private func hashed(_ text: String) -> (UInt64, UInt64, UInt64) {
@@ -148,8 +151,8 @@ package struct Redactor {
 
     private mutating func redact(word: String) -> String {
         if word.isEmpty { return word }
-        if let known = names[word] { return known }
-        if isID(word) { return redactDigits(word) }
+        if let known = pseudonyms[word] { return known }
+        if isID(word) { return redactIfID(word) }
         if let kind = Redactor.addressKind(word) { return pseudonym(word, kind) }
         // An address with its port, or the end of a sentence.
         guard let mark = word.lastIndex(where: { $0 == ":" || $0 == "." }) else { return word }

@@ -1,16 +1,19 @@
 package import RedisCluster
 
 extension Recording.Entry {
-    /// Whether the entry shows unusual activity. Heartbeats, offsets, saves and settings also change in a healthy
-    /// cluster.
+    /// Whether the entry suggests a failure or maintenance. Changes of heartbeats, offsets, saves and settings don't
+    /// count, because they also occur in a healthy cluster.
     ///
-    /// - Parameter earlier: the observer's previous view.
+    /// - Parameter earlier: the previous CLUSTER NODES of the server that this entry is from.
     package func isUnusualActivity(since earlier: ClusterView?) -> Bool {
         switch self {
         case .silence, .note: true
         case .change(let change):
             !change.gone.isEmpty
-                || change.lines.contains { line in earlier?[line.id].map { line.isUnusualActivity(since: $0) } ?? true }
+                || change.lines.contains { line in
+                    guard let earlierLine = earlier?[line.id] else { return true }
+                    return line.isUnusualActivity(since: earlierLine)
+                }
         case .status(let status): status.fields.contains { Recording.activityFields.contains($0.name) }
         // New servers show up in the views; a terminating pod shows here first.
         case .server(let server): server.podPhase == "Terminating"
@@ -22,10 +25,10 @@ extension Recording.Entry {
 extension ClusterView.Node {
     fileprivate func isUnusualActivity(since earlier: ClusterView.Node) -> Bool {
         // Nodes keep retrying a dead server, so its link flaps.
-        let isTried = flags.has(.failing) && earlier.flags.has(.failing)
+        let isStillFailing = flags.has(.failing) && earlier.flags.has(.failing)
+        if isConnected != earlier.isConnected, !isStillFailing { return true }
         return flags != earlier.flags || master != earlier.master || slots != earlier.slots
             || address != earlier.address || configEpoch != earlier.configEpoch
-            || isConnected != earlier.isConnected && !isTried
     }
 }
 

@@ -1,9 +1,9 @@
 package import SystemModel
 
-/// The Helm post-renderer for changes that a chart has no key for. `kubectl patch` would take the fields from Helm, and
-/// Helm 4 would refuse the next upgrade.
+/// The Helm post-renderer for changes that a chart has no value for. `kubectl patch` can't make them: it would take the
+/// ownership of the fields from Helm, and Helm 4 would refuse the next upgrade.
 package enum PostRenderer {
-    /// Its subfolder in a patch.
+    /// Its subfolder in the folder that `--patch` writes.
     package static let folder: String = "kustomize"
 
     package static var script: String { String(decoding: PackageResources.helm_sh, as: UTF8.self) }
@@ -17,11 +17,14 @@ package enum PostRenderer {
             let name = patch["metadata"]?["name"] ?? ""
             // Without a target kustomize matches the namespace too, which many charts leave out of their objects.
             let target: Fragment = ["kind": kind, "name": name]
-            let mark: Fragment = [
+            let annotationPatch: Fragment = [
                 "apiVersion": patch["apiVersion"] ?? "v1", "kind": kind,
                 "metadata": ["name": name, "annotations": ["rehearse/post-renderer-\(id)": "true"]],
             ]
-            return [["path": .string(file), "target": target], ["patch": .script(mark.yaml()), "target": target]]
+            return [
+                ["path": .string(file), "target": target],
+                ["patch": .script(annotationPatch.yaml()), "target": target],
+            ]
         }
         return ["apiVersion": "kustomize.config.k8s.io/v1alpha1", "kind": "Component", "patches": .list(entries)]
     }

@@ -34,7 +34,7 @@ package struct RedisCLI: Sendable {
         version = model.engine.version
         plainPort = model.conf.port
         // The image decides, because `--set engine` may ask about a server that it does not contain.
-        let isValkey = image.contains("valkey") || !image.contains("redis") && version.product == .valkey
+        let isValkey = image.contains("valkey") || (!image.contains("redis") && version.product == .valkey)
         program = isValkey ? "valkey-cli" : "redis-cli"
         isRedis4 = version.product == .redis && version.major < 5
     }
@@ -49,6 +49,7 @@ package struct RedisCLI: Sendable {
 
     // MARK: Connection
 
+    /// The additional TLS port, if the servers use it for this purpose.
     private func secondPort(for purpose: Purpose) -> ServerLogin.SecondPort? {
         guard let second = login.secondPort else { return nil }
         switch purpose {
@@ -64,9 +65,12 @@ package struct RedisCLI: Sendable {
 
     /// The options for TLS and the ACL user, without host and port.
     package func accessOptions(for purpose: Purpose = .client) -> [String] {
-        (secondPort(for: purpose)?.options ?? login.tlsOptions) + (login.user.map { ["--user", $0] } ?? [])
+        var options = secondPort(for: purpose)?.options ?? login.tlsOptions
+        if let user = login.user { options += ["--user", user] }
+        return options
     }
 
+    /// The same with `-p`, unless the port is redis-cli's default or the caller passes it.
     package func options(for purpose: Purpose = .client) -> [String] {
         let port = port(for: purpose)
         return accessOptions(for: purpose) + (port == 6379 || purpose == .replica ? [] : ["-p", "\(port)"])
@@ -79,16 +83,18 @@ package struct RedisCLI: Sendable {
     /// A pipeline for a shell in the server's container, after `loginLine` has run.
     ///
     /// - Parameters:
-    ///   - phrase: the command, as the shell reads it.
+    ///   - command: the command, as the shell reads it.
     ///   - peer: shell words that choose another server. Such a call gives up after 2 seconds.
-    package func call(_ phrase: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
-        let parts = (peer == nil ? [] : ["timeout 2"]) + [program] + options(for: purpose) + [peer].compactMap(\.self)
-        let client = parts.joined(separator: " ")
-        guard sendsAuth else { return "\(client) \(phrase)" }
-        let command = phrase == "\"$@\"" ? "$*" : phrase
-        return "printf \"%s\\n\" \"AUTH \\\"$REDISCLI_AUTH\\\"\" \"\(command)\" | \(client) | sed 1d"
+    package func call(_ command: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
+        var client = ([program] + options(for: purpose)).joined(separator: " ")
+        if let peer { client = "timeout 2 \(client) \(peer)" }
+        guard sendsAuth else { return "\(client) \(command)" }
+        // On standard input, all arguments must be on one line.
+        let inputLine = command == "\"$@\"" ? "$*" : command
+        return "printf \"%s\\n\" \"AUTH \\\"$REDISCLI_AUTH\\\"\" \"\(inputLine)\" | \(client) | sed 1d"
     }
 
+    /// Redis 4's client ignores REDISCLI_AUTH, so AUTH is sent on standard input, and `sed 1d` drops its reply.
     private var sendsAuth: Bool { isRedis4 && login.password != nil }
 
     /// The words after `kubectl exec POD --`, to which the command is appended.
@@ -101,7 +107,9 @@ package struct RedisCLI: Sendable {
     /// arguments are appended.
     package func arguments(for purpose: Purpose) -> [String] {
         let commandLine = [program] + options(for: purpose)
-        if loginLine == nil, !sendsAuth, commandLine.allSatisfy({ Phrase.shellQuoted($0) == $0 }) { return commandLine }
+        let hasOnlyPlainWords = commandLine.allSatisfy { Phrase.shellQuoted($0) == $0 }
+        let needsShell = loginLine != nil || sendsAuth || !hasOnlyPlainWords
+        guard needsShell else { return commandLine }
         let client = commandLine.joined(separator: " ")
         let withAuth = "{ printf 'AUTH \"%s\"\\n' \"$REDISCLI_AUTH\"; cat; } | \(client) | sed 1d"
         return ["sh", "-c", afterLogin(sendsAuth ? withAuth : "exec \(client) \"$@\""), "sh"]

@@ -20,6 +20,7 @@ package struct RejoinScript {
     }
 
     package var hook: HookScript {
+        // `own` sends a command to the pod's own server, and `id_at` asks the server at an address for its node ID.
         let connection = [
             "service=\(service) port=\(cli.port(for: .bus))",
             "own() { \(cli.call("\"$@\"")); }",
@@ -36,31 +37,36 @@ package struct RejoinScript {
     /// Comments may differ, but the code may not: an edited loop is unknown, whatever its marker says. Hooks that were
     /// written before there were markers have the code of version 1.
     package static func service(in command: [String]) -> String? {
-        let all = command.flatMap { $0.split(separator: "\n") }.map { String($0.drop { $0 == " " }) }
-        let markers = all.filter { $0.hasPrefix(HookScript.markerPrefix + "rejoin ") }
+        let lines = command.flatMap { $0.split(separator: "\n") }.map { unindented($0) }
+        let markers = lines.filter { $0.hasPrefix(HookScript.markerPrefix + "rejoin ") }
         guard markers.allSatisfy({ $0 == HookScript.markerPrefix + marker }) else { return nil }
-        let lines = all.filter { !$0.hasPrefix("#") }
-        let expected =
-            loop(meetingAt: clusterPort(in: command)).map { String($0.drop { $0 == " " }) }.filter {
-                !$0.hasPrefix("#")
-            } + [")", launcher]
-        guard let end = lines.firstRange(of: expected)?.upperBound, lines.indices.contains(end),
-            lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;")
+
+        let code = withoutComments(lines)
+        let expectedLoop = loop(meetingAt: clusterPort(in: command)).map { unindented($0) }
+        let expectedCode = withoutComments(expectedLoop) + [")", launcher]
+        // The line after the definitions must call the hook.
+        guard let call = code.firstRange(of: expectedCode)?.upperBound, code.indices.contains(call),
+            code[call] == "rejoin" || code[call].hasPrefix("rejoin;")
         else { return nil }
-        return lines.lazy.compactMap { $0.prefixMatch(of: #/service=([a-z0-9-]+) /#) }.first.map { String($0.1) }
+        let assignment = code.lazy.compactMap { $0.prefixMatch(of: #/service=(?<name>[a-z0-9-]+) /#) }.first
+        return assignment.map { String($0.name) }
     }
+
+    private static func unindented(_ line: some StringProtocol) -> String { String(line.drop { $0 == " " }) }
+
+    private static func withoutComments(_ lines: [String]) -> [String] { lines.filter { !$0.hasPrefix("#") } }
 
     /// The port of the cluster bus that a hook names; nil if it relies on the default.
     package static func clusterPort(in command: [String]) -> Int? {
         let text = command.joined()
-        return text.firstRange(of: meeting).flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber)) }
+        return text.firstRange(of: meetCommand).flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber)) }
     }
 
-    private static let meeting: String = #"CLUSTER MEET "$ip" "$port" "#
+    private static let meetCommand: String = #"CLUSTER MEET "$ip" "$port" "#
 
     private static func loop(meetingAt clusterPort: Int?) -> [String] {
         guard let clusterPort else { return loop }
-        return loop.map { $0.replacing(meeting, with: "\(meeting)\(clusterPort) ") }
+        return loop.map { $0.replacing(meetCommand, with: "\(meetCommand)\(clusterPort) ") }
     }
 
     /// The user's own part of a postStart command: all of it, or the command that runs after this hook.
@@ -72,6 +78,8 @@ package struct RejoinScript {
     /// The kubelet waits for the hook until its output is closed, so the very process that `&` forks must close it.
     private static let launcher = "rejoin() { (exec </dev/null >/dev/null 2>&1; keep_rejoining) & }"
 
+    /// Runs every 2 s until all peers are connected, for about an hour at most.
+    ///
     /// A stale DNS answer may point to a server of another cluster, so only known node IDs are met. The first two
     /// minutes never end the loop, because a server that has just started has not flagged any peer yet.
     private static let loop = #"""

@@ -3,7 +3,8 @@ import Rollouts
 package import SystemModel
 import Wording
 
-/// The steps that fixes are made of.
+/// The steps that fixes are made of. Servers are given by their numbers in the model. Each `Step` has the commands that
+/// are `shown` to the user, and the equivalent steps that are `planned` for `rehearse apply`.
 extension ServerShell {
     private func quoted(_ names: [String]) -> String { names.map(Phrase.shellQuoted).joined(separator: " ") }
 
@@ -34,16 +35,17 @@ extension ServerShell {
     /// Adds an empty server to the cluster as a replica, once it answers.
     package func add(_ server: Int, asReplicaOf master: Int) -> [Step] {
         var step = attach(server, to: master)
-        let phrase =
+        let arguments =
             "--cluster add-node \(address(of: server)) \(address(of: master)) --cluster-slave "
             + "--cluster-master-id \(id(of: master))"
-        step.shown = cli.isRedis4 ? [meet(server, with: master)] + step.shown : [manage(from: master, phrase)]
+        step.shown =
+            cli.isRedis4 ? [meet(server, with: master)] + step.shown : [clusterManager(from: master, arguments)]
         return [awaitStart(server), step]
     }
 
     /// `redis-cli --cluster`, in a container if there is one, because the password is there.
-    private func manage(from server: Int, _ phrase: String) -> String {
-        deployment == nil ? "\(cli.program) \(phrase)" : redis(server, phrase, for: .bus)
+    private func clusterManager(from server: Int, _ arguments: String) -> String {
+        deployment == nil ? "\(cli.program) \(arguments)" : redis(server, arguments, for: .bus)
     }
 
     package func awaitSync(_ replicas: [Int]) -> [Step] {
@@ -100,11 +102,11 @@ extension ServerShell {
             "if \(cli.call("INFO replication")) | grep -q master_link_status:down; then "
             + "\(cli.call("CLUSTER REPLICATE $(\(masterID))")); fi"
         let script = "sh -c \(Phrase.shellQuoted(cli.afterLogin(repair)))"
-        let isUniform = Set(all.map(containerName)).count == 1
+        let haveSameContainerName = Set(all.map(containerName)).count == 1
         let loop =
             "for pod in \(quoted(all.map(target))); do "
             + kubectl("exec", "\"$pod\" -c \(Phrase.shellQuoted(containerName(0))) -- \(script); done")
-        let shown = isUniform ? [loop] : all.map { exec($0, script) }
+        let shown = haveSameContainerName ? [loop] : all.map { exec($0, script) }
         return meetings + [
             Step(shown: ["sleep 10"]),
             .hint("repair the replicas that still follow their master's old address"),
@@ -135,8 +137,10 @@ extension ServerShell {
     /// Runs steps while workers are cordoned. `apply` uncordons them even if a step fails.
     package func cordoning(_ workers: [String], because reason: String, _ steps: [Step]) -> [Step] {
         guard !workers.isEmpty else { return steps }
-        return [.hint(reason), Step(.cordon(workers: workers), shown: "kubectl cordon \(quoted(workers))")] + steps
-            + [Step(.cordon(workers: []), shown: "kubectl uncordon \(quoted(workers))")]
+        let cordon = Step(.cordon(workers: workers), shown: "kubectl cordon \(quoted(workers))")
+        // An empty list uncordons the workers of the earlier step.
+        let uncordon = Step(.cordon(workers: []), shown: "kubectl uncordon \(quoted(workers))")
+        return [.hint(reason), cordon] + steps + [uncordon]
     }
 
     package func uncordon(_ worker: String) -> Step {
@@ -151,6 +155,6 @@ extension ServerShell {
     /// Waits until a new server answers. Its readiness probe may fail until it has joined, so Ready is not awaited.
     package func awaitStart(_ server: Int) -> Step { Step(.awaitStart(server: name(of: server))) }
 
-    /// Corrects pairs that were chosen before the scheduler placed the replicas.
+    /// Reassigns replicas if the scheduler has put all servers of a shard on one worker.
     package var separation: Step { Step(.separateReplicas) }
 }

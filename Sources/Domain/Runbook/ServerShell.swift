@@ -18,22 +18,23 @@ package struct ServerShell: Sendable {
 
     /// redis-cli on a server.
     ///
-    /// - Parameter phrase: as the user's shell reads them.
-    package func redis(_ server: Int, _ phrase: String, for purpose: RedisCLI.Purpose = .client) -> String {
+    /// - Parameter arguments: the Redis command, already quoted for the user's shell.
+    package func redis(_ server: Int, _ arguments: String, for purpose: RedisCLI.Purpose = .client) -> String {
         guard deployment != nil else {
             let (host, port) = endpoint(of: server) ?? (placeholder(for: server), "\(cli.port())")
-            return "\(RedisCLI.at(host: host, port: port, client: cli.program)) \(phrase)"
+            return "\(RedisCLI.at(host: host, port: port, client: cli.program)) \(arguments)"
         }
-        return exec(server, "\(cli.inContainer(for: purpose)) \(phrase)")
+        return exec(server, "\(cli.inContainer(for: purpose)) \(arguments)")
     }
 
     func exec(_ server: Int, _ command: String) -> String {
         kubectl("exec", "\(Phrase.shellQuoted(target(server)))\(containerOption(of: server)) -- \(command)")
     }
 
-    package func kubectl(_ verb: String, _ phrase: String) -> String {
+    package func kubectl(_ verb: String, _ arguments: String) -> String {
         let namespace = deployment?.roster.namespace ?? "default"
-        return "kubectl \(verb)\(namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))") \(phrase)"
+        let namespaceOption = namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))"
+        return "kubectl \(verb)\(namespaceOption) \(arguments)"
     }
 
     /// A server's pod as kubectl exec takes it.
@@ -75,6 +76,7 @@ package struct ServerShell: Sendable {
         return "\"$(\(lookup))\""
     }
 
+    /// The port to name in CLUSTER MEET: the client port from which the server derives the port of its cluster bus.
     func busPort(of server: Int) -> String {
         endpoint(of: server).map { Phrase.shellQuoted($0.port) } ?? "\(cli.port(for: .bus))"
     }
@@ -87,7 +89,7 @@ package struct ServerShell: Sendable {
         endpoint(of: server) == nil ? "\(placeholder(for: server)):\(cli.port())" : name(of: server)
     }
 
-    /// The master is asked for its ID, because the ID in the files may belong to another cluster.
+    /// A shell word that asks the server for its node ID, because the ID in the files may belong to another cluster.
     func id(of server: Int) -> String { "\"$(\(redis(server, "CLUSTER MYID")))\"" }
 
     // MARK: Passwords

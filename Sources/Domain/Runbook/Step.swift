@@ -2,17 +2,21 @@ package import Rollouts
 
 /// One step of a fix, in two forms: lines to read and paste, and steps for `rehearse apply`.
 package struct Step: Sendable, Equatable {
+    /// How the step relates to the changed manifests of its fix.
     package enum Role: Sendable, Equatable {
         case ordinary
         /// It adds pods. If an operator owns the pods, a change of its resource replaces this step.
         case scaling
         /// The later steps need the changed files, so these are applied here.
         case applyingFiles
-        /// It assumes the places that a rollout gives the pods. `apply` chooses the roles by the real places.
+        /// It is based on a prediction of where a rollout puts the pods. `apply` chooses the masters and replicas by
+        /// the real placement instead.
         case afterRollout
     }
 
+    /// Shell commands and comments for the user.
     package var shown: [String]
+    /// The equivalent steps for `rehearse apply`.
     package var planned: [RolloutStep]
     package var role: Role
 

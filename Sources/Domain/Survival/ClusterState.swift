@@ -27,7 +27,7 @@ package final class ClusterState: Sendable {
     }
 
     package let model: SystemModel
-    /// Assumptions make a verdict undecided.
+    /// With `--strict`, a verdict that depends on an assumption is undecided.
     package let isStrict: Bool
     /// By server number. The masters come first, so server `n` is the master of shard `n` in the input.
     package let servers: [Server]
@@ -45,8 +45,9 @@ package final class ClusterState: Sendable {
     let placementRules: PlacementRules?
     /// The results of `likeliestHarm`, which may look at thousands of situations.
     private let knownHarms = Mutex<[Fault: Harm?]>([:])
-    /// Each verdict asks for these, and a large cluster has thousands of verdicts.
+    /// Caches `assumptions`. Each verdict asks for them, and a large cluster has thousands of verdicts.
     private let knownAssumptions = Mutex<[MissingEvidence]?>(nil)
+    /// Caches `presentHarm`. The outer nil means not computed yet, and the inner nil means no harm.
     let knownPresentHarm = Mutex<Harm??>(nil)
 
     package init(_ model: SystemModel, isStrict: Bool = false) {
@@ -110,8 +111,8 @@ package final class ClusterState: Sendable {
     /// The workers with a server on them; all of them if the scheduler places the pods.
     package var occupiedWorkers: [String] {
         guard situations.isKnown else { return workers }
-        let held = Set(servers.compactMap(\.worker.value))
-        return workers.filter(held.contains)
+        let occupied = Set(servers.compactMap(\.worker.value))
+        return workers.filter(occupied.contains)
     }
 
     /// The workers that could take a pod, and are known to have none.
@@ -153,7 +154,7 @@ package final class ClusterState: Sendable {
         return assumed
     }
 
-    /// Every fault of a kind. A gate passes only if all of them are survived.
+    /// Every fault of a kind, such as the loss of each worker. `--fail-on` passes only if all of them are survived.
     package func faults(of kind: FaultKind) -> [Fault] {
         if kind.needsKubernetes, kubernetes == nil { return [] }
         switch kind {

@@ -2,6 +2,11 @@ import Kubernetes
 package import SystemModel
 
 /// The one place that decides whether a cluster survives a fault.
+///
+/// The verdict combines the protocol's rules (quorum, and a replica for each lost master) with the result of a
+/// simulation. A `Harm` is a way to fail. A `Situation` is one possible placement of the servers, with their roles. If
+/// the input lacks facts that could change the result, the verdict is undecided and lists them as its `needs`. A gate
+/// is a CI check that passes only if the verdict is `survives`.
 extension ClusterState {
     /// - Parameter simulated: nil judges by the protocol's rules alone, which is exact for the loss of workers and
     ///   zones unless the simulation finds something worse.
@@ -31,21 +36,23 @@ extension ClusterState {
         if isDownAlready { return .fails(.downAlready) }
         if model.defect == .noStart || model.defect == .noCreation { return .fails(.noRecovery) }
         if mayBeSavedByTakeover(fault) {
+            // The operator's takeover restores the quorum, but prevents none of these harms.
             if case .failed(let harm) = simulated, [.tooSlow, .keysLost, .resyncFails, .doesNotFit].contains(harm) {
                 return .fails(harm)
             }
             return .undecided(needs: missingStructure(for: fault, isHarmExpected: true) + [.clusterOperator])
         }
-        let expected = likeliestHarm(of: fault)
-        if let expected, isCertain(expected, of: fault) { return .fails(expected) }
-        var needs = missingStructure(for: fault, isHarmExpected: expected != nil)
+        let harmByRules = likeliestHarm(of: fault)
+        if let harmByRules, isCertain(harmByRules, of: fault) { return .fails(harmByRules) }
+        var needs = missingStructure(for: fault, isHarmExpected: harmByRules != nil)
         switch simulated {
         case .failed(let harm):
             // The simulation used placeholders for the unknown facts, and they may be the cause.
-            let isUnread = needs.contains(.configuration) || (needs.contains(.notUnderstood) && model.defect == nil)
-            let isInDoubt = expected != nil || presentHarm != nil || isUnread
-            if mayBeSavedByVersion(fault) { break }
-            if !isInDoubt || needs.isEmpty { return .fails(harm) }
+            let hasUnreadInput =
+                needs.contains(.configuration) || (needs.contains(.notUnderstood) && model.defect == nil)
+            let isInDoubt = harmByRules != nil || presentHarm != nil || hasUnreadInput
+            let mayBeCausedByPlaceholders = isInDoubt && !needs.isEmpty
+            if !mayBeSavedByVersion(fault), !mayBeCausedByPlaceholders { return .fails(harm) }
         case .failsIfFull: needs.append(.dataset)
         case .mayNotFit: needs.append(.capacity)
         case .tooClose: needs.append(.moreRuns)
@@ -157,13 +164,13 @@ extension ClusterState {
             return knowsRoles || losesWholeShard(fault) || (harm == .noQuorum && hasTooFewDomains(for: fault))
         }
         // The cluster does not exist yet, and the scheduler may well create it this way.
-        if !knowsRoles, !exists { return true }
+        if !knowsRoles, !isCreated { return true }
         let knowsShape = knowsRoles || model.evidence.roles.knowsReplicas
         return (knowsShape && hasIrreplaceableMaster) || hasTooFewDomains(for: fault)
     }
 
     /// Only a cluster that has been created has an epoch.
-    private var exists: Bool { model.initialState.currentEpoch != nil }
+    private var isCreated: Bool { model.initialState.currentEpoch != nil }
 
     /// Losing one of the masters is harmful by itself, so losing its worker is too, wherever it runs.
     private var hasIrreplaceableMaster: Bool {
@@ -229,7 +236,8 @@ extension ClusterState {
         }
     }
 
-    /// Otherwise the roles matter: a server that is down or has its own settings may be any master's only replica.
+    /// All servers are healthy and have the same settings. Otherwise the roles matter: a server that is down or has its
+    /// own settings may be any master's only replica.
     private var areServersAlike: Bool {
         servers.indices.allSatisfy { number in
             let server = servers[number]
@@ -239,6 +247,7 @@ extension ClusterState {
         }
     }
 
+    /// Upper bounds on the servers that the fault takes down; exactly those servers if the placement is known.
     private func exposures(to fault: Fault) -> [Exposure] {
         guard let placementRules else {
             let workers = Set(fault.workers ?? [])
@@ -248,6 +257,7 @@ extension ClusterState {
         return placementRules.exposures(of: domain)
     }
 
+    /// The most masters that any fault of this kind hits in the likeliest situation.
     private func maxMastersSimulated(like fault: Fault) -> Int {
         let situation = situations.likeliest
         let domains = faults(of: fault.kind).compactMap(\.workers)

@@ -79,5 +79,9 @@ extension FaultKind {
 
     package static let quickestFirst: [FaultKind] = allCases.sorted { $0.facts.relativeCost < $1.facts.relativeCost }
 
-    package func isExpected(in model: SystemModel) -> Bool { facts.rate.map { model.rate(of: $0).value > 0 } ?? true }
+    /// False if the fault's cause never occurs in this cluster, such as a spot interruption without spot workers.
+    package func isExpected(in model: SystemModel) -> Bool {
+        guard let cause = facts.rate else { return true }
+        return model.rate(of: cause).value > 0
+    }
 }

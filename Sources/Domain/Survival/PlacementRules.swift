@@ -16,7 +16,7 @@ struct Exposure {
     init(groups: [Group]) { self.groups = groups }
 
     /// The maximum number of servers in a subset that the fault can take down at once.
-    func most(where isIncluded: (Int) -> Bool) -> Int {
+    func maxLost(where isIncluded: (Int) -> Bool) -> Int {
         groups.reduce(0) { total, group in total + min(group.capacity, group.servers.count(where: isIncluded)) }
     }
 }
@@ -44,6 +44,7 @@ struct PlacementRules: Sendable {
         for key in labelled.union([Self.hostname]) { groups[key] = Self.exclusiveGroups(of: pods, key: key) }
     }
 
+    /// Partitions the pods' numbers greedily into groups whose members all have anti-affinity with each other.
     private static func exclusiveGroups(of pods: [Pod], key: String) -> [[Int]] {
         func repels(_ pod: Pod, _ other: Pod) -> Bool {
             pod.spec.affinity.podAnti.required.contains { term in
@@ -62,9 +63,11 @@ struct PlacementRules: Sendable {
         return groups
     }
 
-    /// Upper bounds on the servers that a worker holds; each of them is valid.
+    /// Upper bounds on the servers that one worker holds, one for each topology key. All of them hold at once.
     var exposuresOfWorker: [Exposure] { groups.keys.sorted().compactMap { exposure($0, capacity: 1) } }
 
+    /// Upper bounds for a zone or rack: of each group it holds one server per worker, or only one in all if the
+    /// anti-affinity is for the domain's own key.
     func exposures(of domain: FaultDomain) -> [Exposure] {
         [exposure(Self.hostname, capacity: domain.workers.count), exposure(domain.key, capacity: 1)].compactMap(\.self)
     }

@@ -1,9 +1,10 @@
 package import SystemModel
 
 extension ClusterState {
-    /// The items that are not understood and could affect an event, unless the user vouches for them.
+    /// The hooks, sidecars and other parts of the input that Rehearse does not understand, and that could affect a
+    /// fault. Those that the user has declared harmless (`vouched`) are left out.
     ///
-    /// - Parameter kind: nil for any event.
+    /// - Parameter kind: nil for any fault.
     package func unreadItems(affecting kind: FaultKind? = nil) -> [UnreadItem] {
         model.evidence.unread.filter { item in
             if let kind, !item.scope.includes(kind) { return false }

@@ -1,8 +1,8 @@
 import RedisCluster
 import SystemModel
 
-/// Bounds on the result of a loss over all roles and placements that the evidence allows. They are found by counting,
-/// so their cost does not depend on the number of possibilities.
+/// Bounds on the result of losing a worker or a zone, over all roles and placements that the input allows. They are
+/// found by counting, so their cost does not depend on the number of possibilities.
 struct WorstCase {
     private let state: ClusterState
     /// Each is an upper bound on the servers that are lost.
@@ -16,30 +16,31 @@ struct WorstCase {
         shards = state.situations.likeliest.shards
     }
 
+    /// It is known which servers form a shard, though perhaps not which of them is the master.
     private var knowsShards: Bool { state.knowsRoles || state.model.evidence.roles.knowsShards }
 
     /// The most servers of a subset that can be lost, by the tightest bound.
-    private func most(where isIncluded: (Int) -> Bool) -> Int {
-        exposures.map { $0.most(where: isIncluded) }.min() ?? state.servers.indices.count(where: isIncluded)
+    private func maxLost(where isIncluded: (Int) -> Bool) -> Int {
+        exposures.map { $0.maxLost(where: isIncluded) }.min() ?? state.servers.indices.count(where: isIncluded)
     }
 
-    private func most(of servers: [Int]) -> Int { most(where: Set(servers).contains) }
+    private func maxLost(of servers: [Int]) -> Int { maxLost(where: Set(servers).contains) }
 
     /// The most running masters that can be lost.
     var masters: Int {
-        if state.knowsRoles { return most(of: shards.map { $0[0] }) }
-        let anyServers = min(shards.count, most { _ in true })
+        if state.knowsRoles { return maxLost(of: shards.map { $0[0] }) }
+        let anyServers = min(shards.count, maxLost { _ in true })
         guard knowsShards else { return anyServers }
-        let exposedShards = shards.count { most(of: $0) > 0 }
+        let exposedShards = shards.count { maxLost(of: $0) > 0 }
         return min(anyServers, exposedShards)
     }
 
     /// No roles and no placement make the loss fatal.
     var isSafe: Bool {
-        let hasSpecialServers = state.servers.contains {
+        let mayRefuseWrites = state.servers.contains {
             $0.writeRefusal.value != nil || !$0.blockingImports.value.isEmpty
         }
-        return !hasSpecialServers && keepsQuorum && keepsEveryShard
+        return !mayRefuseWrites && keepsQuorum && keepsEveryShard
     }
 
     var keepsQuorum: Bool {
@@ -55,12 +56,12 @@ struct WorstCase {
             let smallest = shards.map(\.count).min() ?? 0
             // At worst, all of these are in the smallest shard.
             let ineligible = state.servers.indices.count(where: cannotReplaceMaster)
-            let lost = most { !cannotReplaceMaster($0) }
+            let lost = maxLost { !cannotReplaceMaster($0) }
             return smallest - ineligible - lost >= needed
         }
         return shards.allSatisfy { shard in
             let eligible = shard.filter { !cannotReplaceMaster($0) }
-            return eligible.count - most(of: eligible) >= needed
+            return eligible.count - maxLost(of: eligible) >= needed
         }
     }
 

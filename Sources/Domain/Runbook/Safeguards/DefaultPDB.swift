@@ -2,15 +2,16 @@ package import Kubernetes
 package import SystemModel
 
 extension KubernetesDeployment {
-    /// API servers support `policy/v1` since 1.21, and `policy/v1beta1` before 1.25.
+    /// The `apiVersion` of a PodDisruptionBudget. API servers support `policy/v1` since 1.21, and `policy/v1beta1`
+    /// before 1.25.
     package var budgetVersion: String {
-        let release = release ?? KubernetesVersion.release(of: objects.nodes)
-        let isOld = release.map { $0 < KubernetesRelease(major: 1, minor: 21) } ?? (version == .v117)
-        return isOld ? "policy/v1beta1" : "policy/v1"
+        guard let knownRelease = release ?? KubernetesVersion.release(of: objects.nodes) else {
+            // Only the simulated version is known, where `v117` is Kubernetes 1.17.
+            return version == .v117 ? "policy/v1beta1" : "policy/v1"
+        }
+        return knownRelease < KubernetesRelease(major: 1, minor: 21) ? "policy/v1beta1" : "policy/v1"
     }
-}
 
-extension KubernetesDeployment {
     /// A PDB that covers all pods and allows one disruption at a time.
     package var oneAtATime: PodDisruptionBudget {
         PodDisruptionBudget(

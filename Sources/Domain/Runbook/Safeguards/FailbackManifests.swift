@@ -3,6 +3,9 @@ package import SystemModel
 
 /// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get
 /// nodes.
+///
+/// After failovers, the job spreads the masters over workers and zones again. Its init container writes each pod's
+/// worker and zone into the "places" file, from which the main container chooses the replicas to promote.
 package struct FailbackManifests {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
@@ -63,8 +66,10 @@ package struct FailbackManifests {
             "podSelector": job, "policyTypes": ["Egress"],
             "egress": [["ports": [["protocol": "TCP"], ["protocol": "UDP", "port": 53]]]],
         ]
-        return (login.client.needsIngressRule ? [policy("ingress", ingress)] : [])
-            + (login.client.needsEgressRule ? [policy("egress", egress)] : [])
+        var policies: [Fragment] = []
+        if login.client.needsIngressRule { policies.append(policy("ingress", ingress)) }
+        if login.client.needsEgressRule { policies.append(policy("egress", egress)) }
+        return policies
     }
 
     /// Cluster-scoped objects have the namespace in their name.
@@ -80,6 +85,7 @@ package struct FailbackManifests {
         )
     }
 
+    /// A Role or ClusterRole, and its binding to the job's service account.
     private func role(_ kind: String, verb: String, resource: String) -> [Fragment] {
         let group = "rbac.authorization.k8s.io"
         let rule: Fragment = ["apiGroups": [""], "resources": [.string(resource)], "verbs": [.string(verb)]]
@@ -96,8 +102,9 @@ package struct FailbackManifests {
     package var cronJob: Fragment {
         // The servers' selector, Services and PodDisruptionBudget must not match the job's pods.
         let template: Fragment = ["metadata": mesh.metadata(name: name), "spec": pod]
+        let intervalMinutes = FailbackJob.advised.interval / 60_000_000_000
         let spec: Fragment = [
-            "schedule": .string("*/\(FailbackJob.advised.interval / 60_000_000_000) * * * *"),
+            "schedule": .string("*/\(intervalMinutes) * * * *"),
             "suspend": .plain("false"), "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
             "jobTemplate": ["spec": ["backoffLimit": 0, "activeDeadlineSeconds": 540, "template": template]],
         ]
@@ -106,21 +113,25 @@ package struct FailbackManifests {
     }
 
     private var pod: Fragment {
-        let fields = login.client.isOnOpenShift ? [] : ["runAsUser", "runAsGroup", "fsGroup"]
-        let identity = fields.map { Fragment.Entry($0, 65534) }
-        let restrictions: [Fragment.Entry] = [
-            .init("runAsNonRoot", .plain("true")), .init("seccompProfile", ["type": "RuntimeDefault"]),
-        ]
-        let isOld = deployment.budgetVersion.hasSuffix("beta1")
+        let isBefore121 = deployment.budgetVersion.hasSuffix("beta1")
+        var security: [Fragment.Entry] = []
+        // OpenShift assigns these IDs itself.
+        if !login.client.isOnOpenShift {
+            let nobody: Fragment = 65534
+            security += ["runAsUser", "runAsGroup", "fsGroup"].map { Fragment.Entry($0, nobody) }
+        }
+        var volumes: [Fragment] = [["name": "failback", "emptyDir": [:]]]
+        if !isBefore121 {
+            security += [.init("runAsNonRoot", .plain("true")), .init("seccompProfile", ["type": "RuntimeDefault"])]
+            volumes.append(token)
+        }
         let entries: [Fragment.Entry] = [
             .init("serviceAccountName", .string(name)), .init("restartPolicy", "Never"),
-            .init("automountServiceAccountToken", .plain("\(isOld)")),
-            .init("securityContext", .map(identity + (isOld ? [] : restrictions))),
-            .init("initContainers", [placesContainer(mountsToken: !isOld)]),
+            .init("automountServiceAccountToken", .plain("\(isBefore121)")),
+            .init("securityContext", .map(security)),
+            .init("initContainers", [placesContainer(mountsToken: !isBefore121)]),
             .init("containers", .list([failbackContainer] + proxyStopper)),
-            .init(
-                "volumes",
-                .list([["name": "failback", "emptyDir": [:]]] + (isOld ? [] : [token]) + login.client.volumes)),
+            .init("volumes", .list(volumes + login.client.volumes)),
         ]
         return .map(entries + list("imagePullSecrets", login.client.imagePullSecrets))
     }
@@ -156,7 +167,7 @@ package struct FailbackManifests {
         if !cli.accessOptions().isEmpty {
             env.append(variable("FAILBACK_CLI_OPTIONS", cli.accessOptions().joined(separator: " ")))
         }
-        var preamble = mesh.hasProxy ? [FailbackMesh.signal] : []
+        var preamble = mesh.hasProxy ? [FailbackMesh.exitTrap] : []
         if login.client.lacksPassword {
             env.append([
                 "name": "REDISCLI_AUTH", "valueFrom": ["secretKeyRef": ["name": .string(name), "key": "password"]],
@@ -179,7 +190,8 @@ package struct FailbackManifests {
     static func fullName(ofImage image: String) -> String {
         let parts = image.split(separator: "/")
         guard parts.count > 1 else { return "docker.io/library/\(image)" }
-        return parts[0] == "localhost" || parts[0].contains { ".:".contains($0) } ? image : "docker.io/\(image)"
+        let hasRegistry = parts[0] == "localhost" || parts[0].contains { ".:".contains($0) }
+        return hasRegistry ? image : "docker.io/\(image)"
     }
 
     private func container(
@@ -206,6 +218,7 @@ package struct FailbackManifests {
         ["name": .string(name), "value": .string(value)]
     }
 
+    /// The entry for a list; none if the list is empty.
     private func list(_ key: String, _ items: [Fragment]) -> [Fragment.Entry] {
         items.isEmpty ? [] : [.init(key, .list(items))]
     }

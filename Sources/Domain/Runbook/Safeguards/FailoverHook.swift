@@ -4,6 +4,9 @@ package import SystemModel
 
 /// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
 /// SIGTERM. It then keeps running for a while, to answer its clients with MOVED.
+///
+/// Such a planned failover is called a handover. The hook's command is `sh -c SCRIPT`, or `sh -c SCRIPT sh COMMAND...`
+/// if the user's own hook runs after it. A marker comment in the script gives its version.
 package enum FailoverHook {
     package static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
 
@@ -11,8 +14,9 @@ package enum FailoverHook {
     private enum Version: Int, CaseIterable {
         /// The server stops at once after its handover. The earliest scripts have no marker.
         case withoutPause = 1
+        /// The server keeps running after its handover, to redirect its clients.
         case pausing
-        /// It passes over replicas that are stopping. Only a shard with several replicas has that choice.
+        /// It also skips replicas that are stopping. Only a shard with several replicas has that choice.
         case choosing
 
         init(for model: SystemModel) {
@@ -22,13 +26,14 @@ package enum FailoverHook {
 
         /// Nil if the command does not run a known version of the hook.
         init?(of command: [String]) {
-            guard command.count > 2, command[2].contains("hand_over() ("), command[2].contains("preStop: no handover")
-            else { return nil }
-            guard command[2].contains(HookScript.markerPrefix) else {
+            guard command.count > 2 else { return nil }
+            let script = command[2]
+            guard script.contains("hand_over() ("), script.contains("preStop: no handover") else { return nil }
+            guard script.contains(HookScript.markerPrefix) else {
                 self = .withoutPause
                 return
             }
-            guard let version = Self.allCases.first(where: { command[2].contains($0.marker) }) else { return nil }
+            guard let version = Self.allCases.first(where: { script.contains($0.marker) }) else { return nil }
             self = version
         }
 
@@ -47,7 +52,8 @@ package enum FailoverHook {
     package static func isEdited(in model: SystemModel) -> Bool {
         commands(in: model).contains { command in
             guard let version = Version(of: command) else { return false }
-            let original = script(version, for: model).command(then: command.dropFirst(4).map { .string($0) })
+            let usersCommand = command.dropFirst(4).map(Fragment.string)
+            let original = script(version, for: model).command(then: usersCommand)
             guard case .list(let words) = original else { return true }
             return statements(of: command[2]) != statements(of: words[2].text ?? "")
         }
@@ -67,11 +73,16 @@ package enum FailoverHook {
     /// How long the server keeps running after its handover, s. The rest of the grace period must cover the handover
     /// (at most 5 s), a margin of 3 s, and the time in which the server saves its data.
     package static func pause(for model: SystemModel) -> Int {
-        let reserve = 8 + Int(min(model.shardLoad.saveSeconds, 1e6))
+        let handoverSeconds = 5
+        let marginSeconds = 3
+        // The cap keeps the conversion from overflowing.
+        let saveSeconds = Int(min(model.shardLoad.saveSeconds, 1e6))
+        let reserve = handoverSeconds + marginSeconds + saveSeconds
         return max(0, min(fullPause, availableSeconds(in: model) - reserve))
     }
 
-    /// A sentence if the grace period makes the pause too short for Lettuce, whose refresh can take 10 s.
+    /// A warning if the grace period makes the pause too short for the Java client Lettuce, which can take 10 s to
+    /// refresh its topology.
     package static func shortfall(for model: SystemModel) -> String? {
         let seconds = pause(for: model)
         guard seconds <= 10 else { return nil }
@@ -157,7 +168,8 @@ package enum FailoverHook {
 
     /// Waits for the handover, and then for the clients.
     private static func waits(_ version: Version, for model: SystemModel) -> [String] {
-        // One iteration takes 0.1 s plus the time that redis-cli needs.
+        // One iteration takes 0.1 s plus the time that redis-cli needs, so about 7 fit into a second. The loop leaves 5
+        // s of the grace period.
         let turns = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
         let loop = "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] ||"
         let failure = "fail 'the replica did not take over'"

@@ -17,8 +17,10 @@ extension LabelSelector {
 
 extension LabelRequirement {
     fileprivate var fragment: Fragment {
-        let values: [Fragment.Entry] =
-            self.values.isEmpty ? [] : [.init("values", .list(self.values.map { .string($0) }))]
-        return .map([.init("key", .string(key)), .init("operator", .string(self.operator.rawValue))] + values)
+        var entries: [Fragment.Entry] = [
+            .init("key", .string(key)), .init("operator", .string(self.operator.rawValue)),
+        ]
+        if !values.isEmpty { entries.append(.init("values", .list(values.map { .string($0) }))) }
+        return .map(entries)
     }
 }
