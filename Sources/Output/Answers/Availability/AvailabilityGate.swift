@@ -9,9 +9,8 @@ import Wording
 
 /// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {
-
     let state: ClusterState
-    /// Nil if the cluster has no meaningful year.
+    /// The simulated years; nil if the cluster is down or overloaded already, so that there is nothing to forecast.
     let study: AvailabilityStudy?
     let cluster: String
     let evidence: MissingEvidenceText
@@ -64,10 +63,10 @@ struct AvailabilityGate {
 }
 
 extension AvailabilityStudy {
-    /// A figure at the expected rates, with its extremes over all three sets of rates.
+    /// A figure at the expected failure rates, with its extremes over the low, expected and high rates.
     ///
-    /// The range also covers the sampling error. The error of the shorter forecasts is left out at the low end, where
-    /// it would often reach zero.
+    /// The range also covers the sampling error. The forecasts at low and high rates simulate fewer years. Their error
+    /// is left out at the low end, where it would often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
         let all = [low, expected, high].map(figure)
         let middle = figure(expected)

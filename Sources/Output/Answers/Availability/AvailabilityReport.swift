@@ -23,6 +23,7 @@ struct AvailabilityReport {
 
     private var state: ClusterState { study.state }
     private var text: AvailabilityText { AvailabilityText(study: study) }
+    /// The error budget: the downtime in a year that the target allows.
     private var budgetSeconds: Double? { target.map { (1 - $0) * YearForecast.secondsPerYear } }
 
     /// False if the search for a plan was interrupted.
@@ -65,11 +66,14 @@ struct AvailabilityReport {
 
     /// The fraction of the year in which this loss would be fatal, with today's verdict on it.
     private func exposure(_ loss: FaultKind, _ figure: (YearForecast) -> Estimate?) -> AvailabilityResult.Exposure {
-        let found = figure(study.expected).map { known in study.range(decimals: 6) { figure($0) ?? known } }
+        let found = figure(study.expected).map { atExpectedRates in
+            study.range(decimals: 6) { forecast in figure(forecast) ?? atExpectedRates }
+        }
         return .init(
             value: found?.value, low: found?.low, high: found?.high, today: VerdictValue(state.verdict(of: loss)))
     }
 
+    /// The downtime of each of today's causes, followed by the causes that occur only after the fixes.
     private var causes: [DowntimeByCause] {
         let today = study.expected.causes
         let added = (withFixes?.causes ?? []).map(\.cause).filter { cause in !today.contains { $0.cause == cause } }

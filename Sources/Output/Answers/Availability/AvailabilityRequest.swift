@@ -16,6 +16,7 @@ package struct AvailabilityRequest: Sendable {
 
     package var gate = Gate()
     package var isStrict = false
+    /// The events that `watch` has counted. They update the default failure rates.
     package var counts: EventCounts?
     /// The availability of `--slo`, a fraction.
     package var objective: Double?
@@ -57,6 +58,7 @@ package struct AvailabilityRequest: Sendable {
             isComplete: report.isComplete)
     }
 
+    /// Forecasts today's cluster and searches for a plan in parallel, and then forecasts the cluster with the plan.
     private func report(
         _ reader: FilePatchReader, _ assessment: Assessment, _ options: StudyOptions,
         _ onToday: @escaping @Sendable (AvailabilityResult) -> Void
@@ -79,7 +81,7 @@ package struct AvailabilityRequest: Sendable {
         guard var report = today else { throw Interrupted() }
         let study = report.study
         guard let request = plan else { return report }
-        // The search has no result if it was interrupted.
+        // The outer optional is nil if the search was interrupted, and the inner one if no plan was requested.
         guard let planned, let plan = planned else {
             report.isComplete = false
             return report

@@ -16,6 +16,7 @@ struct AvailabilityText {
     private var worker: String { isKubernetes ? "worker" : "host" }
 
     var headline: String {
+        // Exposure is the fraction of the year in which the loss of one worker would be fatal.
         let exposure = study.expected.workerExposure.value
         let isExposed = exposure >= 0.01
         let resyncFailure = state.model.shardLoad.resyncFailure

@@ -10,18 +10,18 @@ extension EventCounts {
     /// - Parameter path: the file, or the `watch` folder that contains it.
     package init(readingFrom path: String) throws(ModelError) {
         let file = FileKind(at: path) == .folder ? "\(path)/\(Self.fileName)" : path
-        func refusal(_ why: String) -> ModelError {
+        func invalidFile(_ reason: String) -> ModelError {
             let instead = "pass the recordings folder of rehearse watch, or its \(Self.fileName)"
-            return ModelError([Diagnostic(at: .start(of: file), "no event counts", why, instead: instead)])
+            return ModelError([Diagnostic(at: .start(of: file), "no event counts", reason, instead: instead)])
         }
-        guard let source = try? InputFiles().read(named: file) else { throw refusal("the file can't be read") }
+        guard let source = try? InputFiles().read(named: file) else { throw invalidFile("the file can't be read") }
         guard let counts = try? JSONDecoder().decode(EventCounts.self, from: Data(source.text.utf8)),
             counts.format == Self.currentFormat
-        else { throw refusal("the file is not \(Self.currentFormat)") }
+        else { throw invalidFile("the file is not \(Self.currentFormat)") }
         let events = [counts.workerFailures, counts.drains, counts.rollingRestarts, counts.serverCrashes]
         let durations = [counts.seconds, counts.workerSeconds, counts.serverSeconds]
         guard (events.map(Double.init) + durations).allSatisfy((0...1e15).contains) else {
-            throw refusal("a number in it is negative or too large")
+            throw invalidFile("a number in it is negative or too large")
         }
         self = counts
     }

@@ -8,6 +8,8 @@ import Survival
 import SystemModel
 import Wording
 
+// A breaking point is the largest workload with which the cluster still survives an event, such as a worker's loss.
+
 extension BreakingPoint.Cause {
     /// The limits whose ID as a cause differs from their name.
     private static let limitIDs: [String: String] = [
@@ -39,7 +41,7 @@ extension ResyncFailure {
 }
 
 extension BreakingPoint {
-    /// The result for a dataset of unknown size, as a clause.
+    /// The largest dataset with which the event is survived, as a clause. It is used if the real size is unknown.
     var sizeClause: String {
         guard factor > 0 else { return "holds only without data and writes; with them, \(cause.phrase)" }
         return "holds up to about \(Phrase.bytes(usedMemory)) per shard; with more, \(cause.phrase)"

@@ -36,8 +36,8 @@ struct CacheText {
     }
 
     var eviction: String {
-        let evicted =
-            "keys are evicted\(demand.expiring > 0 ? " before they expire" : "") (\(policy)), and writes go on."
+        let beforeExpiry = demand.expiring > 0 ? " before they expire" : ""
+        let evicted = "keys are evicted\(beforeExpiry) (\(policy)), and writes go on."
         if limit.isExceeded { return "The cache is full: \(evicted)" }
         guard let months = limit.months else {
             return "From \(Phrase.factor(limit.factor)) times today's workload, \(evicted)"

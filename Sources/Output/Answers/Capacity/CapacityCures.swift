@@ -9,7 +9,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// More memory and more shards, side by side, for a cluster whose servers run out of memory.
+/// Compares the two remedies for a cluster whose servers run out of memory: more memory, and more shards.
 struct CapacityCures {
     private let capacity: CapacityModel
     /// Nil if the servers are not full by the requested time, so that the sizing changes nothing.
@@ -27,26 +27,31 @@ struct CapacityCures {
     init?(_ report: CapacityReport) {
         let limits = report.plan.limits.filter { Self.limitNames.contains($0.limit.name) }
         // A cache whose keys never expire fills any memory that it gets.
-        let curable = limits.filter { $0.limit.kind != .eviction || !$0.isExceeded || report.demand.lifetime != nil }
-        guard curable.contains(where: { $0.months ?? .infinity <= max(12, report.months) }) else { return nil }
+        let curable = limits.filter { forecast in
+            let isFullCache = forecast.limit.kind == .eviction && forecast.isExceeded
+            return !isFullCache || report.demand.lifetime != nil
+        }
+        let horizonMonths = max(12, report.months)
+        guard curable.contains(where: { ($0.months ?? .infinity) <= horizonMonths }) else { return nil }
         let capacity = report.plan.model
         let demand = report.demand.largest(within: report.months)
         let today = capacity.shardShares.count
-        let fitting = (today...max(today, Self.maxShards)).dropFirst().first { shards in
-            let share = ServerSizes.memoryMargin * Double(today) / Double(shards)
-            return Self.limits(of: capacity, demand.scaled(by: share)).allSatisfy { $0.ratio <= 1 }
+        let largerShardCounts = (today...max(today, Self.maxShards)).dropFirst()
+        let fitting = largerShardCounts.first { shards in
+            let loadFactor = ServerSizes.memoryMargin * Double(today) / Double(shards)
+            return Self.limits(of: capacity, demand.scaled(by: loadFactor)).allSatisfy { $0.ratio <= 1 }
         }
         guard let fitting else { return nil }
-        let isSized =
-            limits.contains { $0.isReached(within: report.months) } && report.sizing?[.shards]?.needed == Double(today)
+        let isFullByThen = limits.contains { $0.isReached(within: report.months) }
+        let sizingKeepsShardCount = report.sizing?[.shards]?.needed == Double(today)
         self.capacity = capacity
-        sizing = isSized ? report.sizing : nil
+        sizing = isFullByThen && sizingKeepsShardCount ? report.sizing : nil
         shardsToday = today
         shardsNeeded = fitting
     }
 
-    private static func limits(of capacity: CapacityModel, _ amounts: Demand) -> [LimitUse] {
-        capacity.limits(amounts, .server).filter { limitNames.contains($0.name) }
+    private static func limits(of capacity: CapacityModel, _ workload: Demand) -> [LimitUse] {
+        capacity.limits(workload, .server).filter { limitNames.contains($0.name) }
     }
 
     var all: [CapacityCure] { [moreMemory, moreShards] }
@@ -60,25 +65,25 @@ struct CapacityCures {
         model.kubernetes.map { Double(PodReplacementTime(model, $0).all) / 1e9 / Double(model.shape.nodes) } ?? 0
     }
 
-    /// Without a sizing, it adds as much memory as the other cure.
+    /// Raises each server's memory to the size that `sizing` needs. Without one, it adds as much as `moreShards` does.
     private var moreMemory: CapacityCure {
         func raised(_ size: Double, isLimit: Bool) -> Double {
             if let needed = sizing?[isLimit ? .memoryLimit : .maxMemory]?.needed { return needed }
             let scaled: Double = size * Double(shardsNeeded) / Double(shardsToday)
             return (scaled / Self.memoryStep).rounded(.up) * Self.memoryStep
         }
-        let each = raised(serverMemory, isLimit: capacity.site.memoryLimit != nil)
+        let newServerMemory = raised(serverMemory, isLimit: capacity.site.memoryLimit != nil)
         let servers = model.shape.nodes
-        let added = max(0, each - serverMemory) * Double(servers)
-        let resync = model.environment.process.fullCopy.mean / 1e9
-        let order = "\(KubernetesUnits.bytes(each)) for each of \(servers) servers"
+        let added = max(0, newServerMemory - serverMemory) * Double(servers)
+        let resyncSeconds = model.environment.process.fullCopy.mean / 1e9
+        let order = "\(KubernetesUnits.bytes(newServerMemory)) for each of \(servers) servers"
         let cure = CapacityCure(
-            id: .moreMemory, shards: shardsToday, serverMemory: each, addedMemory: added,
+            id: .moreMemory, shards: shardsToday, serverMemory: newServerMemory, addedMemory: added,
             order: added > 0 ? order : "nothing: raise maxmemory",
-            seconds: model.kubernetes == nil ? 0 : (Double(servers) * (podSeconds + resync)).rounded(),
+            seconds: model.kubernetes == nil ? 0 : (Double(servers) * (podSeconds + resyncSeconds)).rounded(),
             risk: riskOfMoreMemory)
-        return dated(cure) { amounts in
-            Self.limits(of: capacity, amounts).contains {
+        return dated(cure) { workload in
+            Self.limits(of: capacity, workload).contains {
                 $0.use > raised($0.capacity, isLimit: $0.name == "memory.limit")
             }
         }
@@ -107,8 +112,8 @@ struct CapacityCures {
                 + (needsWorker ? ", 1 worker" : ""),
             seconds: (podSeconds + moveSeconds).rounded(),
             risk: method == .keyByKey ? "a failure leaves a slot open" : "a failure restarts the move")
-        return dated(cure) { amounts in
-            let resharded = amounts.scaled(by: Double(shardsToday) / Double(shardsNeeded))
+        return dated(cure) { workload in
+            let resharded = workload.scaled(by: Double(shardsToday) / Double(shardsNeeded))
             return Self.limits(of: capacity, resharded).contains { $0.ratio > 1 }
         }
     }

@@ -10,7 +10,7 @@ struct CapacityHeadline {
     let months: Double
 
     private var demand: Demand { plan.model.demand }
-    private var reached: [LimitForecast] { plan.limitsByDate.filter { $0.isReached(within: months) } }
+    private var reachedLimits: [LimitForecast] { plan.limitsByDate.filter { $0.isReached(within: months) } }
     private var unknown: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
     private var span: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
     private var period: String { months > 0 ? "for \(span)" : "today" }
@@ -20,16 +20,20 @@ struct CapacityHeadline {
         [demand.reads, demand.writes].allSatisfy { $0.value == 0 || $0.growth == demand.keys.growth }
     }
 
-    var text: String { answer + basis }
+    var text: String { answer + assumptionsText }
 
     private var answer: String {
-        let hard = reached.filter { $0.limit.kind == .hard }
+        let hard = reachedLimits.filter { $0.limit.kind == .hard }
         if let first = hard.first {
-            let more = reached.count > 1 ? " In all, \(reached.count) limits are reached." : ""
-            return "DOES NOT FIT\(first.isExceeded ? "" : " \(period)"): \(sentence(first))\(more)"
+            let more = reachedLimits.count > 1 ? " In all, \(reachedLimits.count) limits are reached." : ""
+            let when = first.isExceeded ? "" : " \(period)"
+            return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
-        if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missing)." + firstLimit }
-        if let first = reached.first { return "AT RISK\(months > 0 ? " within \(span)" : ""): \(sentence(first))" }
+        if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimit }
+        if let first = reachedLimits.first {
+            let when = months > 0 ? " within \(span)" : ""
+            return "AT RISK\(when): \(sentence(first))"
+        }
         let eviction = CacheText(plan.model, limits: plan.limits, months: months).map { " \($0.eviction)" }
         return "FITS \(period)." + (eviction ?? "") + firstLimit
     }
@@ -49,27 +53,27 @@ struct CapacityHeadline {
         let limit = forecast.limit
         if forecast.isExceeded { return limit.shortage }
 
-        let date = forecast.months.map { months in
-            let day = demand.asOf.map { " (\($0.adding(months: months)))" } ?? ""
-            return "in \(Digits.shortest(months, 1)) months\(day), \(growsAlike ? "" : "or ")"
-        }
-        return "\(limit.reached) \(date ?? "")at "
-            + "\(Phrase.factor(forecast.factor)) times today's workload"
+        let atWorkload = "at \(Phrase.factor(forecast.factor)) times today's workload"
+        guard let monthsLeft = forecast.months else { return "\(limit.reached) \(atWorkload)" }
+        let date = demand.asOf.map { " (\($0.adding(months: monthsLeft)))" } ?? ""
+        let separator = growsAlike ? ", " : ", or "
+        return "\(limit.reached) in \(Digits.shortest(monthsLeft, 1)) months\(date)\(separator)\(atWorkload)"
     }
 
-    private var missing: String {
-        let what = Phrase.list(unknown.map(\.rawValue))
+    private var missingInputText: String {
+        let resources = Phrase.list(unknown.map(\.rawValue))
         guard plan.model.site.isBare else {
-            return "the files don't say how much \(what) the workers have, and the pods request less than they need "
+            return
+                "the files don't say how much \(resources) the workers have, and the pods request less than they need "
                 + "(kubectl get nodes -o yaml > nodes.yaml, and pass that file too)"
         }
         let host = plan.model.site.workers.first?.name ?? "host"
-        return "the files don't say how much \(what) the hosts have (in environment.yaml, hosts: "
+        return "the files don't say how much \(resources) the hosts have (in environment.yaml, hosts: "
             + "[{name: \(host), memory: 64GiB, cores: 16, disk: 500GB}])"
     }
 
     /// The estimates that every size depends on.
-    private var basis: String {
+    private var assumptionsText: String {
         let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
         let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
         let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
@@ -93,8 +97,8 @@ struct CapacityHeadline {
             let allowed = "nothing is full \(months > 0 ? "within \(span)" : "today")"
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
-        guard reached.isEmpty else { return reached.map { condition($0.limit.name, .failed, finding($0)) } }
-        guard unknown.isEmpty else { return [condition("full", .undecided, missing)] }
-        return [condition("full", .passed, "nothing is full." + basis)]
+        guard reachedLimits.isEmpty else { return reachedLimits.map { condition($0.limit.name, .failed, finding($0)) } }
+        guard unknown.isEmpty else { return [condition("full", .undecided, missingInputText)] }
+        return [condition("full", .passed, "nothing is full." + assumptionsText)]
     }
 }

@@ -51,21 +51,25 @@ struct CapacityReport {
         return [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self)
     }
 
-    /// Each new key takes a write, so the writes and the TTL bound the keys that the stated growth can reach.
+    /// A note on the key count at which expiry balances new keys; nil if keys have no TTL or stay below that count.
+    ///
+    /// Each new key takes a write, so there can't be more expiring keys than the write rate times the TTL.
     private var levelNote: String? {
-        let then = demand.largest(within: months)
+        let peakDemand = demand.largest(within: months)
         guard let lifetime = demand.lifetime else { return nil }
-        let life = Phrase.workingTime(lifetime * 1e9)
-        if let level = then.levelOfExpiringKeys {
-            return "At \(Phrase.amount(then.newKeys.value)) new keys a second with a TTL of \(life), the keys "
+        let ttl = Phrase.workingTime(lifetime * 1e9)
+        if let level = peakDemand.levelOfExpiringKeys {
+            return "At \(Phrase.amount(peakDemand.newKeys.value)) new keys a second with a TTL of \(ttl), the keys "
                 + "that expire level off at \(Phrase.amount(level)), unless they are evicted."
         }
-        let later = demand.largest(within: max(12, months))
-        let isStated = demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
-        let level = later.writes.value * lifetime
-        guard isStated, later.keys.value * demand.expiring > 1.01 * level else { return nil }
-        return "At \(Phrase.amount(later.writes.value)) writes a second with a TTL of \(life), the keys level off at "
-            + "\(Phrase.amount(level)) or less. The forecast follows the stated keys and their growth beyond that. "
+        let futurePeak = demand.largest(within: max(12, months))
+        let isTTLSetByUser = demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
+        let level = futurePeak.writes.value * lifetime
+        guard isTTLSetByUser, futurePeak.keys.value * demand.expiring > 1.01 * level else { return nil }
+        return
+            "At \(Phrase.amount(futurePeak.writes.value)) writes a second with a TTL of \(ttl), "
+            + "the keys level off at \(Phrase.amount(level)) or less. "
+            + "The forecast follows the stated keys and their growth beyond that. "
             + "To stop their growth there, set demand.newKeys."
     }
 

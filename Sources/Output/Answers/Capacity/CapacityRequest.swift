@@ -18,10 +18,11 @@ package import SystemModel
 package struct CapacityRequest {
     /// The time to size for, in months from now.
     package var months = 0.0
+    /// True with `--fail-on full`.
     package var isGate = false
     /// The accepted risks, for the breaking points.
     package var risks = Gate()
-    /// Measures a live cluster, and lays its figures over the stated workload.
+    /// Measures a live cluster. It gets the workload from the files, and returns it with the measured values.
     package var measure: ((Demand) throws -> (demand: Demand, directives: [String]))?
     /// The options that choose the workload, for the command that reproduces the result.
     package var arguments: [String] = []
@@ -31,7 +32,7 @@ package struct CapacityRequest {
 
     private var input: ClusterInput { options.input }
 
-    /// The conditions are those of the gate, even if none is requested.
+    /// Returns the result, and the conditions of `--fail-on full`, which are evaluated even without that option.
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
         let loaded = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
@@ -93,7 +94,7 @@ package struct CapacityRequest {
         let loaded = try AlternativeReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
         guard let measure else { return loaded }
-        // A draft has the keys that relative words such as `traffic=10x` were turned into.
+        // Relative settings such as `traffic=10x` have already been converted to `demand.` keys in the draft.
         if try input.draft()?.overrides.contains(where: { $0.hasPrefix("demand.") }) == true {
             throw UsageError(
                 "--from measures the workload only after --set is read, so write absolute keys such as "

@@ -32,6 +32,7 @@ extension CapacityReport {
         return result
     }
 
+    /// Rounds a value for JSON; nil if it is missing or not finite.
     private func number(_ value: Double?, _ decimals: Int = 0) -> Double? { value?.finite(decimals: decimals) }
 
     private func date(in months: Double) -> String? { demand.asOf.map { "\($0.adding(months: months))" } }

@@ -7,7 +7,7 @@ import Runbook
 import SystemModel
 import Wording
 
-/// The change that raises each resource that is too small to its size in the table. It lowers none.
+/// The change that raises each resource that is too small to the size that `Sizing` recommends. It lowers none.
 struct Resizing {
     private let model: CapacityModel
     private var rows: [ResourceSize]
@@ -26,25 +26,27 @@ struct Resizing {
         if rows.isEmpty { return nil }
     }
 
-    /// Only the memory and the buffers, for a plan. Nil if they are large enough, or if more shards are needed.
+    /// The memory and buffer sizes that a full resync needs, as a step of a plan. Nil if today's sizes are large
+    /// enough, or if more shards are needed.
     init?(forResyncsOf cluster: SystemModel) {
-        guard let scale = WorkloadModel(cluster),
-            let amounts = scale.workload.isSizeKnown ? scale.workload.demand : scale.fullest
-        else { return nil }
-        // The formulas don't show the small delays of a simulated resync.
-        let demand = amounts.scaled(by: 1.05)
-        let model = CapacityModel(cluster, directives: scale.workload.directives, volumeBytes: nil, demand: demand)
-        let names = ["resync.buffer"] + (scale.isSizedByMemoryLimit ? [] : ["memory.limit"])
-        let isShort = model.limits(demand, .server).contains { $0.isViolated && names.contains($0.name) }
-        guard isShort || model.limits(amounts, .server).worstViolation?.isFatal == true,
+        guard let workloadModel = WorkloadModel(cluster) else { return nil }
+        let workload = workloadModel.workload
+        guard let baseDemand = workload.isSizeKnown ? workload.demand : workloadModel.fullest else { return nil }
+        // A margin of 5 % covers the small delays of a simulated resync, which the formulas leave out.
+        let demand = baseDemand.scaled(by: 1.05)
+        let model = CapacityModel(cluster, directives: workload.directives, volumeBytes: nil, demand: demand)
+        var limitNames = ["resync.buffer"]
+        if !workloadModel.isSizedByMemoryLimit { limitNames.append("memory.limit") }
+        let isShort = model.limits(demand, .server).contains { $0.isViolated && limitNames.contains($0.name) }
+        guard isShort || model.limits(baseDemand, .server).worstViolation?.isFatal == true,
             let sizing = Sizing(model, limits: LimitForecast.all(of: model), months: 0),
             sizing[.shards]?.isShort != true
         else { return nil }
         self.init(sizing, of: model)
         var resources: [Sizing.Resource] = []
         // A dataset that is assumed to fill a limit would grow with it.
-        if !scale.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }
-        if scale.workload.isSizeKnown { resources += [.maxMemory, .backlog] }
+        if !workloadModel.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }
+        if workload.isSizeKnown { resources += [.maxMemory, .backlog] }
         resources.append(.replicaBuffer)
         rows = resources.compactMap(row).filter(\.isShort)
         if rows.isEmpty { return nil }
@@ -62,7 +64,8 @@ struct Resizing {
 
     var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.phrase)) }
 
-    /// The running servers get the memory and then the directives, because they serve the rollout's resyncs.
+    /// The file edits, and steps that first resize and then reconfigure the running servers. Those servers need the
+    /// new sizes too, because they serve the full resyncs during the rollout.
     var proposal: Proposal {
         proposal(
             volumeStep: text(.volume).map { "enlarge each server's volume to \($0); --patch writes a plan for that" })
@@ -133,8 +136,10 @@ struct Resizing {
             row(resource).map { (name: resource.rawValue, value: amount($0.needed)) }
         }
         if let buffer = row(.replicaBuffer)?.needed {
-            let hard = model.directives.replicaBufferHard
-            let limits = "\(hard > 0 ? amount(max(hard, buffer)) : "0") \(amount(buffer)) 60"
+            // The directive takes a hard limit (0 for none), a soft limit, and the seconds allowed above the soft one.
+            let currentHardLimit = model.directives.replicaBufferHard
+            let hardLimit = currentHardLimit > 0 ? amount(max(currentHardLimit, buffer)) : "0"
+            let limits = "\(hardLimit) \(amount(buffer)) 60"
             // Redis 4 knows only the older name of the class.
             let replica = RedisCLI(model.model).isRedis4 ? "slave" : "replica"
             directives.append(("client-output-buffer-limit", "\(replica) \(limits)"))

@@ -9,6 +9,7 @@ struct SizeRows {
     let sizing: Sizing
     let model: CapacityModel
 
+    /// True if the servers run on plain hosts, without Kubernetes.
     private var isBare: Bool { model.site.isBare }
     private var worker: String { isBare ? "host" : "worker" }
     private var server: String { isBare ? "server" : "pod" }
@@ -53,6 +54,7 @@ struct SizeRows {
         }
     }
 
+    /// The text of the table's "reason" column. A size without a special cause is explained by its usual purpose.
     private func reason(for size: Sizing.Size) -> String {
         switch (size.cause, size.resource) {
         case (.moreShards, _): needsMoreShards ? "enough with more shards" : "enough with more \(worker)s"

@@ -11,7 +11,7 @@ import SystemModel
 /// The findings of a model, and how it was read.
 package struct CheckAnswer {
     package private(set) var result: CheckResult
-    /// The conditions of the gate. Without a gate, they are those for problems.
+    /// The conditions of `--fail-on`. Without that option, they are those of `--fail-on problem`.
     package let conditions: [OverviewResult.Condition]
     private let loaded: LoadedModel
     private let report: CheckReport

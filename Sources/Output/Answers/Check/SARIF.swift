@@ -37,7 +37,8 @@ enum SARIF {
 
     /// One rule for each kind of finding, because viewers group and dismiss findings by rule.
     private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [JSONValue] {
-        let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule.id)
+        var names = findings.map(\.rule.id)
+        if roles.text != nil { names.append(rolesRule) }
         return Set(names).sorted().map { name in
             let phrase = name.capitalizedFirst.replacing("-", with: " ")
             return .object([("id", .text(name)), ("shortDescription", .object([("text", .text(phrase))]))])

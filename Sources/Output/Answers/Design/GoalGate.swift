@@ -7,7 +7,9 @@ import Statistics
 import Survival
 import SystemModel
 
-/// Runs a goal's gate as `rehearse CLUSTER --fail-on` does, and hands out seeds.
+/// Tests whether a model meets the goal of `capacity --goal`, as `rehearse CLUSTER --fail-on` would.
+///
+/// A search first calls `screen`, a quick test, and then confirms a promising candidate with `prove`.
 struct GoalGate {
     struct Judgement {
         let conditions: [OverviewResult.Condition]
@@ -24,10 +26,10 @@ struct GoalGate {
     /// A condition that is not decided after this many runs of a fault is left undecided.
     var maxRuns = Int.max
     private let options: StudyOptions
-    private var proofs: UInt64 = 0
+    private var proofCount: UInt64 = 0
 
-    /// Runs of each event, and years, behind a quick forecast of a year.
-    private static let quick = (runs: 4, years: 300)
+    /// The sample sizes of `screen`: the runs of each event, and the simulated years.
+    private static let screening = (runs: 4, years: 300)
 
     init(_ gate: Gate, _ options: StudyOptions) {
         self.gate = gate
@@ -43,10 +45,10 @@ struct GoalGate {
 
     /// A quick test with few runs. Returns nil if the model may meet the goal.
     ///
-    /// Stops at the first condition that does not pass. A year that is near its target is left to the proof.
+    /// Stops at the first condition that does not pass. An availability near its target is left for `prove` to decide.
     func screen(_ model: SystemModel) throws(Interrupted) -> Shortfall? {
         let assessment = Assessment(
-            ClusterState(gate.declared(for: model)), effort(for: model, seed: seed, runs: Self.quick.runs))
+            ClusterState(gate.declared(for: model)), effort(for: model, seed: seed, runs: Self.screening.runs))
         let report = report(assessment.state)
         for condition in gate.conditions {
             let result = try assessment.judge(
@@ -56,7 +58,7 @@ struct GoalGate {
             }
         }
         guard let target = gate.availabilityTargets.max() else { return nil }
-        let study = assessment.hasYear ? try AvailabilityStudy(assessment, years: Self.quick.years) : nil
+        let study = assessment.hasYear ? try AvailabilityStudy(assessment, years: Self.screening.years) : nil
         let allowedDowntime: Double = (1 - target) * YearForecast.secondsPerYear
         switch study?.verdict(for: target) {
         case .tooClose?: return nil
@@ -65,18 +67,19 @@ struct GoalGate {
         }
     }
 
-    /// The whole gate, with a new seed each time: the best of many noisy candidates looks better than it is.
+    /// Evaluates all conditions with the full number of runs. Each call uses a new seed, because the best of many noisy
+    /// candidates looks better than it is on the seed that selected it.
     ///
     /// - Parameter policy: the conditions as they were read back from a policy file.
     mutating func prove(_ model: SystemModel, policy: Gate? = nil) throws(Interrupted) -> Judgement {
-        proofs += 1
-        return try judge(model, by: policy ?? gate, seed: seed + proofs)
+        proofCount += 1
+        return try judge(model, by: policy ?? gate, seed: seed + proofCount)
     }
 
     func judge(_ model: SystemModel, by gate: Gate, seed: UInt64) throws(Interrupted) -> Judgement {
         let assessment = Assessment(ClusterState(gate.declared(for: model)), effort(for: model, seed: seed))
         let needsYear = !gate.availabilityTargets.isEmpty && assessment.hasYear
-        // A year takes one thread, and leaves the others to the events.
+        // The availability forecast uses only one thread, so the events are simulated in parallel with it.
         let parts = assessment.effort.finishedResults {
             needsYear ? try AvailabilityStudy(assessment, years: nil) : nil
         } and: { [maxRuns] in
@@ -94,6 +97,7 @@ struct GoalGate {
             evidence: MissingEvidenceText(state: state, rolesCommand: rolesCommand))
     }
 
+    /// The first failed condition, or else the first undecided one, with the kind of cause that guides the search.
     private static func shortfall(in conditions: [OverviewResult.Condition]) -> Shortfall? {
         let missed = conditions.first { $0.verdict == .failed } ?? conditions.first { $0.verdict == .undecided }
         guard let missed else { return nil }

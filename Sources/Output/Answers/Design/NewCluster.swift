@@ -14,7 +14,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// `capacity --goal` without a cluster.
+/// `capacity --goal` without a cluster: finds the cheapest new cluster that meets the goal, and writes its files.
 struct NewCluster {
     private let request: GoalRequest
     private let settings: DesignSettings
@@ -26,9 +26,12 @@ struct NewCluster {
 
     init(_ request: GoalRequest, _ gate: GoalGate) throws {
         let settings = try DesignSettings(request)
-        let form: any DesignForm =
-            try request.chart.map { try ChartForm(settings, chart: $0, host: request.input.host) }
-            ?? ManifestForm(settings)
+        let form: any DesignForm
+        if let chart = request.chart {
+            form = try ChartForm(settings, chart: chart, host: request.input.host)
+        } else {
+            form = try ManifestForm(settings)
+        }
         if RedisCLI(form.sample.model).isRedis4 {
             throw UsageError("--goal: a new cluster needs Redis 5 or later, or Valkey")
         }
@@ -51,18 +54,18 @@ struct NewCluster {
                 "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
                     + "equal the server count, and there can't be more workers or zones than servers")
         }
-        var judge = FileEvaluator(
+        var evaluator = FileEvaluator(
             writer: writer, gate: gate, bar: request.input.host.progress(total: nil, unit: "design"))
-        defer { judge.bar?.clear() }
+        defer { evaluator.bar?.clear() }
         let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
         var search = DesignSearch(space, goal: goal)
         var answer = GoalOutput(gate)
-        do { try search.run(judge: &judge) } catch is Interrupted { answer.result.interrupted = true }
+        do { try search.run(judge: &evaluator) } catch is Interrupted { answer.result.interrupted = true }
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
         answer.result.notes = [workload]
-        if let best = judge.proofs.first {
-            describe(best, safer: judge.proofs.dropFirst().first, in: &answer)
+        if let best = evaluator.proofs.first {
+            describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
             let claim = search.skipped > 0 ? "found" : "that meets the goal"
             let cores = best.design.cost[1]
             let gibibytes = best.design.cost[2]
@@ -70,7 +73,7 @@ struct NewCluster {
                 "The cheapest design \(claim) has \(best.design.layout.summary): \(cores) cores and \(gibibytes) GiB."
             if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
         } else if answer.isInterrupted {
-            describe(unproven: judge.screened, in: &answer)
+            describe(unproven: evaluator.screened, in: &answer)
         } else if let obstacle = search.obstacle {
             answer.refuse(because: obstacle)
             answer.result.answer = Self.refusal(obstacle)
@@ -80,7 +83,7 @@ struct NewCluster {
                 "To save time, \(Phrase.count(search.skipped, "design")) that might also qualify were not simulated. "
                     + "Choose one with --set cluster.masters, cluster.replicas-per-master and cluster.workers.")
         }
-        answer.result.provenance = provenance(judge.proofs.first?.written)
+        answer.result.provenance = provenance(evaluator.proofs.first?.written)
         return answer
     }
 
@@ -195,7 +198,7 @@ private struct FileEvaluator: DesignEvaluator {
     /// The design that has passed the quick test, while the whole gate judges it.
     var screened: ClusterDesign?
     var bar: (any ProgressDisplay)?
-    var tests = 0
+    var evaluationCount = 0
     /// The latest files, which the proof reuses after the quick test.
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
 
@@ -214,8 +217,8 @@ private struct FileEvaluator: DesignEvaluator {
     }
 
     private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
-        tests += 1
-        bar?.show(tests)
+        evaluationCount += 1
+        bar?.show(evaluationCount)
         if let last, last.design == design { return last.written }
         let written = try writer.write(design)
         last = (design, written)

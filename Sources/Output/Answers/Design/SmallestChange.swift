@@ -49,7 +49,7 @@ struct SmallestChange {
         guard let shortfall = today.shortfall else {
             answer.accept(today)
             answer.result.answer = "\(model.name) meets the goal as it is."
-            answer.result.notes += Self.drift(of: model)
+            answer.result.notes += Self.roleDriftNotes(of: model)
             return answer
         }
         // No change can make up for missing input.
@@ -60,6 +60,7 @@ struct SmallestChange {
                 answer.result.rejected = [.init(obstacle)] + Self.rejections(in: plan)
                 return answer
             }
+            // The plan was found, but misses the goal with the new seed.
             obstacle = Rejection("with " + plan.plan.fixes.map { "\"\($0.title)\"" }.joined(separator: "; "), missed)
             answer.result.rejected = [.init(obstacle)]
             answer.result.notes += plan.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
@@ -76,7 +77,7 @@ struct SmallestChange {
         return answer
     }
 
-    /// Nil if it has no steps.
+    /// The planner's steps towards the goal; nil if it finds none.
     private func plan(for model: SystemModel) throws -> PlanReport? {
         var planRequest = PlanRequest(goal: request.steps)
         planRequest.replaceGoal(by: gate.gate)
@@ -116,14 +117,14 @@ struct SmallestChange {
             "\(loaded.model.name) meets the goal with \(Phrase.count(plan.plan.steps.count, "change"))."
         answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
         answer.result.notes +=
-            plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.drift(of: changed.model)
+            plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.roleDriftNotes(of: changed.model)
         answer.files = files
         answer.instructions = patch.summary
         return nil
     }
 
-    /// A gate on events judges today's roles only.
-    private static func drift(of model: SystemModel) -> [String] {
+    /// A warning that roles can drift, because the goal's events were simulated with today's roles only.
+    private static func roleDriftNotes(of model: SystemModel) -> [String] {
         guard model.environment.operations.failback == nil, model.shape.isReplicated else { return [] }
         return [
             "Failovers move masters, and nothing moves them back. rehearse availability shows whether that matters."

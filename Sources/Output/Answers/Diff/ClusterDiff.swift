@@ -77,7 +77,7 @@ struct ClusterDiff {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return
         }
-        // The same workloads stay untouched, unless the caller adds a rollout.
+        // If a StatefulSet exists in both versions, its pods count as unaffected until the caller adds a rollout.
         let oldWorkloads = Set(before.editable.workloads.map(\.name))
         let keepsWorkloads = after.editable.workloads.contains { oldWorkloads.contains($0.name) }
         if keepsWorkloads, before.model.defect == nil { affectsServers = false }

@@ -22,10 +22,10 @@ struct DiffFigures {
         let sizes = (cluster.sizes ?? []).map { size in
             Figure(
                 id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),
-                after: .init(text: size.after),
-                differs: true, verdict: size.verdict)
+                after: .init(text: size.after), differs: true, verdict: size.verdict)
         }
-        return events + (cluster.year ?? []).reversed().map(year) + firstLimit + sizes
+        let yearlyFigures = (cluster.year ?? []).reversed().map(year)
+        return events + yearlyFigures + firstLimit + sizes
     }
 
     private func event(_ id: String, _ change: DiffResult.Change?) -> Figure {
@@ -97,6 +97,7 @@ struct DiffFigures {
 }
 
 extension DiffResult.Figure.Cell {
+    /// The table cell of a simulated event. An event "ends alone" if the cluster recovers without any intervention.
     fileprivate init(_ event: ClusterOverview.Event) {
         let median = event.ends == .alone ? Self.time(event.downtime.p50) : event.downtimeColumns.p50
         var remarks: [String] = []
@@ -132,7 +133,7 @@ extension DiffResult.Figure.Cell {
 
     /// The worst effect besides the median downtime.
     private static func damage(of event: ClusterOverview.Event) -> String? {
-        if event.withoutKeys?.value ?? 0 > 0 { return "keys lost" }
+        if (event.withoutKeys?.value ?? 0) > 0 { return "keys lost" }
         guard event.ends == .alone else { return nil }
         let downtime = event.downtime
         if downtime.unended > 0 {
@@ -146,7 +147,8 @@ extension DiffResult.Figure.Cell {
         default: return "may not recover"
         }
         if event.onlyDrifts == true { return "next loss may be fatal" }
-        let hasSlowTail = downtime.p99 ?? 0 > 2 * (downtime.p50 ?? 0) + 1000
+        let slowTailMilliseconds = 2 * (downtime.p50 ?? 0) + 1000
+        let hasSlowTail = (downtime.p99 ?? 0) > slowTailMilliseconds
         return hasSlowTail ? "p99 \(time(downtime.p99))" : nil
     }
 }

@@ -16,8 +16,9 @@ package struct DiffGate {
     /// The presets of `--client`.
     private(set) var clients: [String] = []
     /// The policy file, with the risks of `--accept`.
-    private var file = Gate()
-    /// Only the policy's `vouch` lines, and the acceptance of lost keys.
+    private var policyGate = Gate()
+    /// The part of the policy that applies to each side's overview: the acceptance of lost keys, and the `vouch` lines,
+    /// with which the user declares that something Rehearse can't interpret is harmless.
     private(set) var vouching = Gate()
     /// The options, for the command that reproduces a result.
     private(set) var arguments: [String] = []
@@ -26,20 +27,20 @@ package struct DiffGate {
 
     package init(failOn: [String], accept: [String], policy: String?, clients: [String] = []) throws {
         self.clients = clients
-        file = try Gate(nil, file: policy).accepting(accept)
-        vouching.acceptedLostKeys = file.acceptedLostKeys
-        vouching.vouched = file.vouched
+        policyGate = try Gate(nil, file: policy).accepting(accept)
+        vouching.acceptedLostKeys = policyGate.acceptedLostKeys
+        vouching.vouched = policyGate.vouched
         failsOnWorse = policy != nil && failOn.isEmpty
-        var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
-        var clientLimits = [file.clientLimit].compactMap(\.self)
+        var limits = policyGate.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
+        var clientLimits = [policyGate.clientLimit].compactMap(\.self)
         // A comma before a digit is a decimal comma, not a separator.
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
             let word = part.filter { !$0.isWhitespace }.replacing(",", with: ".")
             if word == "worse" {
                 failsOnWorse = true
-            } else if word.hasPrefix("rollout:"), let limit = DurationText.nanoseconds(String(word.dropFirst(8))) {
+            } else if let limit = Self.duration(in: word, after: "rollout:") {
                 limits.append(limit)
-            } else if word.hasPrefix("clients:"), let limit = DurationText.nanoseconds(String(word.dropFirst(8))) {
+            } else if let limit = Self.duration(in: word, after: "clients:") {
                 clientLimits.append(limit)
             } else {
                 throw UsageError(
@@ -49,8 +50,15 @@ package struct DiffGate {
         }
         limit = limits.min().map { Double($0) / 1e9 }
         clientLimit = clientLimits.min()
-        arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
+        arguments = accept.flatMap { ["--accept", $0] }
+        if let policy { arguments += ["--policy", policy] }
         arguments += clients.flatMap { ["--client", $0] }
+    }
+
+    /// The nanoseconds in a condition such as `rollout:5s`; nil if it has another prefix or no valid duration.
+    private static func duration(in word: String, after prefix: String) -> Int64? {
+        guard word.hasPrefix(prefix) else { return nil }
+        return DurationText.nanoseconds(String(word.dropFirst(prefix.count)))
     }
 
     /// The same gate without a policy's limit for the rollout.
@@ -65,25 +73,26 @@ package struct DiffGate {
     func reason(forAccepting id: String) -> String? {
         let reason: String? =
             switch id {
-            case "rollout": file.acceptedRollout
-            case AcceptedRisk.lostKeys: file.acceptedLostKeys
-            // An event of `what-if` may have parameters. A chain is another risk than its first event.
-            default: FaultKind(rawValue: id.replacing(/\s\S+=\S+/, with: "")).flatMap { file.accepted[$0] }
+            case "rollout": policyGate.acceptedRollout
+            case AcceptedRisk.lostKeys: policyGate.acceptedLostKeys
+            // Drop the NAME=VALUE parameters of a `what-if` event. The ID of a sequence of events matches no kind, so
+            // accepting its first event does not accept the sequence.
+            default: FaultKind(rawValue: id.replacing(/\s\S+=\S+/, with: "")).flatMap { policyGate.accepted[$0] }
             }
         return reason.map { $0.isEmpty ? "--accept \(id)" : $0 }
     }
 
-    /// Lost data can be accepted, but not a cluster that stays broken. A standing acceptance of rolling restarts does
-    /// not hide a harm that is new.
+    /// Marks the rollout's harms that the user has accepted. Lost data can be accepted, but a cluster that stays broken
+    /// can't. Accepting `rolling-restart` covers only the harms that any restart has, not those that the change adds.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
-        for (index, damage) in rollout.harms.enumerated() {
-            guard damage.id == .lostKeys || damage.evictedFraction != nil else { continue }
-            rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
+        for (index, harm) in rollout.harms.enumerated() {
+            guard harm.id == .lostKeys || harm.evictedFraction != nil else { continue }
+            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
         }
-        for (index, damage) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(damage.id) {
-            let usual = damage.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
-            rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: "rollout") ?? usual
+        for (index, harm) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(harm.id) {
+            let restartReason = harm.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
+            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: "rollout") ?? restartReason
         }
         return rollout
     }
@@ -116,7 +125,7 @@ package struct DiffGate {
         let servers = judge(cluster, within: .infinity)
         guard let rollout = cluster.rollout, servers.verdict != .failed else { return servers }
         guard let waits = rollout.clients else { return (.undecided, "no clients were simulated in this rollout") }
-        let slow = waits.filter { $0.seconds ?? .infinity > limit }.map {
+        let slow = waits.filter { ($0.seconds ?? .infinity) > limit }.map {
             "\($0.client) \(ClientWaitText.time($0.seconds))"
         }
         // One slow library fails the gate, even if other libraries are unknown.

@@ -29,6 +29,9 @@ package struct DiffSurvey {
         var folder: ChangeFolder?
     }
 
+    /// The overview of the old or the new version, and its clusters.
+    private typealias Version = (overview: OverviewResult, clusters: [DiffSide])
+
     /// The input of the options has the files that both sides share.
     private(set) var options: StudyOptions
     /// The old and the new version. If there is only the new one, it is compared with the shared files.
@@ -40,6 +43,7 @@ package struct DiffSurvey {
     package var makesPlan: Bool = false
     /// The number of shards after the plan; nil if it follows from the number of pods.
     package var shards: Int?
+    /// A second rendering of each side's chart, which reveals the fields that differ every time it is rendered.
     private var renderings: FieldAccount.Renderings?
 
     package init(_ options: StudyOptions, sides: [String]) {
@@ -50,33 +54,31 @@ package struct DiffSurvey {
     package func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
         var survey = self
         survey.chart?.files = options.input.files
-        var repeated: [[ListedObject]] = []
+        var secondRenderings: [[ListedObject]] = []
         let paths = try sides.map { side in
             guard var chart else { return side }
             chart.valuesFiles.append(side)
             let source = try survey.options.input.render(chart, beside: options.input.paths)
-            repeated.append(try source.objects())
+            secondRenderings.append(try source.objects())
             survey.chart?.release = source.release
             return chart.word
         }
-        if repeated.count == 2 { survey.renderings = (repeated[0], repeated[1]) }
+        if secondRenderings.count == 2 { survey.renderings = (secondRenderings[0], secondRenderings[1]) }
         let comparison = try survey.comparison(of: paths)
         return (result(of: comparison), comparison.folder)
     }
 
     private func result(of comparison: DiffSurvey.Comparison) -> DiffResult {
-        let on = options.input.paths
+        let sharedPaths = options.input.paths
         let overviews = comparison.overviews
-        let chart = chart.map { " \($0.word)" } ?? ""
+        let arguments = sides + sharedPaths.flatMap { ["--on", $0] } + options.input.demandOption + gate.arguments
+        var command = CommandText.of("diff", arguments, options.input.overrides)
+        if let chart { command += " \(chart.word)" }
         let gone = comparison.gone.map { "\($0): only in the old files." }
         var result = DiffResult(
-            format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
-            command: CommandText.of(
-                "diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption + gate.arguments,
-                options.input.overrides)
-                + chart,
+            format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles, command: command,
             seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
-            old: sides.count == 2 ? sides[0] : on[0], new: sides[sides.count - 1],
+            old: sides.count == 2 ? sides[0] : sharedPaths[0], new: sides[sides.count - 1],
             answer: (comparison.clusters.map { "\($0.headline) \($0.rest)" } + gone).joined(separator: " "),
             clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
             basis: ResultBasis(joining: overviews.compactMap { $0.basis.provenance(command: $0.command) }))
@@ -84,33 +86,39 @@ package struct DiffSurvey {
         return result
     }
 
+    /// Compares the two versions. New manifests for a running cluster are handed to `RolloutSurvey`. In all other
+    /// cases, each version is simulated on its own or read from a saved overview.
     private func comparison(of arguments: [String]) throws -> Comparison {
-        let live = options.input.paths
+        let sharedPaths = options.input.paths
         let old = Array(arguments.dropLast())
         var new = Array(arguments.suffix(1))
-        let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
+        let savedOld = try old.first.flatMap(Self.savedOverview)
+        let savedNew = try new.first.flatMap(Self.savedOverview)
         let plan = ChangeFolder.plan(in: new[0])
-        let isChange = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])
-        if isChange { new = ["\(new[0])/\(ChangeFolder.manifestName)"] }
+        // A folder that `diff --patch` wrote has the changed manifests in a single file.
+        let isChangeFolder = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])
+        if isChangeFolder { new = ["\(new[0])/\(ChangeFolder.manifestName)"] }
         let isPatch = new.allSatisfy(PatchIndex.isPatch)
-        if saved[0] == nil, isPatch {
-            // Only over its cluster does a patch show its new workers and roles.
+        if savedOld == nil, isPatch {
+            // A patch is incomplete by itself, so it is read on top of the old files.
             new = old + new
-        } else if saved.allSatisfy({ $0 == nil }),
-            var change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChange)
+        } else if savedOld == nil, savedNew == nil,
+            var change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChangeFolder)
         {
             change.reader = AlternativeReader.read(_:)
-            return try RolloutSurvey(change: change, survey: self, plan: isChange ? plan : nil).comparison()
+            return try RolloutSurvey(change: change, survey: self, plan: isChangeFolder ? plan : nil).comparison()
         }
         guard !makesPlan else {
             throw UsageError(
                 "--patch needs new manifests and the running cluster: rehearse diff OLD NEW --on DUMP --on NODES")
         }
-        let sides = try [(old, new, saved[0], saved[1]), (new, old, saved[1], saved[0])].map { own, other, kept, peer in
-            try kept.map { ($0, $0.clusters.map { DiffSide(overview: $0) }) }
-                ?? side(live + own, comparedWith: peer == nil ? live + other : nil)
+        func version(_ paths: [String], saved: OverviewResult?, otherPaths: [String]?) throws -> Version {
+            if let saved { return (saved, saved.clusters.map { DiffSide(overview: $0) }) }
+            return try simulate(sharedPaths + paths, comparedWith: otherPaths.map { sharedPaths + $0 })
         }
-        var comparison = try pairing(sides[0].1, sides[1].1) { diff, before, after in
+        let oldVersion = try version(old, saved: savedOld, otherPaths: savedNew == nil ? new : nil)
+        let newVersion = try version(new, saved: savedNew, otherPaths: savedOld == nil ? old : nil)
+        var comparison = try pairing(oldVersion.clusters, newVersion.clusters) { diff, before, after in
             guard !isPatch, !after.isOtherDump(than: before) else {
                 diff.affectsServers = nil
                 diff.rollout = plan.map(RolloutResult.init)
@@ -120,9 +128,9 @@ package struct DiffSurvey {
             try diff.addMerge(
                 MergeStudy(from: before, to: after, fields: fields, clients: gate.clients), fields, options.effort())
         }
-        comparison.overviews = sides.map(\.0)
+        comparison.overviews = [oldVersion.overview, newVersion.overview]
         comparison.roles = Self.roles(
-            query: (sides[1].1 + sides[0].1).lazy.compactMap(\.overview.roles.query).first,
+            query: (newVersion.clusters + oldVersion.clusters).lazy.compactMap(\.overview.roles.query).first,
             use: "as nodes.txt in the folder of each side")
         return comparison
     }
@@ -133,27 +141,29 @@ package struct DiffSurvey {
         return account
     }
 
+    /// Matches the clusters of the two versions by name, and compares each pair.
     private func pairing(
         _ old: [DiffSide], _ new: [DiffSide], addRollout: (inout ClusterDiff, LoadedModel, LoadedModel) throws -> Void
     ) throws -> Comparison {
         // If each side has one cluster, they are the same cluster, regardless of folder names.
-        let isOne = old.count == 1 && new.count == 1
-        func twin(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
-            others.first { isOne || $0.overview.name == side.overview.name }
+        let isSingleCluster = old.count == 1 && new.count == 1
+        func counterpart(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
+            others.first { isSingleCluster || $0.overview.name == side.overview.name }
         }
         let clusters = try new.compactMap { after -> DiffResult.Cluster? in
-            guard let before = twin(of: after, in: old) else { return nil }
+            guard let before = counterpart(of: after, in: old) else { return nil }
             var diff = ClusterDiff(from: before, to: after, gate: gate)
             if let old = before.loaded, let new = after.loaded { try addRollout(&diff, old, new) }
             return diff.result
         }
         return Comparison(
             clusters: clusters,
-            gone: old.filter { twin(of: $0, in: new) == nil }.map(\.overview.name),
-            added: new.filter { twin(of: $0, in: old) == nil }.map(\.overview.name))
+            gone: old.filter { counterpart(of: $0, in: new) == nil }.map(\.overview.name),
+            added: new.filter { counterpart(of: $0, in: old) == nil }.map(\.overview.name))
     }
 
-    /// A side's own command ends by running the overview again, which does not apply to a diff.
+    /// The notice that roles are assumed. The overview's notice can't be reused, because its command reruns the
+    /// overview.
     static func roles(query: String?, use: String) -> RoleSource? {
         query.map { query in
             RoleSource(
@@ -180,16 +190,17 @@ package struct DiffSurvey {
         return report
     }
 
-    private func side(_ paths: [String], comparedWith other: [String]?) throws -> (OverviewResult, [DiffSide]) {
+    private func simulate(_ paths: [String], comparedWith other: [String]?) throws -> Version {
         let survey = overviewSurvey(of: paths)
         let reports = try survey.choices.map { sets in
             let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: sets))
             var reporter = WarningReporter(host: options.host)
             var loaded = try reporter.readForSimulation(input)
-            // Assumed workers follow from the placement rules, and a change of rules does not change the workers.
+            // Without Node objects, the workers are inferred from the placement rules. Changing those rules does not
+            // change the real workers, so this version also gets the workers that are assumed for the other one.
             if Self.assumedWorkers(of: loaded) != nil, let other,
-                let workers = (try? AlternativeReader.read(input.replacing(paths: other).forReader)).flatMap(
-                    Self.assumedWorkers)
+                let otherModel = try? AlternativeReader.read(input.replacing(paths: other).forReader),
+                let workers = Self.assumedWorkers(of: otherModel)
             {
                 var withWorkers = input.forReader
                 withWorkers.context = .assuming(workers)

@@ -8,6 +8,8 @@ package struct OverviewDifference {
     private typealias Event = ClusterOverview.Event
     private typealias Change = DiffResult.Change
 
+    private static let negligibleMilliseconds: Double = 1000
+
     package let changes: [DiffResult.Change]
     package let unchanged: Int
     /// Unchanged events after which writes don't resume by themselves.
@@ -88,7 +90,8 @@ package struct OverviewDifference {
     {
         guard let event = before ?? after else { return nil }
         // Only the overview's events have a limit below which their downtime is acceptable.
-        let isScenarioWithDowntime = FaultKind(rawValue: event.id) == nil && event.downtime.p50 ?? 0 > 1000
+        let isScenario = FaultKind(rawValue: event.id) == nil
+        let isScenarioWithDowntime = isScenario && (event.downtime.p50 ?? 0) > negligibleMilliseconds
         guard event.status != .ok || isScenarioWithDowntime else { return nil }
         // The other side has the event too, but did not simulate it.
         let otherSide = before == nil ? old : new
@@ -118,12 +121,13 @@ package struct OverviewDifference {
         return change
     }
 
-    /// An event leaves a fatal layout more often. A cluster whose layout is fatal already has no drift to compare with.
+    /// A regression in role drift: the event more often leaves the masters placed so that the next loss is fatal. Nil
+    /// if that loss was fatal for the old cluster anyway.
     private static func newDrift(from old: Event, to new: Event, in cluster: ClusterOverview) -> Change? {
         guard let drift = new.drift, new.onlyDrifts == true, old.status != .warn, old.status != .down,
             !cluster.events.contains(where: { $0.id == drift.loss && $0.status == .down })
         else { return nil }
-        // None in n runs leaves a probability of up to 3/n.
+        // The rule of three: if none of n runs drifted, the probability is below 3/n with 95 % confidence.
         let before = SampledFigure(0, high: 3 / Double(max(4, old.downtime.count)))
         let after = SampledFigure(drift.lasting.value ?? 0, low: drift.lasting.interval?.low)
         guard after.isWorse(than: before, as: .fraction) else { return nil }
@@ -143,10 +147,13 @@ package struct OverviewDifference {
     }
 
     private static func losesMoreKeys(_ new: Event, than old: Event) -> Bool {
-        old.withoutKeys?.value == 0 && new.withoutKeys?.value ?? 0 > 0.5
+        old.withoutKeys?.value == 0 && losesKeysInMostRuns(new)
     }
 
-    /// Nil if the verdict is the same, and the downtime differs only by chance or very little.
+    private static func losesKeysInMostRuns(_ event: Event) -> Bool { (event.withoutKeys?.value ?? 0) > 0.5 }
+
+    /// True if `new` is worse, and false if it is better. Nil if the verdict is the same, and the downtime differs only
+    /// by chance or very little. The criteria are tried in order of importance.
     private static func isWorse(_ new: Event, than old: Event, countsLostKeys: Bool) -> Bool? {
         func rank(_ event: Event) -> Int {
             // Results of earlier releases count an undecided event as OK. Drift is compared separately.
@@ -156,7 +163,7 @@ package struct OverviewDifference {
             let isOverOneLimitOnly = event.downtime.p99.map { $0 > event.limit && $0 <= max(old.limit, new.limit) }
             if status == .warn, isOverOneLimitOnly == true { status = event.isUndecided ? .unknown : .ok }
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
-            // A single slow run decides between OK and close to the limit.
+            // "Close to the limit" counts as OK, because a single slow run can make that difference.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
@@ -184,7 +191,7 @@ package struct OverviewDifference {
         var time = p50
         if event.ends == .alone, p99 != p50 { time += " (p99 \(p99))" }
         if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
-        if event.ends != .alone, event.withoutKeys?.value ?? 0 > 0.5 { return "\(time); keys are lost" }
+        if event.ends != .alone, losesKeysInMostRuns(event) { return "\(time); keys are lost" }
         let fraction = event.withoutReplica.value ?? 0
         var text = time
         if fraction > 0.05 {

@@ -22,8 +22,13 @@ struct RolloutSurvey {
     /// The plan that makes the change, if the new side is the folder of `diff --patch`.
     let plan: RolloutPlan?
 
+    /// The cluster before and after the change, without the effects of restarting its pods.
     private typealias EndStates = (old: LoadedModel, new: LoadedModel)
 
+    /// A risk counts as new only if the change raises its probability by more than this.
+    private static let probabilityTolerance = 0.1
+
+    /// Compares each cluster of the dump before and after the change. With `--patch`, it also plans a safe rollout.
     func comparison() throws -> DiffSurvey.Comparison {
         let old = survey.overviewSurvey(of: change.live + change.old)
         let new = survey.overviewSurvey(of: change.live + change.new)
@@ -41,14 +46,16 @@ struct RolloutSurvey {
                 comparison.gone.append(workloads.map(\.name).joined(separator: "+"))
                 continue
             }
-            let ends = try endStates(of: today, overrides)
-            reporter.warn(today.warnings + (plan == nil ? ends.new.warnings : []))
-            let fields = survey.fields(from: ends.old, to: ends.new, change: change)
+            let versions = try endStates(of: today, overrides)
+            var warnings = today.warnings
+            if plan == nil { warnings += versions.new.warnings }
+            reporter.warn(warnings)
+            let fields = survey.fields(from: versions.old, to: versions.new, change: change)
             var study: MergeStudy?
             if change.summary != nil {
-                study = MergeStudy(from: today, to: ends.new, fields: fields, clients: survey.gate.clients)
+                study = MergeStudy(from: today, to: versions.new, fields: fields, clients: survey.gate.clients)
             }
-            var (cluster, before, after) = try compare(ends, study, fields, sets: sets)
+            var (cluster, before, after) = try compare(versions, study, fields, sets: sets)
             if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
                 guard comparison.folder == nil else {
@@ -88,7 +95,8 @@ struct RolloutSurvey {
         return (today, try change.after(overrides: overrides).withDataset)
     }
 
-    private func compare(_ ends: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
+    /// Simulates both versions of one cluster after their restarts, and adds the cost of the plan or the plain rollout.
+    private func compare(_ versions: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
         -> (cluster: DiffResult.Cluster, before: OverviewReport, after: OverviewReport)
     {
         func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
@@ -97,21 +105,22 @@ struct RolloutSurvey {
         let effort = survey.options.effort()
         let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
         func restarts(_ set: StatefulSet) -> Bool { planned == nil && study?.templates.contains(set.name) == true }
-        let rollout = Rollout(of: ends.new, restarting: restarts)
+        let rollout = Rollout(of: versions.new, restarting: restarts)
         // The same restart without the change.
-        let baseline = rollout.flatMap { _ in Rollout(of: ends.old, restarting: restarts) }
-        let before = try report(change.old, baseline?.after ?? ends.old)
-        let after = try report(change.new, planned?.end ?? rollout?.after ?? ends.new)
+        let baseline = rollout.flatMap { _ in Rollout(of: versions.old, restarting: restarts) }
+        let before = try report(change.old, baseline?.after ?? versions.old)
+        let after = try report(change.new, planned?.end ?? rollout?.after ?? versions.new)
         var sides = (old: DiffSide(before), new: DiffSide(after))
         sides.old.findings = baseline?.findings ?? []
         sides.new.findings = rollout?.findings ?? []
         var diff = ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
-        describe(rollout, of: ends.new, in: &diff)
-        if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
+        describe(rollout, of: versions.new, in: &diff)
+        if let rollout { addRisks(of: rollout, to: &diff, since: versions.old, baseline: baseline) }
         if let planned {
             diff.affectsServers = true
             diff.rollout = planned.cost
-            diff.rollout?.coversAllClients = ClientGate.coversAllClients(of: ends.old.model, named: survey.gate.clients)
+            diff.rollout?.coversAllClients = ClientGate.coversAllClients(
+                of: versions.old.model, named: survey.gate.clients)
             diff.add(fields.withPlan)
             diff.unknown += study?.doubtsAboutAnyOrder ?? []
         } else {
@@ -120,6 +129,7 @@ struct RolloutSurvey {
         return (diff.result, before, after)
     }
 
+    /// Adds notes on how the two sides were derived, and on objects that the change may delete.
     private func describe(_ rollout: Rollout?, of applied: LoadedModel, in diff: inout ClusterDiff) {
         if change.isOldOutdated {
             diff.notes.append("The cluster does not run the old manifests, so the new ones are compared with the dump.")
@@ -149,19 +159,21 @@ struct RolloutSurvey {
     /// the same risk, it is only a note.
     private func addRisks(of rollout: Rollout, to diff: inout ClusterDiff, since today: LoadedModel, baseline: Rollout?)
     {
-        let now = ClusterState(today.model)
-        let then = ClusterState(rollout.after.model)
-        let unchanged = baseline.map { (state: ClusterState($0.after.model), probability: $0.probability) }
+        let stateToday = ClusterState(today.model)
+        let stateAfterRollout = ClusterState(rollout.after.model)
+        let plainRestart = baseline.map { (state: ClusterState($0.after.model), probability: $0.probability) }
         for (kind, domainNoun) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
-            let verdict = then.verdict(of: kind)
-            guard now.verdict(of: kind).isSurvival, !verdict.isSurvival, !diff.isWorse(kind.rawValue) else { continue }
+            let verdict = stateAfterRollout.verdict(of: kind)
+            guard stateToday.verdict(of: kind).isSurvival, !verdict.isSurvival, !diff.isWorse(kind.rawValue) else {
+                continue
+            }
             let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
-            let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
-            let risk = "The loss of a \(domainNoun) is survived today. After the restart, \(doubt)."
-            let isRiskOfAnyRestart = unchanged.map { old in
+            let outlook = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
+            let risk = "The loss of a \(domainNoun) is survived today. After the restart, \(outlook)."
+            let isRiskOfAnyRestart = plainRestart.map { old in
                 let severity = old.state.verdict(of: kind).severity
                 if severity != verdict.severity { return severity > verdict.severity }
-                return verdict.harm == nil || rollout.probability <= old.probability + 0.1
+                return verdict.harm == nil || rollout.probability <= old.probability + Self.probabilityTolerance
             }
             if isRiskOfAnyRestart == true {
                 diff.notes.append("\(risk) Any restart has that risk, with or without this change.")

@@ -15,6 +15,7 @@ extension DiffResult.Size {
 
     private static func differ(_ one: Double, _ other: Double) -> Bool { max(one, other) > 1.1 * min(one, other) }
 
+    /// Nil unless the usage crosses the limit, or changes by over 10 % for a limit that is half used or was resized.
     private init?(from old: LimitUse?, to new: LimitUse) {
         let before = old?.ratio ?? 0
         let after = new.ratio
@@ -40,8 +41,8 @@ extension DiffResult.Size {
             differ(before.factor ?? before.usedMemory, after.factor ?? after.usedMemory)
         else { return nil }
         func text(_ point: EventLimit) -> String {
-            let size = point.factor.map { "\(Phrase.factor($0)) times today's workload" }
-            return "\(size ?? "\(Phrase.bytes(point.usedMemory)) per shard") (\(point.id))"
+            guard let factor = point.factor else { return "\(Phrase.bytes(point.usedMemory)) per shard (\(point.id))" }
+            return "\(Phrase.factor(factor)) times today's workload (\(point.id))"
         }
         return Self(id: "breakingPoint", words: "first breaking point", before: text(before), after: text(after))
     }

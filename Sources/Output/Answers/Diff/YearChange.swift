@@ -3,12 +3,14 @@ import Availability
 import Results
 import Statistics
 
-/// Compares the forecasts of a year.
+/// Compares one yearly figure, such as the downtime, between two versions of a cluster.
 struct YearChange {
     private let id: DiffResult.YearFigure.Name
+    /// Reads the figure that is shown. Saved overviews have it too.
     private let value: (YearSummary) -> Double?
+    /// Reads the figure with its confidence interval, which decides whether a difference is significant.
     private let estimate: (YearForecast) -> Estimate?
-    /// The number of the estimate's units per unit of the value.
+    /// Converts `value` to the unit of `estimate`: 60 for downtime, which is shown in minutes and estimated in seconds.
     private let scale: Double
     private let kind: SampledFigure.Kind
 

@@ -79,7 +79,7 @@ package struct SweepReport {
 extension DifferenceValue {
     init(_ difference: SweepResult.Difference, _ kind: Quantity.Kind) {
         let value = kind.rounded(difference.estimate.value)
-        // Needed only if the value could be mistaken for no difference in any run.
+        // `identical` is written only if the runs differ although their difference rounds to zero.
         let looksIdentical = !difference.isIdentical && value == 0
         self.init(
             value: value, interval: kind.rounded(difference.estimate.interval), visible: difference.isVisible,

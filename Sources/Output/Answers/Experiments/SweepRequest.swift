@@ -9,7 +9,8 @@ package import Scenarios
 import Studies
 package import SystemModel
 
-/// A sweep with its alternatives read, ready to run here or in parts.
+/// A sweep compares a scenario across combinations of settings, its alternatives. This request has read the model of
+/// each one. It can run in this process, or be split into parts that run elsewhere.
 package struct SweepRequest {
     /// The name as given, because a shipped model may have another path where the parts of a sweep run.
     package let model: String
@@ -68,7 +69,8 @@ package struct SweepRequest {
         return summary?.parameters.first { $0.name == name }?.description
     }
 
-    /// The longest that any alternative's rolling restart or drain takes; nil if the scenario's file is enough.
+    /// The time to simulate so that every alternative's rolling restart or drain finishes, in ns. Nil if the scenario
+    /// sets its own horizon, or if the default one is long enough.
     private static func horizon(
         of alternatives: [Alternative], _ loaded: LoadedModel, _ effort: Effort
     ) -> Int64? {
@@ -123,11 +125,14 @@ package struct SweepRequest {
 
     private static func baseline(_ name: String?, _ alternatives: [Alternative]) throws -> Int {
         guard let name else { return 0 }
-        func plain(_ text: String) -> String { text.filter { $0 != " " } }
-        if let index = alternatives.firstIndex(where: { plain($0.name) == plain(name) }) { return index }
-        let names = alternatives.prefix(20).map { "'\($0.name)'" }.joined(separator: ", ")
-        throw UsageError(
-            "--baseline '\(name)' is not one of the alternatives \(names)\(alternatives.count > 20 ? ", ..." : "")")
+        func withoutSpaces(_ text: String) -> String { text.filter { $0 != " " } }
+        if let index = alternatives.firstIndex(where: { withoutSpaces($0.name) == withoutSpaces(name) }) {
+            return index
+        }
+        let maxListed = 20
+        var names = alternatives.prefix(maxListed).map { "'\($0.name)'" }.joined(separator: ", ")
+        if alternatives.count > maxListed { names += ", ..." }
+        throw UsageError("--baseline '\(name)' is not one of the alternatives \(names)")
     }
 
     private static func digest(_ inputs: InputDigest, _ sweep: Sweep) -> String {

@@ -16,13 +16,14 @@ extension ForecastReport {
     /// by then.
     private var emptyWorkers: String? {
         let workers = scenario.timeline.filter { $0.at == 0 && $0.action.victims != nil }.flatMap(\.action.workers)
-        // A worker without servers matters if it has their storage.
+        // If every run has downtime, the workers matter even without servers: they may host the storage.
         let isEverHarmless = (0..<table.count).contains { table[$0].anySlotUnserved == 0 }
         guard !workers.isEmpty, isEverHarmless else { return nil }
         let probability = probabilityOfNoServer(on: workers)
         guard probability >= 0.05 else { return nil }
         let subject = "No server runs on \(Phrase.list(workers, "or"))"
-        guard probability > 0.9995 else {
+        let roundsTo100Percent = probability > 0.9995
+        guard roundsTo100Percent else {
             return "\(subject) in \(Phrase.percent(probability)) of placements, and the figures include those."
         }
         return "\(subject), so these figures say nothing about a worker that has servers."
@@ -40,6 +41,7 @@ extension ForecastReport {
         }
     }
 
+    /// A reminder that `--with` affects only the recommended fix, with the command that simulates those steps.
     private var stepsNotSimulated: [String] {
         guard !forcedSteps.isEmpty else { return [] }
         let parameters = overrides.filter { !modelOverrides.contains($0) }.map {
@@ -56,11 +58,13 @@ extension ForecastReport {
 
     /// Nil unless writes stop in most runs, and resume before any server is marked as FAIL.
     var reasonForNoFailover: String? {
-        let quick = (0..<table.count).count { run in
+        let runsWithoutFailover = (0..<table.count).count { run in
             let row = table[run]
             return row.recovered && !row.promoted && row.anySlotUnserved > 0 && table.time(of: .failed, in: run) == nil
         }
-        guard 2 * quick > table.count, model.shape.isReplicated, let action = scenario.timeline.first?.action else {
+        guard 2 * runsWithoutFailover > table.count, model.shape.isReplicated,
+            let action = scenario.timeline.first?.action
+        else {
             return nil
         }
         switch action {

@@ -27,8 +27,9 @@ extension ForecastReport {
             return row.unservedAtHorizon ? .infinity : Double(length(row))
         }
         guard let summary = Summary(lengths) else { return [] }
-        let reached = ForecastReport.probabilities.filter { $0 == 0 || (1 - $0) * Double(table.count) >= 1 } + [1]
-        return reached.map {
+        // A quantile is reported only if at least one run lies above it.
+        let supported = ForecastReport.probabilities.filter { $0 == 0 || (1 - $0) * Double(table.count) >= 1 }
+        return (supported + [1]).map {
             CumulativePoint(fraction: $0.rounded(decimals: 6), time: summary.quantile($0).inMilliseconds)
         }
     }

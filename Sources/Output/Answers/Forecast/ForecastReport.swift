@@ -55,8 +55,8 @@ package struct ForecastReport {
             of: model.initialState.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
     }
 
-    /// The best change. If the typical run is drawn, the change comes with a picture of the same run, which hits the
-    /// same servers, or of another run if the typical one is among the few that the change does not help.
+    /// The recommended change. If the report has a picture of the typical run, the change gets a picture of the same
+    /// run with the change applied. If that run still does not recover, the change's own example run is drawn instead.
     var change: AdvisedChange? {
         var change = BestChangeReport(best: bestChange, modelPath: modelPath, overrides: modelOverrides).change
         guard picture != nil, let run = exampleRuns.typical?.replication, let example = bestChange?.example else {

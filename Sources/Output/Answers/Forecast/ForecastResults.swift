@@ -44,11 +44,13 @@ extension ForecastReport {
 
     // MARK: Fields that only some results have
 
+    /// The downtime limit of the scenario's events in ms; nil unless they all have the same one.
     private var defaultLimit: Double? {
         let limits = Set(scenario.events(in: model).map { $0.defaultLimit(in: model) })
         return limits.count == 1 ? limits.first?.inMilliseconds : nil
     }
 
+    /// `min-replicas-to-write`; nil if it is disabled.
     private var minReplicas: Int? {
         let wanted = model.conf.minReplicasToWrite
         let lag = model.conf.minReplicasMaxLagSeconds
@@ -62,12 +64,13 @@ extension ForecastReport {
             shards: model.initialState.masters(model.shape).count)
     }
 
+    /// True if each run samples its own placement from the scheduler.
     private var isPlacementDrawn: Bool {
         guard let deployment = model.kubernetes else { return false }
         return deployment.placement == nil
     }
 
-    /// Nil if the scenario targets servers, because the stages then refer to those.
+    /// Explains the failover stages if the scenario makes no server fail. Nil otherwise.
     private var meaningOfStages: String? {
         let actions = scenario.timeline.map(\.action).filter { $0.kind != .preparation }
         return actions.contains(where: \.hitsServers) ? nil : actions.first?.meaningOfStages

@@ -51,6 +51,7 @@ extension OutcomeTable {
         return entries + facts(index)
     }
 
+    /// The columns of a run other than its milestones, in the order of the CSV format.
     fileprivate func facts(_ index: Int) -> [Entry] {
         let row = self[index]
         func entry(_ figure: Figure) -> Entry { (figure.name, figure.kind.cell(self.figure(figure, in: index))) }

@@ -46,9 +46,8 @@ package struct RunRequest {
         let table = simulate(loaded.model, scenario, details)
         details?.keepFirst(table.count)
         guard let forecast = Forecast(table) else { throw Interrupted() }
-        let verdicts = (expectations + scenario.expectations.filter { !expectations.contains($0) }).map {
-            Experiments.Verdict($0, in: table)
-        }
+        let scenarioExpectations = scenario.expectations.filter { !expectations.contains($0) }
+        let verdicts = (expectations + scenarioExpectations).map { Experiments.Verdict($0, in: table) }
         var report = ForecastReport(
             model: loaded.model, modelPath: input.arguments, scenario: scenario, overrides: input.overrides, seed: seed,
             forecast: forecast, table: table, verdicts: verdicts,
@@ -69,7 +68,7 @@ package struct RunRequest {
     /// No picture is drawn for more servers than this.
     private static let maxDrawnServers = 60
 
-    /// Finds the problems that remain at the end and examines two runs, mostly from recorded data.
+    /// Adds the final states, example runs, the best manual recovery, and a picture of the typical run.
     private func examineRuns(
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ details: RunEndDetails
     ) {
@@ -109,9 +108,8 @@ package struct RunRequest {
         let events = scenario.events(in: loaded.model)
         let limit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
         // Planning simulates every event, so it is skipped unless this one has a problem, or the user asks for it.
-        let hasProblem =
-            ends.count >= ScenarioEffect.leastRuns && ends.contains { !$0.hasRecovered || $0.outage > limit }
-            && !events.isEmpty && !SampleSize(loaded.model).isHuge
+        let canPlan = ends.count >= ScenarioEffect.leastRuns && !events.isEmpty && !SampleSize(loaded.model).isHuge
+        let hasProblem = canPlan && ends.contains { !$0.hasRecovered || $0.outage > limit }
         guard hasProblem || isPatchWanted || goal != nil else { return }
         let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
             $0.withLayout(forScenario: name).model
@@ -129,13 +127,11 @@ package struct RunRequest {
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
     private func envelope(of loaded: LoadedModel, _ scenario: Scenario, runCount: Int) -> ResultEnvelope {
-        let arguments =
-            input.arguments + [
-                "--scenario", scenario.name, "--runs", "\(runCount)", "--seed", "\(seed)",
-            ]
+        var arguments = input.arguments + ["--scenario", scenario.name, "--runs", "\(runCount)", "--seed", "\(seed)"]
+        arguments += expect.flatMap { ["--expect", $0] }
+        if sensitivity { arguments.append("--sensitivity") }
         return ResultEnvelope(
-            "run", arguments: arguments + expect.flatMap { ["--expect", $0] } + (sensitivity ? ["--sensitivity"] : []),
-            loaded: loaded, scenario: scenario.name, settings: input.overrides)
+            "run", arguments: arguments, loaded: loaded, scenario: scenario.name, settings: input.overrides)
     }
 
     /// Nil if it is not requested, or if there are too few runs to compare.

@@ -4,7 +4,8 @@ import Requests
 import Results
 import Statistics
 
-/// Finds the estimate that affects a forecast most, by halving and doubling each one in turn.
+/// Finds the estimated setting of the environment, such as a latency, that affects a forecast most. It halves and
+/// doubles each one in turn.
 struct Sensitivity {
     /// The number of runs compared. It is enough to detect effects of 0.1 s, and is kept low because each estimate
     /// needs two forecasts.

@@ -2,6 +2,8 @@ import Results
 import Studies
 
 extension ShardRecovery {
+    /// Converts the number of shards that are down over time to its form in results.
+    ///
     /// - Parameters:
     ///   - shards: the number of shards that initially have slots.
     ///   - needsAll: the value of `cluster-require-full-coverage`.

@@ -1,7 +1,9 @@
 import SystemModel
 
+/// A forecast times the stages of a failover, such as PFAIL, FAIL and promotion. They normally refer to the server that
+/// fails, so a scenario without such a server needs an explanation.
 extension Action {
-    /// Whether the action itself has victims, the servers to which the stages refer.
+    /// Whether the action makes specific servers fail.
     var hitsServers: Bool {
         switch kind {
         case .serverFault, .workerFault: true

@@ -37,6 +37,7 @@ struct TimelineReport {
 
 extension StoryEvent {
     init(_ line: StoryLine, in model: SystemModel) {
+        // A line stands for several servers if they all did the same thing.
         let isShared = line.others > 0
         self.init(
             time: line.time.inMilliseconds, who: line.process < 0 ? nil : model.name(ofProcess: line.process),
@@ -57,7 +58,7 @@ extension TimelineResult {
     }
 
     /// - Parameters:
-    ///   - simulation: it has a scenario.
+    ///   - simulation: must have been created with a scenario.
     ///   - scenarioFile: the scenario whose file was read, if any.
     static func answer(
         _ options: StudyOptions, _ loaded: LoadedModel, _ simulation: ClusterSimulation, run: Int,

@@ -18,6 +18,7 @@ struct ClientGate {
     /// The presets of `--client`.
     let named: [String]
 
+    /// Fails if a simulated library waits too long. Passes only if the input also shows all libraries in use.
     func condition(_ assessment: Assessment, _ evidence: MissingEvidenceText) throws(Interrupted)
         -> OverviewResult.Condition
     {
@@ -35,10 +36,9 @@ struct ClientGate {
         guard let longest = waits.max(by: { $0.time < $1.time }) else {
             return condition(.undecided, "unknown: planned events are simulated only on Kubernetes")
         }
-        var seen: Set<String> = []
-        let tooSlow = waits.filter { $0.time > limit }.sorted { $0.time > $1.time }.filter {
-            seen.insert($0.client).inserted
-        }
+        var listedClients: Set<String> = []
+        let longestFirst = waits.filter { $0.time > limit }.sorted { $0.time > $1.time }
+        let tooSlow = longestFirst.filter { listedClients.insert($0.client).inserted }
         guard tooSlow.isEmpty else {
             let clauses = tooSlow.map(\.clause).joined(separator: "; ")
             return condition(.failed, "\(clauses). \(remedy(for: waits))")
@@ -64,13 +64,13 @@ struct ClientGate {
         return "The servers themselves are down for too long in \(outage.kind.rawValue)"
     }
 
-    /// Nil if only stand-ins are simulated.
+    /// Whether every library in use is simulated. Nil if none is known, so that common libraries are simulated instead.
     static func coversAllClients(of model: SystemModel, named: [String]) -> Bool? {
         guard LibrariesInUse(model, named: named).isKnown else { return nil }
         return !named.isEmpty || doubt(about: model) == nil
     }
 
-    /// Why the libraries that the servers report may not be all; nil if they are.
+    /// The reason why some libraries in use may be missing from the simulation; nil if none can be.
     static func doubt(about model: SystemModel) -> String? {
         let remedy = "name the libraries with --client"
         guard let clients = model.evidence.clients else { return "the input has no CLIENT LIST, so \(remedy)" }
@@ -101,6 +101,7 @@ struct ClientGate {
         }
     }
 
+    /// Each library's longest wait in each planned event. The runs are divided among evenly spaced targets.
     private func waits(of presets: [ClientBehaviour], _ assessment: Assessment) throws(Interrupted) -> [Wait] {
         let model = assessment.model
         guard model.kubernetes != nil else { return [] }
@@ -108,10 +109,10 @@ struct ClientGate {
         let runs = effort.isFixed ? effort.runCount : SampleSize(model).runsWithFix
         var waits: [Wait] = []
         for kind in ClientEvent.plannedKinds {
-            let all = assessment.state.faults(of: kind)
-            let count = min(all.count, Self.maxTargets)
+            let faults = assessment.state.faults(of: kind)
+            let count = min(faults.count, Self.maxTargets)
             for index in 0..<count {
-                let event = ClientEvent(all[index * all.count / count], in: model)
+                let event = ClientEvent(faults[index * faults.count / count], in: model)
                 let study = ClientStudy(model, event, clients: presets, effort.with(runCount: max(2, runs / count)))
                 guard study.isComplete else { throw Interrupted() }
                 let downtime = study.downtime?.p50.value ?? 0

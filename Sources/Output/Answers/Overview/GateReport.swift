@@ -8,7 +8,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The conditions of a gate, as results list them.
+/// Describes the outcome of each condition of a gate (`--fail-on`), in the form that results list.
 struct GateReport {
     let state: ClusterState
     let cluster: String
@@ -18,7 +18,7 @@ struct GateReport {
 
     private static let maxListedRuns = 10
 
-    /// - Parameter year: nil if the cluster has no meaningful year.
+    /// - Parameter year: the availability forecast; nil if there are no targets, or the cluster is down already.
     func conditions(
         _ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?
     ) -> [OverviewResult.Condition] {
@@ -82,17 +82,16 @@ struct GateReport {
             }
             return "NFS is \(service.isStated ? "stated" : "assumed") to be redundant; nfs-stall judges its failover"
         }
-        let tail = result.downtime.p99.value
-        let downtime =
-            "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
-            + Phrase.count(result.runs.count, "run")
-        let shortLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
+        let p99 = result.downtime.p99.value
+        let p99Text = p99.isFinite ? Phrase.duration(p99) : "is unbounded"
+        let downtime = "downtime p99 \(p99Text) in \(Phrase.count(result.runs.count, "run"))"
+        let stricterLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
         let subject = subjectSuffix(of: result)
         switch requirement.verdict {
         case .survives where result.aftermath.withoutKeys.value > 0:
             return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
         case .survives: return downtime
-        case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= shortLimit }:
+        case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= stricterLimit }:
             return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):
@@ -135,6 +134,7 @@ extension FaultKind {
 extension FaultResult {
     /// A condition with twice the p99 as its limit, because a gate's many runs find a longer tail.
     var generousCondition: String {
+        // The cap keeps an infinite p99 convertible to an integer.
         let seconds: Double = min(2 * downtime.p99.value / 1e9, 1e9)
         return "\(kind.rawValue):\(Int(seconds.rounded(.up)))s"
     }

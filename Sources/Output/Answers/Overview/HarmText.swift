@@ -16,7 +16,7 @@ extension FaultResult {
         }
     }
 
-    /// The most keys that a run loses.
+    /// Describes the keys that the worst run loses.
     func lostKeysClause(in model: SystemModel) -> String {
         guard aftermath.withoutKeys.value > 0 else { return Harm.keysLost.phrase }
         if emptiedShards == 0 { return "recently written keys are lost" }
@@ -26,7 +26,7 @@ extension FaultResult {
 }
 
 extension SystemModel {
-    /// It evicts any key and saves none, so its owner may well accept lost keys.
+    /// True if the servers may evict any key and persist none. The owner of such a cluster may accept lost keys.
     var looksLikeCache: Bool {
         workload?.directives.maxMemoryPolicy.hasPrefix("allkeys") == true && !conf.appendOnly && !conf.savePoints
     }

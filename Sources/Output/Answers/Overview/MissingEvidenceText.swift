@@ -17,7 +17,7 @@ struct MissingEvidenceText {
 
     func about(_ kind: FaultKind) -> Self { Self(state: state, rolesCommand: rolesCommand, kind: kind) }
 
-    /// The items that the user vouches for.
+    /// The parts of the input that Rehearse can't interpret, but that a `vouch` line of the policy declares harmless.
     var vouched: [EvidenceGap] {
         Set(model.evidence.unread.map(\.id)).sorted().compactMap { id in
             model.evidence.vouched[id].map {
@@ -80,7 +80,7 @@ struct MissingEvidenceText {
         }
     }
 
-    /// A stated workload is known not to fit. The open question is whether an event reaches that peak.
+    /// If the user's workload is known not to fit, the only open question is how much that worsens the events.
     private var unknownCapacity: String {
         guard let overload = Overload(model) else { return "whether the servers hold their workload" }
         if overload.isAssumed { return "whether the servers hold their workload (\(overload.clause))" }
@@ -147,7 +147,8 @@ struct MissingEvidenceText {
     }
 
     private var kubernetesQuery: String {
-        "kubectl rehearse -n \(state.kubernetes.map { Phrase.shellQuoted($0.roster.namespace) } ?? "NAMESPACE")"
+        let namespace = state.kubernetes.map { Phrase.shellQuoted($0.roster.namespace) } ?? "NAMESPACE"
+        return "kubectl rehearse -n \(namespace)"
     }
 
     private var serverQuery: String {

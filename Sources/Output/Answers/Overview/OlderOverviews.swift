@@ -3,8 +3,8 @@ import Survival
 
 /// Lets `diff` compare an overview with one that an earlier release has saved.
 extension ClusterOverview {
-    /// The other overview has the loss of the NFS server. This one is on NFS too, but its release did not know that
-    /// event, so its year lacks it as well.
+    /// True if this overview is of a cluster on NFS, but was saved by a release without the event `lose-nfs`, which the
+    /// other overview has. Its yearly figures then lack that event too.
     func predates(_ other: ClusterOverview) -> Bool {
         topology?.nfs == nil && has(.storageStall) && other.has(.loseNFS)
     }

@@ -52,7 +52,8 @@ struct OverviewHeadline {
         return names.count == 1 ? "worker \(names[0]) is empty" : "\(names.count) workers are empty"
     }
 
-    /// The worst outcome among the events, as a clause.
+    /// The worst outcome among the events, as a clause. A result's `endless` is the fraction of runs that never
+    /// recover.
     private var worst: String {
         let events = events
         guard let first = events.first else {
@@ -60,29 +61,31 @@ struct OverviewHeadline {
         }
         let stopsWritesForAWhile = first.verdict.harm?.stopsWrites == true && first.result.endless == 0
         if first.result.isDown || stopsWritesForAWhile {
-            return "\(condition(first))if \(first.phrase), \(scope(first)) \(duration(first))\(extent(first))"
+            return
+                "\(uncertaintyPrefix(first))if \(first.phrase), \(affectedWrites(first)) "
+                + "\(duration(first))\(placementSuffix(first))"
         }
         // Even if the median run recovers, up to half of the runs may not.
         if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
-            return "\(condition(risky))if \(risky.phrase), \(scope(risky)) \(until(risky)) in "
+            return "\(uncertaintyPrefix(risky))if \(risky.phrase), \(affectedWrites(risky)) \(until(risky)) in "
                 + "\(Phrase.percent(risky.result.endless)) of runs"
         }
         if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
             let harm = failed.verdict.harm ?? failed.result.runs.harm
         {
             if harm == .hangs { return "kubectl hangs if \(failed.kind.phrase(in: state))" }
-            return "\(condition(failed))if \(failed.phrase), \(failure(failed, harm))"
+            return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(failure(failed, harm))"
         }
         let count = survivedEvents(count: events.count)
-        let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
-        let zones = placementCaveat
+        let prefix = events.lazy.map(uncertaintyPrefix).first { !$0.isEmpty } ?? ""
+        let caveat = placementCaveat
         guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
             let losesKeys = events.contains { $0.result.aftermath.withoutKeys.value > 0 }
-            return "\(prefix)survives \(count)\(losesKeys ? ", apart from the accepted loss of keys" : "")\(zones)"
+            let keysCaveat = losesKeys ? ", apart from the accepted loss of keys" : ""
+            return "\(prefix)survives \(count)\(keysCaveat)\(caveat)"
         }
-        return
-            "\(prefix)recovers by itself from \(count), but "
-            + DeficitText(state: state).clause(.event(warning.kind, problem)) + zones
+        let problemClause = DeficitText(state: state).clause(.event(warning.kind, problem))
+        return "\(prefix)recovers by itself from \(count), but \(problemClause)\(caveat)"
     }
 
     private func survivedEvents(count: Int) -> String {
@@ -105,22 +108,24 @@ struct OverviewHeadline {
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
     }
 
-    /// The rules find a harm in some of the scheduler's placements that no run has sampled.
+    /// The harm as a clause. If the placement is unknown, the harm may occur only in placements that no run has
+    /// sampled.
     private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
         if harm.stopsWrites, !state.situations.isKnown { return "\(harm.phrase) with some placements" }
         return event.result.clause(for: harm, in: state.model)
     }
 
     /// The words that precede a claim about an undecided event; empty for a decided one.
-    private func condition(_ event: OverviewEvent) -> String {
+    private func uncertaintyPrefix(_ event: OverviewEvent) -> String {
         let needs = event.verdict.needs
         if needs.isEmpty { return "" }
         let lacksOnlyRoles = needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
         return lacksOnlyRoles ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
     }
 
-    /// Without a quorum every master sets cluster_state:fail, whatever `cluster-require-full-coverage` says.
-    private func scope(_ event: OverviewEvent) -> String {
+    /// Says whether all writes stop or only some. Without a quorum every master sets cluster_state:fail, whatever
+    /// `cluster-require-full-coverage` says.
+    private func affectedWrites(_ event: OverviewEvent) -> String {
         let harm = event.verdict.harm ?? event.result.runs.lazy.compactMap(\.harm).first
         let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
         let losesCoverage = state.model.conf.requireFullCoverage && harm != .writesRefused
@@ -128,8 +133,8 @@ struct OverviewHeadline {
         return stopsAllWrites ? "all writes stop" : "some slots refuse writes"
     }
 
-    /// Mentions it if the scheduler may also place the pods safely.
-    private func extent(_ event: OverviewEvent) -> String {
+    /// The percentage of the scheduler's placements in which the event is fatal; empty if that is all or none.
+    private func placementSuffix(_ event: OverviewEvent) -> String {
         guard !state.situations.isKnown else { return "" }
         let survival = state.survivalProbability(of: event.result.faults)
         guard survival > 0, survival < 1 - 1e-9 else { return "" }
@@ -179,7 +184,8 @@ struct OverviewHeadline {
         }
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
-        guard let restored = result.restoredAfter, restored > 60e9, event.kind.isLasting else { return nil }
+        let minute: Double = 60e9
+        guard let restored = result.restoredAfter, restored > minute, event.kind.isLasting else { return nil }
         return "its pods are back in sync after \(Phrase.workingTime(restored))"
     }
 
@@ -191,8 +197,8 @@ struct OverviewHeadline {
             let harm = verdict.harm.map { "\($0.phrase); " } ?? ""
             return "\(kind.phrase(in: state)): \(harm)not simulated"
         }
-        let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
-        guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {
+        let shownSeverity = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
+        guard kind == .loseZone || kind == .loseWorker, verdict.severity > shownSeverity, !state.isDownAlready else {
             return nil
         }
         if kind == .loseWorker { return state.workers.count == 1 ? "the host dies: all servers are on it" : nil }

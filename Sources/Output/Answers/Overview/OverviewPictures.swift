@@ -6,10 +6,12 @@ import Survival
 import SystemModel
 
 extension ClusterOverview.Topology {
+    /// The zones, workers and servers for the overview's picture.
     init(_ state: ClusterState) {
+        // Without zones, the picture groups workers by the first topology label that they have, such as a rack.
         let racks = state.domains.filter { $0.key == state.domains.first?.key }
-        // The zones of assumed workers are assumed too, and a picture would show them as facts.
         let domains = state.zones.isEmpty ? racks : state.zones
+        // The zones of assumed workers are assumed too, and a picture would show them as facts.
         let zones = state.model.evidence.workers.isKnown ? domains : []
         let placement = ServerPlacement(
             state.model, on: state.workers, state.situations.likeliest.workers, probability: 1)
@@ -23,6 +25,7 @@ extension ClusterOverview.Topology {
 }
 
 extension ClusterOverview.Example {
+    /// The event's median run, for the player on the HTML page.
     init(of result: FaultResult, in assessment: Assessment) {
         let (simulation, run) = assessment.medianRun(of: result)
         let scene = StoryScene(of: run, in: simulation)

@@ -20,7 +20,9 @@ struct OverviewReport {
     /// Empty if no workload is given.
     let limits: [LimitForecast]
     var study: OverviewStudy
+    /// The recovery of each client library after a master hangs.
     var applications: [ClusterOverview.Application] = []
+    /// The longest wait of each client library in a rolling restart, today and after the plan.
     var restartWaits: [ClientWait]?
     var restartWaitsAfterPlan: [ClientWait]?
     var clientCondition: OverviewResult.Condition?
@@ -82,8 +84,9 @@ struct OverviewReport {
         let kinds = kinds
         let losses = study.losses
         let needs = Set(study.events.flatMap(\.verdict.needs))
+        let gateNote = isGateOnly ? " (only the gate's events were simulated)" : ""
         var overview = ClusterOverview(
-            name: cluster, headline: headline.text + (isGateOnly ? " (only the gate's events were simulated)" : ""),
+            name: cluster, headline: headline.text + gateNote,
             platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
@@ -110,7 +113,8 @@ struct OverviewReport {
         overview.acceptedLostKeys = acceptedLostKeys
         if isGreen(overview) {
             let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
-            let scope = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty ? " on the servers" : ""
+            let clientsNeedFixes = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty
+            let scope = clientsNeedFixes ? " on the servers" : ""
             overview.headline = "nothing left to fix\(scope): \(overview.headline)"
             overview.keepGreen = gateCommand
         }
@@ -141,7 +145,7 @@ struct OverviewReport {
         return CurrentDowntime(state) == nil && model.initialState.unownedSlots == 0
     }
 
-    /// A gate on every event that is not accepted.
+    /// The command for CI that fails if any event, except for the accepted risks, stops passing.
     private var gateCommand: String {
         let conditions = FaultKind.allCases.filter { accepted[$0] == nil }.compactMap { kind -> String? in
             guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
@@ -167,6 +171,7 @@ struct OverviewReport {
             availability: availability.study?.availabilityRange)
     }
 
+    /// The number of the overview's lines with each status. Accepted risks are counted separately.
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
         let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
@@ -174,12 +179,13 @@ struct OverviewReport {
         for line in kinds {
             if let kind = FaultKind(rawValue: line.id), let status = line.status { lines.append((kind, status)) }
         }
-        let open = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
-        let statuses = open + (capacity == .ok ? [] : [capacity])
+        let unaccepted = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
+        var statuses = unaccepted
+        if capacity != .ok { statuses.append(capacity) }
         func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
         var counts = ClusterOverview.Counts(
             down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))
-        counts.accepted = open.count < lines.count ? lines.count - open.count : nil
+        counts.accepted = unaccepted.count < lines.count ? lines.count - unaccepted.count : nil
         return counts
     }
 
@@ -314,9 +320,9 @@ extension ClusterOverview.Growth {
 
     /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.
     private static func resource(ofLimit id: String) -> String {
-        let own = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
+        let byID = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
         let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
-        return own[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+        return byID[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
     }
 }
 

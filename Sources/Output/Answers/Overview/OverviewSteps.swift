@@ -77,12 +77,12 @@ extension OverviewSurvey {
         try addEvents(to: &report, progress)
         onEvents(report)
 
-        let early = report
+        let withEvents = report
         let outlook = YearOutlook(assessment)
         let additions = assessment.effort.finishedResults(of: later) { step in
             progress.begin(step.name)
             defer { progress.end(step.name) }
-            return try addition(of: step, to: early, outlook, overrides)
+            return try addition(of: step, to: withEvents, outlook, overrides)
         }
         // An interrupted step has no addition.
         for case let add? in additions { add(&report) }
@@ -119,11 +119,13 @@ extension OverviewSurvey {
 
     /// Runs one step.
     ///
-    /// - Parameter early: the report with its events, but without any later step.
-    private func addition(of step: LaterStep, to early: OverviewReport, _ outlook: YearOutlook?, _ overrides: [String])
+    /// - Parameter withEvents: the report with its events, but without any later step.
+    private func addition(
+        of step: LaterStep, to withEvents: OverviewReport, _ outlook: YearOutlook?, _ overrides: [String]
+    )
         throws(Interrupted) -> Addition
     {
-        let today = early.study.assessment
+        let today = withEvents.study.assessment
         switch step {
         case .availability:
             let study = today.hasYear ? try AvailabilityStudy(today, years: nil) : nil
@@ -134,7 +136,7 @@ extension OverviewSurvey {
             }
         case .plan:
             let reader = options.input.replacing(overrides: overrides).patchReader(
-                of: early.loaded, counts: counts, clients: clients)
+                of: withEvents.loaded, counts: counts, clients: clients)
             let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan(isBrief: isBrief)
             let summary = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
             let after = ClientForecasts(plan.after, named: clients)
@@ -145,8 +147,8 @@ extension OverviewSurvey {
                 report.plan = summary
             }
         case .breakingPoints:
-            let known = early.study.breakingPoints.map(\.kind)
-            let points = try early.study.breakingPoints(of: FaultKind.allCases.filter { !known.contains($0) })
+            let known = withEvents.study.breakingPoints.map(\.kind)
+            let points = try withEvents.study.breakingPoints(of: FaultKind.allCases.filter { !known.contains($0) })
             return { $0.study.add(points) }
         case .year:
             let year = try outlook?.forecast()
@@ -160,10 +162,10 @@ extension OverviewSurvey {
                 report.restartWaits = waits
             }
         case .findings:
-            let problems = Self.problems(early.loaded)
+            let problems = Self.problems(withEvents.loaded)
             return { $0.problems = problems }
         case .examples:
-            let examples = try today.effort.concurrently(early.study.events) {
+            let examples = try today.effort.concurrently(withEvents.study.events) {
                 ClusterOverview.Example(of: $0.result, in: today)
             }
             return { $0.examples = examples }
@@ -174,7 +176,8 @@ extension OverviewSurvey {
         loaded.findings.filter { $0.severity == .problem }
     }
 
-    /// All years must come from the same method, or the savings would not add up.
+    /// Adds the yearly downtime that the plan saves. It is forecast by the same method as today's year, or the savings
+    /// would not add up.
     private func addYearAfterPlan(to report: inout OverviewReport) throws(Interrupted) {
         guard report.plan?.plan.steps.isEmpty == false, let before = report.year else { return }
         if let study = report.availability.study {

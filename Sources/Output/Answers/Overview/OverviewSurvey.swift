@@ -36,7 +36,7 @@ package struct OverviewSurvey: Sendable {
     /// The options that affect the result, for the command that reproduces it.
     package var arguments: [String] = []
 
-    /// The options that a gate for a green cluster must keep.
+    /// The options to repeat in the `--fail-on` command that is suggested if nothing is left to fix.
     package var gateArguments: [String] = []
     /// Runs are added until each median is known within this fraction.
     package var precision: Double?
@@ -52,7 +52,8 @@ package struct OverviewSurvey: Sendable {
     /// More runs would take too long to change a figure.
     private static let maxRuns = 25_600
 
-    /// The workloads of each cluster; nil if there is one, or one was chosen.
+    /// The StatefulSet names of each cluster in the input. It is `[nil]` if there is no choice to make, because the
+    /// input has one cluster or the user has selected one.
     package var choices: [[String]?] {
         let hasChoice = options.input.overrides.contains { $0.hasPrefix("environment.redis.statefulSet") }
         let clusters = hasChoice ? [] : ModelReader.clusters(in: options.input.forReader)
@@ -61,8 +62,9 @@ package struct OverviewSurvey: Sendable {
 
     /// The `--set` options, plus one that selects one of several clusters by its workloads.
     func overrides(choosing sets: [String]?) -> [String] {
-        let names = sets.map { $0.count == 1 ? $0[0] : "[\($0.joined(separator: ", "))]" }
-        return options.input.overrides + (names.map { ["environment.redis.statefulSet=\($0)"] } ?? [])
+        guard let sets else { return options.input.overrides }
+        let names = sets.count == 1 ? sets[0] : "[\(sets.joined(separator: ", "))]"
+        return options.input.overrides + ["environment.redis.statefulSet=\(names)"]
     }
 
     /// Studies each cluster of the input. There is a patch only if the input has one cluster.
@@ -70,7 +72,9 @@ package struct OverviewSurvey: Sendable {
     /// - Parameter onEvents: called once a single cluster's headline and events are final, before its year and its
     ///   plan are simulated. It is not called if there are several clusters, or if runs are added for precision.
     package func answer(onEvents: (ClusterOverview) -> Void = { _ in }) throws -> Answer<OverviewResult> {
-        var (survey, reports) = (self, try reports(onEvents: onEvents))
+        var survey = self
+        var reports = try reports(onEvents: onEvents)
+        // Double the runs until the medians are precise enough.
         while let precision, !reports.allSatisfy({ $0.isKnown(within: precision) }), reports.allSatisfy(\.isComplete),
             survey.options.runCount < Self.maxRuns
         {
@@ -88,10 +92,8 @@ package struct OverviewSurvey: Sendable {
         let choices = choices
         return try choices.map { sets in
             var reporter = WarningReporter(host: options.host)
-            return report(
-                of: try reporter.readForSimulation(options.input.replacing(overrides: overrides(choosing: sets))),
-                sets: sets
-            ) { early in
+            let input = options.input.replacing(overrides: overrides(choosing: sets))
+            return report(of: try reporter.readForSimulation(input), sets: sets) { early in
                 guard choices.count == 1, precision == nil else { return }
                 let overview = early.overview
                 options.host.pauseProgress { onEvents(overview) }

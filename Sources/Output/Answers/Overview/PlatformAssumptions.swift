@@ -66,7 +66,7 @@ struct PlatformAssumptions {
         }
     }
 
-    /// The end of drains that hang, as sentences.
+    /// Sentences that say how the platform handles drains that a PodDisruptionBudget blocks.
     var blockedDrain: String {
         let service = upgrade.service?.rawValue ?? "kubectl"
         let minute = Int64(60_000_000_000)

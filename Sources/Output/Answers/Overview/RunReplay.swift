@@ -22,8 +22,9 @@ struct RunReplay: Sendable {
     }
 
     func arguments(_ kind: FaultKind, subject: String?, run: Int) -> [String] {
-        input.arguments + ["--event", kind.rawValue] + (subject.map { ["--subject", $0] } ?? [])
-            + ["--seed", "\(seed)", "--run", "\(run)"]
+        var arguments = input.arguments + ["--event", kind.rawValue]
+        if let subject { arguments += ["--subject", subject] }
+        return arguments + ["--seed", "\(seed)", "--run", "\(run)"]
     }
 }
 

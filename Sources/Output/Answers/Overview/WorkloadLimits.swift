@@ -11,22 +11,25 @@ extension LoadedModel {
         return CapacityModel(model).map(LimitForecast.all) ?? []
     }
 
-    /// The hard limits that are exceeded here, and by clearly more than in another model. A dataset of unknown size
-    /// counts as full, but only for its files.
+    /// Describes the hard limits that this model exceeds, unless the other one exceeds them within 10 % as much.
+    ///
+    /// If the dataset's size is unknown, the largest one that fits is assumed. Only the volume is then checked, and
+    /// only if the two models differ in `appendonly`.
     func limitsExceeded(moreThanIn other: LoadedModel) -> [String] {
         let fullest = WorkloadModel(other.model)?.fullest
         let stated = demand == nil ? nil : model.workload?.demand
-        guard let amounts = fullest ?? stated else { return [] }
+        guard let workload = fullest ?? stated else { return [] }
         func limits(of loaded: LoadedModel) -> [LimitUse] {
             CapacityModel(
                 loaded.model, directives: loaded.acceptedSizingDirectives, volumeBytes: loaded.dataVolumeBytes,
-                demand: amounts
+                demand: workload
             )
-            .limits(amounts)
+            .limits(workload)
         }
-        guard fullest == nil || model.conf.appendOnly != other.model.conf.appendOnly else { return [] }
-        let exceeded = limits(of: self).filter {
-            $0.isViolated && (fullest == nil || $0.name == "storage.volume")
+        let isSizeAssumed = fullest != nil
+        if isSizeAssumed, model.conf.appendOnly == other.model.conf.appendOnly { return [] }
+        let exceeded = limits(of: self).filter { limit in
+            limit.isViolated && (!isSizeAssumed || limit.name == "storage.volume")
         }
         guard !exceeded.isEmpty else { return [] }
         let before = limits(of: other)
@@ -41,7 +44,8 @@ extension LimitUse {
     /// "the volume of redis-0 needs 2.00Gi of 1.00Gi"
     var shortage: String { "the \(subject) needs \(unit.inResults.text(use)) of \(unit.inResults.text(capacity))" }
 
-    /// "the volume of redis-0 is full". The state in brackets is left out, because it may have changed by then.
+    /// "the volume of redis-0 is full". A server's state in parentheses, such as a resync, is left out, because another
+    /// state may have the peak by the time that the limit is reached.
     var reached: String {
         if let loss { return "losing \(loss.worker) would exhaust the \(loss.resource)" }
         let name = subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
@@ -53,7 +57,8 @@ extension Overload {
     var verdict: String { "the workload does not fit: \(clause)" }
 
     var clause: String {
-        "\(isAssumed ? "once maxmemory is full, " : "")\(limit.shortage), and then \(limit.consequence)"
+        let prefix = isAssumed ? "once maxmemory is full, " : ""
+        return "\(prefix)\(limit.shortage), and then \(limit.consequence)"
     }
 }
 

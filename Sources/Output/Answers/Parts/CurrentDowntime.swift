@@ -17,8 +17,8 @@ struct CurrentDowntime {
         case _ where state.model.evidence.hasStaleAddresses:
             clause = "all writes are refused now: the servers still try to reach each other at their old pod IPs"
         case .noQuorum, .shardLost:
-            clause =
-                condition + Self.unreplacedMasters(state, mayBeCutOff: 2 * silent.count >= state.model.shape.masters)
+            let halfAreSilent = 2 * silent.count >= state.model.shape.masters
+            clause = condition + Self.unreplacedMasters(state, mayBeCutOff: halfAreSilent)
         case .writesRefused: clause = condition + Self.refusal(state)
         case _ where !silent.isEmpty: clause = "some slots refuse writes now: \(Self.masters(silent)) not answering"
         default: return nil
@@ -27,8 +27,10 @@ struct CurrentDowntime {
 
     var sentence: String { "\(clause.capitalizedFirst)." }
 
-    /// - Parameter mayBeCutOff: a server that is cut off sees the majority as failing.
+    /// - Parameter mayBeCutOff: true if the server that supplied CLUSTER NODES may itself be partitioned, so that it
+    ///   only believes that the others are failing.
     private static func unreplacedMasters(_ state: ClusterState, mayBeCutOff: Bool) -> String {
+        // A loss of no further server leaves the masters that are down already.
         let down = state.situations.likeliest.losing { _ in false }.mastersLost.map { state.servers[$0].id }
         let stopsAllWrites = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
         let effect = stopsAllWrites ? "all writes are refused" : "some slots refuse writes"

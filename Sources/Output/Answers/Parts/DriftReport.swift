@@ -6,6 +6,7 @@ import SystemModel
 import Wording
 
 extension RoleDrift {
+    /// Describes how an event's failovers leave the masters placed so that a later loss of a worker or zone is fatal.
     init(_ drift: Drift, _ model: SystemModel) {
         let worker = model.kubernetes == nil ? "a host" : "a worker"
         let domain = drift.domain ?? (drift.kind == .loseZone ? "a zone" : worker)
@@ -16,9 +17,10 @@ extension RoleDrift {
             case .other: "the loss of \(domain) is fatal"
             }
         let frequency = drift.share.value < 0.95 ? " in \(Digits.fixed(drift.share.value * 100, 0)) % of runs" : ""
+        let duration = drift.isLasting ? "" : ", until the failback job runs"
         self.init(
             loss: drift.kind.rawValue, place: drift.domain, share: ShareValue(drift.share),
             lasting: ShareValue(drift.lasting),
-            words: "afterwards \(state)\(frequency)\(drift.isLasting ? "" : ", until the failback job runs")")
+            words: "afterwards \(state)\(frequency)\(duration)")
     }
 }

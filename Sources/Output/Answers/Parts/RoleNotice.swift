@@ -7,7 +7,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// The roles and their source, shown before every answer that depends on them.
+/// Tells the user if the input does not show which servers are masters, and how to add the real roles. It is shown
+/// before every answer that depends on them.
 struct RoleNotice {
     private let loaded: LoadedModel
     private let state: ClusterState
@@ -57,8 +58,8 @@ struct RoleNotice {
         return sentences.compactMap(\.self).joined(separator: " ")
     }
 
-    /// Whether no pod runs and the files don't give the replica counts. If pods run, the survival condition states that
-    /// assumption.
+    /// True if the input has only manifests, which don't give the replica counts. For running pods, `RoleCondition`
+    /// states that assumption instead.
     private var assumesReplicasOfManifests: Bool {
         !loaded.model.evidence.roles.knowsReplicas && !state.knowsPlacement
     }
@@ -112,24 +113,25 @@ struct RoleCondition {
         let risks = state.occupiedWorkers.sorted().map { (worker: $0, risk: state.risk(of: .loseWorker($0))) }
         let quorum = Quorum(of: state.situations.likeliest.shards.count)
         let tolerated = quorum.tolerated == 0 ? "none" : "at most \(quorum.tolerated)"
-        let majority = "it holds \(tolerated) of the \(quorum.voters) masters"
+        let quorumCondition = "it holds \(tolerated) of the \(quorum.voters) masters"
         let isOneFatal = risks.contains { state.verdict(of: .loseWorker($0.worker)).harm == .noQuorum }
-        let certain = isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
-        let crowded = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
+        let fatalNote = isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
+        let quorumRisks = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
         if mayLackReplicas {
             // Without replicas any worker with a master on it is fatal.
             var text = "Losing any one worker is survived only if every master has a replica on another worker"
-            if !crowded.isEmpty { text += ", and losing \(names(crowded)) only if \(majority), too" }
-            return "\(text).\(certain)"
+            if !quorumRisks.isEmpty { text += ", and losing \(names(quorumRisks)) only if \(quorumCondition), too" }
+            return "\(text).\(fatalNote)"
         }
-        let doubtful = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
-        guard !doubtful.isEmpty else { return nil }
+        let riskyWorkers = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
+        guard !riskyWorkers.isEmpty else { return nil }
         var conditions: [String] = []
-        if !crowded.isEmpty { conditions.append(majority) }
+        if !quorumRisks.isEmpty { conditions.append(quorumCondition) }
         if risks.contains(where: \.risk.mayLoseShard) {
             conditions.append("it does not hold a master and all its replicas")
         }
-        return "Losing \(names(doubtful)) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
+        return
+            "Losing \(names(riskyWorkers)) is survived only if \(conditions.joined(separator: ", and ")).\(fatalNote)"
     }
 
     private func names(_ workers: [String]) -> String {

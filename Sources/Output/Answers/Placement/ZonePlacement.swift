@@ -5,11 +5,12 @@ import Wording
 /// The effect of the pods' placement on the loss of a whole zone or rack.
 struct ZonePlacement {
     private let model: SystemModel
-    private let name: (Int) -> String
+    private let serverName: (Int) -> String
     /// Nil if the scheduler places the pods.
     private let situation: Situation?
-    /// The domains, all of the same topology.
+    /// The fault domains of the first topology label, such as all zones.
     let domains: [FaultDomain]
+    /// The fault domains of all topology labels.
     private let everyDomain: [FaultDomain]
 
     /// Nil if the workers share no zones, or if each has its own zone.
@@ -18,7 +19,7 @@ struct ZonePlacement {
         everyDomain = deployment.faultDomains
         guard let first = everyDomain.first else { return nil }
         self.model = model
-        name = deployment.roster.name(of:)
+        serverName = deployment.roster.name(of:)
         situation = model.placedPods
         domains = everyDomain.filter { $0.key == first.key }
     }
@@ -30,18 +31,20 @@ struct ZonePlacement {
         placement.node.flatMap { node in domains.firstIndex { $0.workers.contains(node) } }
     }
 
+    /// Whether some zone holds a master and all its replicas.
     func holdsShard(_ assignment: [Placement]) -> Bool {
         (0..<model.shape.masters).contains { master in
             let replicas = model.shape.replicas(of: master)
-            guard !replicas.isEmpty, let here = zoneIndex(of: assignment[master]) else { return false }
-            return replicas.allSatisfy { zoneIndex(of: assignment[$0]) == here }
+            guard !replicas.isEmpty, let zone = zoneIndex(of: assignment[master]) else { return false }
+            return replicas.allSatisfy { zoneIndex(of: assignment[$0]) == zone }
         }
     }
 
+    /// Whether some zone holds so many masters that its loss leaves no quorum.
     func holdsMajority(_ assignment: [Placement]) -> Bool {
         let zones = assignment.prefix(model.shape.masters).compactMap(zoneIndex)
-        return domains.indices.contains { here in
-            !Quorum(of: model.shape.masters).isKept(losing: zones.count { $0 == here })
+        return domains.indices.contains { zone in
+            !Quorum(of: model.shape.masters).isKept(losing: zones.count { $0 == zone })
         }
     }
 
@@ -55,7 +58,7 @@ struct ZonePlacement {
         if risks.count > 4 { list += "; and \(risks.count - 4) more" }
         var text = "But a whole \(kind) can be lost too: \(list)."
         if let separation = model.separation(of: situation, domains: everyDomain) {
-            text += " Let \(separation.displayName(name)) instead (rehearse advise has the commands)."
+            text += " Let \(separation.displayName(serverName)) instead (rehearse advise has the commands)."
         }
         return text
     }
@@ -67,7 +70,7 @@ struct ZonePlacement {
         let lostShards = domainLoss.shardsWithoutCopy.filter { shard in
             !workerLosses.contains { $0.shardsWithoutCopy.contains(shard) }
         }
-        var held = lostShards.map { shard in Phrase.list(situation.shards[shard].map(name)) }
+        var held = lostShards.map { shard in Phrase.list(situation.shards[shard].map(serverName)) }
         if !domainLoss.hasMajority, !domainLoss.mastersLost.isEmpty, workerLosses.allSatisfy(\.hasMajority) {
             held.append("\(domainLoss.mastersLost.count) of \(model.shape.masters) masters")
         }

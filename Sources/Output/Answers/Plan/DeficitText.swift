@@ -39,7 +39,8 @@ struct DeficitText {
         case .doesNotFit: "the workload does not fit"
         case .mayNotFit: "the workload may not fit"
         case .hangs: "kubectl hangs"
-        case .slow(let tail): "writes stop for up to \(tail < 10e9 ? Phrase.duration(tail) : Phrase.workingTime(tail))"
+        case .slow(let nanoseconds) where nanoseconds < 10e9: "writes stop for up to \(Phrase.duration(nanoseconds))"
+        case .slow(let nanoseconds): "writes stop for up to \(Phrase.workingTime(nanoseconds))"
         case .leavesServerMissing: "a replica stays missing"
         case .drifts(let kind): "some \(domainNoun(kind)) becomes a single point of failure"
         }

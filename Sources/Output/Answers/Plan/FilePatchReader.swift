@@ -19,7 +19,8 @@ import SafeChanges
 import Scenarios
 import SystemModel
 
-/// Applies fixes as the owner of the files would, and reads the cluster back.
+/// Lets the planner try fixes. It patches the input in memory, in the form that the user would edit (manifests, Helm
+/// values or an operator's resource), and reads the cluster from the result.
 final class FilePatchReader: PatchReader {
     let loaded: LoadedModel
     let rereader: ModelRereader
@@ -41,10 +42,12 @@ final class FilePatchReader: PatchReader {
         self.namedClients = namedClients
     }
 
+    /// The servers' data directories, and their volumes.
     var homes: [DataDirectory] {
         loaded.serverDirectories.map { DataDirectory(directory: $0.directory, volume: $0.volume) }
     }
 
+    /// The cluster with more CPU for its servers; nil if there is no such proposal.
     var processor: CPUProposal? {
         loaded.withMoreCPU.map { CPUProposal(model: $0.model, limit: $0.rise.limit, request: $0.rise.request) }
     }
@@ -55,7 +58,8 @@ final class FilePatchReader: PatchReader {
     }
 
     func files(with fixes: [Proposal]) -> ChangedFiles {
-        ChangedFiles(fixes.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }, of: loaded, rereader: rereader)
+        let change = fixes.reduce(FileChange()) { change, fix in change + fix.files + fix.filesAfterSteps }
+        return ChangedFiles(change, of: loaded, rereader: rereader)
     }
 
     /// The effects of the fixes' commands.
@@ -72,21 +76,21 @@ final class FilePatchReader: PatchReader {
         return changed
     }
 
+    /// The model with the fixes. The problems that they introduce are computed only on demand.
     func read(_ fixes: [Proposal]) -> PatchedModel? {
         guard let changed = loadedModel(with: fixes) else { return nil }
         return PatchedModel(model: adjust(changed)) { [loaded, findings, changed] in
             let today = findings.value(for: loaded.model.name) { loaded.findings }
-            return FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings)).added.filter {
-                $0.severity != .note
-            }
-            .map { "\($0.object): \($0.headline)" } + changed.limitsExceeded(moreThanIn: loaded)
+            let changes = FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings))
+            let newProblems = changes.added.filter { $0.severity != .note }.map { "\($0.object): \($0.headline)" }
+            return newProblems + changed.limitsExceeded(moreThanIn: loaded)
         }
     }
 
     func obstacle(to change: FileChange) -> String? {
         guard !change.isEmpty else { return nil }
         return obstacles.value(for: change) {
-            // A chart's keys don't matter here, because a change without a key becomes a patch.
+            // A Helm chart is never an obstacle, because a change that its values can't express becomes a patch.
             let isOfOperator = if case .resource = loaded.owner { true } else { false }
             let files = ChangedFiles(change, of: loaded, rereader: isOfOperator ? rereader : nil)
             return files.omissions.first { !$0.isPossible }.map { "\($0.what) can't be set: \($0.why)" }
@@ -107,8 +111,8 @@ final class FilePatchReader: PatchReader {
         return forecast
     }
 
-    /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. The screen and the
-    /// folder share it.
+    /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. It is cached, so
+    /// that the report and the patch folder show the same figures.
     func cost(of fixes: [Proposal], after: Assessment? = nil) -> RolloutCost? {
         costs.value(for: fixes.map(\.title)) {
             guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }
@@ -128,7 +132,8 @@ final class FilePatchReader: PatchReader {
 extension ClusterInput {
     /// Reads the model again with a patch. With `--chart`, Helm renders the patch's values.
     func rereader() -> ModelRereader {
-        let (renderings, withValues) = (Memo<String, String?>(), Memo<String?, LoadedModel?>())
+        let renderings = Memo<String, String?>()
+        let modelsByValues = Memo<String?, LoadedModel?>()
         @Sendable func read(_ patch: ModelPatch) -> LoadedModel? {
             var texts: [String: String] = [:]
             if let chart, let values = patch.values {
@@ -139,9 +144,9 @@ extension ClusterInput {
             }
             return try? self.read(with: texts, patch: patch)
         }
-        // Each key of a chart is verified by reading its rendering, for every plan that has the key.
+        // Many candidate plans verify the same Helm values by reading their rendering, so those models are cached.
         return ModelRereader(rendersChart: chart != nil) { patch in
-            patch.hasOnlyValues ? withValues.value(for: patch.values) { read(patch) } : read(patch)
+            patch.hasOnlyValues ? modelsByValues.value(for: patch.values) { read(patch) } : read(patch)
         }
     }
 

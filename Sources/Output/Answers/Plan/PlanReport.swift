@@ -13,7 +13,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// A plan as results list it.
+/// Describes a plan for results: its steps and their benefits, the problems that it leaves, and optional further steps.
 struct PlanReport {
     let plan: Plan
     let today: Assessment
@@ -70,8 +70,8 @@ struct PlanReport {
             var conditions: [String] = []
             if step.fix.names != nil, let roleCondition { conditions.append("This helps only if \(roleCondition).") }
             if let condition = step.fix.condition { conditions.append(condition) }
-            // Steps are not listed in the order in which they are applied. Only repairs share a kind, and they are
-            // first in both orders.
+            // `plan.steps` is in the order of display, and `plan.fixes` in the order of application. They can be
+            // matched by kind: only repairs share a kind, and they come first in both.
             let indexAsApplied = plan.fixes.lastIndex { $0.kind == step.fix.kind } ?? index
             if indexAsApplied < index, !step.fix.steps.isEmpty {
                 conditions.append("Run its commands before any pod restarts.")
@@ -122,7 +122,7 @@ struct PlanReport {
             cautions.append("That depends on step \(roles + 1), which only rehearse apply carries out.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
-        // A goal asks only about writes and keys, as a gate does.
+        // `--goal` requires only that writes and keys survive, so a plan that meets it may still let roles drift.
         let drifting = plan.events.filter { plan.goal.gated.contains($0.kind) && plan.goal.problem(of: $0) == nil }
         if let event = drifting.first(where: { $0.drift?.isLasting == true }), let drift = event.drift {
             let clause = text.clause(.event(event.kind, .drifts(drift.kind)))
@@ -170,12 +170,13 @@ struct PlanReport {
     }
 
     private func sentence(_ offer: Plan.WorkerOffer) -> String {
-        let saving = offer.saving.map { "and save \(YearFormat.time(minutes: $0 / 60)) a year" }
-        return "\(Phrase.count(offer.count, "more worker")) would fix that, "
-            + "\(saving ?? "but save little downtime") (--with \(offer.kind.traits.id))."
+        var benefit = "but save little downtime"
+        if let seconds = offer.saving { benefit = "and save \(YearFormat.time(minutes: seconds / 60)) a year" }
+        return
+            "\(Phrase.count(offer.count, "more worker")) would fix that, \(benefit) (--with \(offer.kind.traits.id))."
     }
 
-    /// An exceeded limit is left over for every event, and is listed once.
+    /// A capacity limit that is still exceeded after the plan. It makes every event fail, but is listed only once.
     private var capacityLeft: [PlanSummary.Leftover] {
         guard let left = plan.left.first(where: \.deficit.isOfCapacity), let overload = plan.after.overload else {
             return []
@@ -213,7 +214,7 @@ struct PlanReport {
 
     private static let noFix = "No step that Rehearse knows removes that."
 
-    /// A cluster in one zone, or on one host, has no event for the loss of that place.
+    /// A warning if all servers are in one zone or on one host. That loss is not simulated, so no event reports it.
     private var domainsLeft: [PlanSummary.Leftover] {
         let after = plan.after.state
         for kind in [FaultKind.loseWorker, .loseZone] where plan.goal.events.contains(kind) {

@@ -51,6 +51,7 @@ package struct PlannedPatch {
 
     /// The files of the folder, and the lines that describe them.
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
+        // A restart would undo settings that only the running servers have, so they are written to the files too.
         let keptFiles = FixRollout(fixes, of: reader.loaded).keptFiles
         let kept = Proposal(kind: .connection, title: "Keep the running settings", files: keptFiles)
         let files = reader.files(with: [kept] + fixes)
@@ -65,8 +66,9 @@ package struct PlannedPatch {
         readme.describe(rollout, benefits: benefits)
         let applied = layout.files.filter { layout.changedPaths.contains($0.path) }
         let others = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
-        let all = plan.folder(applying: applied) + others + (rollout.recovery?.files(isRecovery: true) ?? [])
-        return (all, summary(of: folder, files, layout, rollout.steps))
+        let recoveryFiles = rollout.recovery?.files(isRecovery: true) ?? []
+        let allFiles = plan.folder(applying: applied) + others + recoveryFiles
+        return (allFiles, summary(of: folder, files, layout, rollout.steps))
     }
 
     private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout)

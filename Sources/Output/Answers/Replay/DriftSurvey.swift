@@ -22,7 +22,7 @@ package struct DriftSurvey {
         drifts.append(try ModelDrift(of: model, from: recording))
     }
 
-    /// Also simulates the effect of the first differences that are found.
+    /// Adds a recording. For the first one that differs from the model, it also forecasts the fault with that model.
     package mutating func add(_ recording: Recording, _ replay: RecordingReplay, _ options: ReplayOptions)
         throws(ReplayError)
     {

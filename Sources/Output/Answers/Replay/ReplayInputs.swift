@@ -24,7 +24,9 @@ package struct ReplayInputs {
     /// Nil unless the user has named a model.
     package var drift: DriftSurvey?
 
-    /// - Parameter loaded: the model at that path; nil for built-in defaults.
+    /// - Parameters:
+    ///   - paths: the files and folders as the user named them, which expand to `recordings`.
+    ///   - loaded: the model at `modelPath`; nil for built-in defaults.
     package init(
         _ recordings: [String], at paths: [String], _ loaded: LoadedModel?, _ modelPath: String?, _ overrides: [String]
     ) {
@@ -33,7 +35,8 @@ package struct ReplayInputs {
         self.modelPath = modelPath
         self.overrides = overrides
         held = Set(overrides.compactMap { $0.split(separator: "=").first.map(String.init) })
-        files = modelPath.flatMap { path in loaded?.inputFiles(scenario: nil).map { $0.below(path) } } ?? []
+        files = []
+        if let modelPath, let loaded { files = loaded.inputFiles(scenario: nil).map { $0.below(modelPath) } }
         arguments = paths + [modelPath].compactMap(\.self)
         assumptions = loaded?.assumptions ?? []
     }

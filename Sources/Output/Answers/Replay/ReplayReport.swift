@@ -57,9 +57,9 @@ package struct ReplayReport {
 
     private var modelCheck: ModelCheck? {
         guard var check = inputs.drift?.check else { return nil }
-        // The shape always comes from the recording.
-        let held = inputs.held.filter { $0 == "engine" || RedisDirective.named($0) != nil }
-        check.overridden = held.intersection(check.differences.map(\.setting)).sorted()
+        // `--set` overrides a recording's engine and directives, but never its numbers of shards and replicas.
+        let overriddenKeys = inputs.held.filter { $0 == "engine" || RedisDirective.named($0) != nil }
+        check.overridden = overriddenKeys.intersection(check.differences.map(\.setting)).sorted()
         return check
     }
 

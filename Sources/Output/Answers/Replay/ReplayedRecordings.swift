@@ -4,6 +4,7 @@ import Replay
 import Results
 import SystemModel
 
+/// Converts the comparison of one recording with its simulation to the form in results, with times in ms.
 extension ReplayedRecording {
     init(path: String, _ replay: RecordingReplay) {
         let reconstruction = replay.reconstruction

@@ -17,11 +17,15 @@ struct AdviceReport {
     @Indirect private var loaded: LoadedModel
     private let table: SafetyTable
     private var study: OverviewStudy
+    /// The simulated loss of single servers.
     private var lostServers: [AdviseResult.Fault] = []
+    /// The manual recovery from the first fatal loss of a worker.
     private var rescue: AdviseResult.Rescue?
     /// Nil if the study was interrupted.
     @Indirect private(set) var plan: PlanReport?
+    /// The effect of each step by itself, and after the earlier steps.
     private var steps: [(alone: JudgedProposal, inPlan: JudgedProposal)] = []
+    /// Optional changes that the plan does not need.
     private var offers: [JudgedProposal] = []
 
     private var state: ClusterState { study.assessment.state }
@@ -83,18 +87,21 @@ extension AdviceReport {
         let answer = answer(accepting: Set(request.accepted.keys))
         // The rules alone may miss a failure that the simulation finds.
         let isSimulated = !pending.contains(.loseWorker) && !pending.contains(.loseZone)
-        let all = isSimulated ? losses.losses + losses.domains : []
-        let lostWorkers = all.compactMap { loss in loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) } }
-        let others = study.events.filter { ![.loseWorker, .loseZone, .deletePod].contains($0.kind) }
+        let simulatedLosses = isSimulated ? losses.losses + losses.domains : []
+        let lostWorkers = simulatedLosses.compactMap { loss in
+            loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) }
+        }
+        let otherEvents = study.events.filter { ![.loseWorker, .loseZone, .deletePod].contains($0.kind) }
         var result = AdviseResult(
             header: envelope.header,
             study: options.summary(loaded, answer: answer, notes: notes, isComplete: plan != nil),
             dangerous: losses.fatal.map(\.name), survivesAnyMachine: losses.anySurvived.finite(decimals: 6),
             dangerousZones: losses.fatalDomains.map(\.name),
             survivesAnyZone: losses.anyDomainSurvived?.finite(decimals: 6), placement: placement,
-            machines: table.workers.map { safety($0, all) }, zones: table.domains.compactMap { zone($0, all) },
-            servers: table.servers.map { safety($0, all) },
-            faults: lostWorkers + lostServers + others.map { .init($0.phrase, $0.result) }, proposals: proposals,
+            machines: table.workers.map { safety($0, simulatedLosses) },
+            zones: table.domains.compactMap { zone($0, simulatedLosses) },
+            servers: table.servers.map { safety($0, simulatedLosses) },
+            faults: lostWorkers + lostServers + otherEvents.map { .init($0.phrase, $0.result) }, proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
         if !isSimulated {
@@ -134,7 +141,7 @@ extension AdviceReport {
 
     private var placement: AssumedPlacement {
         let situations = table.situations
-        // One of many equally likely placements is not informative.
+        // The likeliest placement comes first. It says little if others are nearly as likely, so those are counted.
         let all = situations.all
         let alike = situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
         return AssumedPlacement(
@@ -192,6 +199,7 @@ extension AdviceReport {
         return evaluation
     }
 
+    /// A sentence on the single points of failure that remain after a proposal.
     private func outlook(_ judged: JudgedProposal) -> String {
         let losses = judged.losses
         let fatal = (losses.fatal + losses.fatalDomains).map(\.name)

@@ -45,19 +45,21 @@ struct ClientsReport {
         return ClientGate.doubt(about: loaded.model).map { "\(lead) \($0.capitalizedFirst)." } ?? lead
     }
 
-    /// A planned event can take minutes, so the time since its start is no measure of downtime.
+    /// The headline of a planned event, such as a drain; nil for a failure. It gives the longest wait of a request,
+    /// because such an event can take minutes, so that the time until the clients recover says nothing.
     private func plannedAnswer(_ study: ClientStudy) -> String? {
         guard study.event.isPlanned, let downtime = study.downtime?.p50.value, downtime.isFinite else { return nil }
         let rows = study.rows.filter { $0.quiet != nil }
-        guard let worst = rows.max(by: { $0.worst < $1.worst }) else { return nil }
-        let slow = rows.count { $0.worst > downtime + ClientWaitText.tolerable * 1e9 }
+        guard let slowest = rows.max(by: { $0.worst < $1.worst }) else { return nil }
+        let slowCount = rows.count { $0.worst > downtime + ClientWaitText.tolerable * 1e9 }
         let lead =
             "In \(study.event.scenario.name), the servers are down for \(ClientWaitText.time(downtime / 1e9)) (p50)"
-        let predicate = worst.worst.isFinite ? "waits up to \(Phrase.duration(worst.worst))" : "can get stuck"
-        let others = slow > 1 ? ", and \(slow - 1) more can wait much longer than the servers" : ""
-        return "\(lead); \(worst.client.name) \(predicate)\(others)."
+        let predicate = slowest.worst.isFinite ? "waits up to \(Phrase.duration(slowest.worst))" : "can get stuck"
+        let others = slowCount > 1 ? ", and \(slowCount - 1) more can wait much longer than the servers" : ""
+        return "\(lead); \(slowest.client.name) \(predicate)\(others)."
     }
 
+    /// The headline of one fault: when the servers, the fastest client and the slowest client recover.
     private func answer(_ answer: Answer) -> String {
         if let sentence = plannedAnswer(answer.study) { return sentence }
         let name = answer.scenario.name
@@ -71,18 +73,19 @@ struct ClientsReport {
             let why = answer.study.remains.map { " \($0.sentence)" } ?? ""
             return "\(lead) don't recover all slots within \(horizon), so no application recovers.\(why)"
         }
-        func back(_ row: ClientStudy.Row) -> String {
+        func recoveryTime(_ row: ClientStudy.Row) -> String {
             row.back.p50.value.isFinite ? Phrase.duration(row.back.p50.value) : "more than \(horizon)"
         }
         let isOneClient = best.client.name == worst.client.name
-        func called(_ row: ClientStudy.Row) -> String {
-            row.access == .service || isOneClient && best.access != worst.access
-                ? "\(row.client.name) (\(row.access.phrase))" : row.client.name
+        func label(_ row: ClientStudy.Row) -> String {
+            let showsAccess = row.access == .service || (isOneClient && best.access != worst.access)
+            return showsAccess ? "\(row.client.name) (\(row.access.phrase))" : row.client.name
         }
-        let isSame = back(best) == back(worst) && isOneClient
-        let others = isSame ? "" : " and after \(back(worst)) with \(called(worst))"
-        return "\(lead) are back after \(Phrase.duration(servers.p50.value)) (p50). The application is back after "
-            + "\(back(best)) with \(isSame ? best.client.name : called(best))\(others)."
+        let opening =
+            "\(lead) are back after \(Phrase.duration(servers.p50.value)) (p50). The application is back after "
+            + recoveryTime(best)
+        if isOneClient, recoveryTime(best) == recoveryTime(worst) { return "\(opening) with \(best.client.name)." }
+        return "\(opening) with \(label(best)) and after \(recoveryTime(worst)) with \(label(worst))."
     }
 
     private func rank(_ row: ClientStudy.Row) -> (Double, Double) { (row.back.p50.value, row.back.p90.value) }
@@ -130,9 +133,10 @@ struct ClientsReport {
             scenario: study.event.scenario.name, downtime: DurationSummary(downtime), clients: clients)
     }
 
-    /// The advised settings of the libraries that they cure in some event.
+    /// The recommended settings of each library, if they help in some event.
     private var settings: [ClientsResult.Settings] {
-        let cures = answers.flatMap { answer in answer.study.rows.compactMap { answer.study.cure(for: $0)?.row?.client }
+        let cures = answers.map(\.study).flatMap { study in
+            study.rows.compactMap { study.cure(for: $0)?.row?.client }
         }
         return ClientBehaviour.presets.filter(cures.contains).compactMap { preset in
             preset.advice.map { advice in
@@ -164,8 +168,9 @@ struct ClientsReport {
                 scenario: answer.scenario.name, horizon: answer.scenario.horizon.inMilliseconds, client: client,
                 access: access?.inResults, words: access?.phrase, back: DurationSummary(back))
         }
-        return (answer.study.servers.map { [row(nil, nil, $0)] } ?? [])
-            + answer.study.rows.map { row($0.client.name, $0.access, $0.back) }
+        let clientRows = answer.study.rows.map { row($0.client.name, $0.access, $0.back) }
+        guard let servers = answer.study.servers else { return clientRows }
+        return [row(nil, nil, servers)] + clientRows
     }
 }
 
@@ -203,16 +208,17 @@ extension ClientsResult {
             options.hasRequestedRuns ? options.runCount : min(options.runCount, SampleSize(model).runsWithFix)
         let total = faults.count * options.runCount + planned.count * plannedRuns
         let answers = options.study(total: total) { effort in
-            let studies =
-                faults.map {
-                    ClientStudy(model, ClientEvent($0), clients: chosen, extras: [.advised, .addressSeeds], effort)
-                }
-                + planned.map {
-                    ClientStudy(model, $0, clients: chosen, extras: .advised, effort.limited(to: plannedRuns))
-                }
-            return studies.map { ClientsReport.Answer(study: $0) }
+            let faultStudies = faults.map {
+                ClientStudy(model, ClientEvent($0), clients: chosen, extras: [.advised, .addressSeeds], effort)
+            }
+            let plannedStudies = planned.map {
+                ClientStudy(model, $0, clients: chosen, extras: .advised, effort.limited(to: plannedRuns))
+            }
+            return (faultStudies + plannedStudies).map { ClientsReport.Answer(study: $0) }
         }
-        let arguments = (scenario.map { ["--scenario", $0] } ?? []) + clients.flatMap { ["--client", $0] }
+        var arguments: [String] = []
+        if let scenario { arguments += ["--scenario", scenario] }
+        arguments += clients.flatMap { ["--client", $0] }
         let report = ClientsReport(
             answers: answers, fileName: scenario, options: options, loaded: loaded, arguments: arguments)
         return Answer(result: report.result, isComplete: answers.allSatisfy(\.study.isComplete))

@@ -6,7 +6,7 @@ import Studies
 import SystemModel
 import Wording
 
-/// The result of `losses`.
+/// The result of `losses`: the acknowledged writes that each fault loses, with and without protections such as WAIT.
 struct LossesReport {
     let study: WriteLossStudy
     let options: StudyOptions
@@ -17,18 +17,20 @@ struct LossesReport {
     private var ending: BestChangeReport { options.ending(study.bestChange) }
 
     private var notes: [String] {
-        [
+        var notes = [
             "Load: \(Phrase.amount(study.load)) writes per second per master. WAIT 1 adds "
                 + "\(Phrase.duration(study.waitLatency.p50)) (p50) to "
                 + "\(Phrase.duration(study.waitLatency.p99)) (p99) to each write in a healthy cluster.",
             "Write downtime: at least one slot refuses writes, or WAIT does not confirm them. With WAIT, a "
                 + "write counts as acknowledged only if WAIT returned 1.",
             "Clients can reach every server, even one that is cut off from the others.",
-        ] + (wholeShards.map { [$0] } ?? [])
+        ]
+        if let wholeShardNote { notes.append(wholeShardNote) }
+        return notes
     }
 
     /// No setting can recover data that was on only one worker.
-    private var wholeShards: String? {
+    private var wholeShardNote: String? {
         let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
         guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }
         return "Not counted: a whole shard's data is lost if all its servers and volumes were on the lost "
@@ -74,10 +76,12 @@ extension LossesResult {
     /// - Parameter load: writes per second per master; nil for the model's own.
     package static func answer(_ options: StudyOptions, load: Double?) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation()
-        let own = loaded.model.environment.load
+        let modelLoad = loaded.model.environment.load
+        // An idle cluster has no writes to lose, so it gets a light load.
+        let defaultLoad: Double = modelLoad > 0 ? modelLoad : 60
         let total = WriteLossStudy.runCount(loaded.model, each: options.runCount)
         let study = options.study(total: total) { effort in
-            WriteLossStudy(loaded.model, load: load ?? (own > 0 ? own : 60), effort)
+            WriteLossStudy(loaded.model, load: load ?? defaultLoad, effort)
         }
         let arguments = load.map { ["--load", "\($0)"] } ?? []
         let report = LossesReport(study: study, options: options, loaded: loaded, arguments: arguments)

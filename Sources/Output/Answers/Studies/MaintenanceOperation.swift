@@ -9,7 +9,7 @@ import Survival
 import SystemModel
 
 extension MaintenanceResult.Operation {
-    /// Nil for a fault that is not maintenance.
+    /// Simulates a rolling restart, a drain or an upgrade, and summarises its runs. Nil for any other fault.
     ///
     /// - Parameter fixes: the steps that were applied to the assessed cluster.
     init?(_ fault: Fault, with fixes: Set<Proposal.Kind>, in cluster: Assessment) throws(Interrupted) {
@@ -41,6 +41,7 @@ extension MaintenanceResult.Operation {
             drift: Drift(runs.map(\.situations), in: cluster.state).map { RoleDrift($0, model) })
     }
 
+    /// For each pod, the mean downtime of the slots that it served last, and the mean downtime that it caused.
     private static func pods(_ runs: [FaultRun], of model: SystemModel) -> [MaintenanceResult.Pod] {
         let caused = runs.map { run in
             UnservedSpan.all(run.work?.servingChanges ?? [], victims: run.outcome.victims, until: run.length)

@@ -29,7 +29,7 @@ struct MaintenanceReport {
 
     private var drains: [Fault] { StandardFaults(loaded.model).occupied.map(Fault.drain) }
 
-    /// After an interruption, only the operations that were finished.
+    /// Each operation with each combination of the safeguards. After an interruption, only those that were finished.
     var operations: [MaintenanceResult.Operation] {
         let state = planner.today.state
         var faults: [Fault] = [.rollingRestart]
@@ -52,7 +52,8 @@ struct MaintenanceReport {
     func answer(_ study: OverviewStudy) -> String {
         let headline = OverviewHeadline(study: study, pending: [])
         let state = study.assessment.state
-        // The overview's runs take similar workers in turn, so a worker's own runs may show more.
+        // The overview divides its runs among similar workers, so a full set of runs for each one may find more
+        // problems.
         let drained = try? drains.map(study.assessment.result(of:))
         let all = (study.events + EventGrouping(assessment: study.assessment).events(drained ?? [])).worstFirst
         let sentences = Self.events.compactMap { kind -> String? in
@@ -117,7 +118,8 @@ extension MaintenanceResult {
             let events = MaintenanceReport.events.compactMap { kind -> (result: FaultResult, name: String)? in
                 guard let worst = study.results[kind]?.worst, let work = worst.faults[0].maintenance else { return nil }
                 let name = kind == .drain ? "worst drain" : work.name
-                return (worst, " during \(kind == .rollingRestart ? "a" : "the") \(name)")
+                let article = kind == .rollingRestart ? "a" : "the"
+                return (worst, " during \(article) \(name)")
             }
             let best = plan.flatMap { BestChange($0, downtimeOf: events, reader) }
             let summary = options.summary(

@@ -11,7 +11,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The result of `restart`.
+/// The result of `restart`: how soon a master must be back to keep its slots, before its replica takes over.
 struct RestartReport {
     let race: RestartRace
     /// The overview's events in which a master comes back; nil without Kubernetes.
@@ -21,7 +21,7 @@ struct RestartReport {
     let loaded: LoadedModel
     /// This command's own arguments, as given.
     let arguments: [String]
-    /// For a master whose pod is deleted, or whose process is killed.
+    /// The best change for a master whose pod is deleted, or whose process is killed.
     let best: BestChange?
 
     private func phrase(_ how: RestartRace.Return) -> String {
@@ -72,18 +72,21 @@ struct RestartReport {
     /// "a master that is back within 6 s keeps its slots, one that is away for 8 s loses them to its replica (...)".
     private static func race(_ curve: RestartRace.Curve) -> String {
         func time(_ point: RestartRace.Point) -> String { Phrase.setting(Double(point.away)) }
-        let safe = curve.points.prefix { $0.promoted.value <= seldom }.last
-        let lost = curve.points.reversed().prefix { $0.promoted.value >= nearlyAlways }.last
-        switch (safe, lost) {
-        case (let safe?, let lost?):
+        let longestSafe = curve.points.prefix { $0.promoted.value <= seldom }.last
+        let shortestLost = curve.points.reversed().prefix { $0.promoted.value >= nearlyAlways }.last
+        switch (longestSafe, shortestLost) {
+        case (let longestSafe?, let shortestLost?):
             return
-                "a master that is back within \(time(safe)) keeps its slots, and one that is down for \(time(lost)) "
-                + "loses them to its replica (in between, either may happen)"
-        case (let safe?, nil):
-            return "a master that is back within \(time(safe)) keeps its slots; later it may lose them to its replica"
-        case (nil, let lost?):
+                "a master that is back within \(time(longestSafe)) keeps its slots, and one that is down for "
+                + "\(time(shortestLost)) loses them to its replica (in between, either may happen)"
+        case (let longestSafe?, nil):
             return
-                "a master that is down for \(time(lost)) loses its slots to its replica; before that it may keep them"
+                "a master that is back within \(time(longestSafe)) keeps its slots; "
+                + "later it may lose them to its replica"
+        case (nil, let shortestLost?):
+            return
+                "a master that is down for \(time(shortestLost)) loses its slots to its replica; "
+                + "before that it may keep them"
         case (nil, nil): return "a master may lose its slots to its replica after any of these times"
         }
     }
@@ -144,10 +147,10 @@ extension RestartResult {
         let loaded = try options.input.loadForSimulation()
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
         let tenthsOfTimeout: [Int64] = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
-        let asked = times?.values ?? tenthsOfTimeout.map { timeout / 10 * $0 }
+        let downtimes = times?.values ?? tenthsOfTimeout.map { timeout / 10 * $0 }
         let reader = options.input.patchReader(of: loaded)
         return options.study(total: nil) { effort in
-            let race = RestartRace(loaded.model, times: asked, effort)
+            let race = RestartRace(loaded.model, times: downtimes, effort)
             let runs = options.withDefaultRuns(to: loaded.model).runCount
             let today = Assessment(ClusterState(loaded.model), effort.with(runCount: runs))
             let deleted = try? today.results(of: .deletePod).worst

@@ -8,7 +8,7 @@ import Studies
 import SystemModel
 import Wording
 
-/// The result of `tradeoff`.
+/// The result of `tradeoff`, which compares node timeouts: a short one cuts downtime, but causes false failovers.
 struct TradeoffReport {
     let tradeoff: TimeoutTradeoff
     let options: StudyOptions
@@ -47,60 +47,64 @@ struct TradeoffReport {
         return notes
     }
 
-    private func seconds(_ point: TimeoutTradeoff.Point) -> String { Phrase.setting(Double(point.timeout) * 1e6) }
+    private func timeoutText(_ point: TimeoutTradeoff.Point) -> String { Phrase.setting(Double(point.timeout) * 1e6) }
 
     /// The shortest timeout with less than one expected false failover per month.
-    private var quiet: TimeoutTradeoff.Point? { tradeoff.points.first { $0.falseFailovers.total.value < 1 } }
+    private var shortestWithRareFailovers: TimeoutTradeoff.Point? {
+        tradeoff.points.first { $0.falseFailovers.total.value < 1 }
+    }
 
     private var answer: String {
-        let now = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
+        let currentTimeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         guard tradeoff.points.count >= 3 else {
             return "Can't find the best trade-off with \(Phrase.count(tradeoff.points.count, "timeout")): pass at "
-                + "least 3 with --timeouts (the model has \(now))."
+                + "least 3 with --timeouts (the model has \(currentTimeout))."
         }
         guard let index = tradeoff.knee else {
             let ends = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
-                "\(seconds(point)) means \(Phrase.duration(point.outage.p50.value)) of downtime (p50) and "
+                "\(timeoutText(point)) means \(Phrase.duration(point.outage.p50.value)) of downtime (p50) and "
                     + "\(Phrase.small(point.falseFailovers.total.value)) false failovers a month"
             }
             return "No timeout is a clear best trade-off: \(ends.joined(separator: ", ")) "
-                + "(the model has \(now))."
+                + "(the model has \(currentTimeout))."
         }
         let point = tradeoff.points[index]
-        guard let present else {
+        guard let current else {
             return
-                "\(seconds(point)) is the best trade-off: \(Phrase.duration(point.outage.p50.value)) of downtime "
+                "\(timeoutText(point)) is the best trade-off: \(Phrase.duration(point.outage.p50.value)) of downtime "
                 + "(p50) and \(Phrase.small(point.falseFailovers.total.value)) false failovers a month; the model's "
-                + "\(now) was not simulated."
+                + "\(currentTimeout) was not simulated."
         }
-        let rare =
-            quiet.map { " \(seconds($0)) is the shortest timeout with less than one false failover a month." } ?? ""
-        return recommendation(from: present, to: point) + rare
+        let rareFailoversNote =
+            shortestWithRareFailovers.map {
+                " \(timeoutText($0)) is the shortest timeout with less than one false failover a month."
+            } ?? ""
+        return recommendation(from: current, to: point) + rareFailoversNote
     }
 
     /// The result for the model's own timeout, if it was tried.
-    private var present: TimeoutTradeoff.Point? {
+    private var current: TimeoutTradeoff.Point? {
         tradeoff.points.first { $0.timeout == loaded.model.conf.nodeTimeout }
     }
 
-    private func recommendation(from present: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
+    private func recommendation(from current: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
         func outage(_ point: TimeoutTradeoff.Point) -> String { Phrase.duration(point.outage.p50.value) }
         func monthlyRate(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
-        guard knee.timeout != present.timeout else {
+        guard knee.timeout != current.timeout else {
             return
-                "Keep \(seconds(present)): it costs \(outage(present)) of downtime per failure and "
-                + "\(monthlyRate(present)) false failovers a month, "
+                "Keep \(timeoutText(current)): it costs \(outage(current)) of downtime per failure and "
+                + "\(monthlyRate(current)) false failovers a month, "
                 + "and no other timeout is a clearly better trade-off."
         }
-        let time = Phrase.duration((present.outage.p50.value - knee.outage.p50.value).magnitude)
-        let failovers = Phrase.small((present.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
+        let time = Phrase.duration((current.outage.p50.value - knee.outage.p50.value).magnitude)
+        let failovers = Phrase.small((current.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
         let change =
-            if knee.timeout < present.timeout {
+            if knee.timeout < current.timeout {
                 "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
             } else {
                 "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
             }
-        return "Going from \(seconds(present)) to \(seconds(knee)) \(change)."
+        return "Going from \(timeoutText(current)) to \(timeoutText(knee)) \(change)."
     }
 
     private static func monthly(_ part: FalseFailovers.Part) -> Estimate {
@@ -131,7 +135,8 @@ struct TradeoffReport {
             header: envelope.header,
             study: options.summary(loaded, answer: answer, notes: notes, isComplete: tradeoff.isComplete),
             modelTimeout: Int(loaded.model.conf.nodeTimeout), knee: tradeoff.knee.map { points[$0].timeout },
-            shortestQuiet: quiet.map { Int($0.timeout) }, points: points, advice: envelope.advice(ending.change),
+            shortestQuiet: shortestWithRareFailovers.map { Int($0.timeout) }, points: points,
+            advice: envelope.advice(ending.change),
             provenance: envelope.provenance)
     }
 }

@@ -10,7 +10,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// The cluster with the settings and the steps of one alternative.
+/// One alternative of `what-if`: today's cluster with changed settings, and with any steps of a plan that the user
+/// named.
 struct AlternativeCluster {
     /// The settings whose main effect may be on the latency of requests.
     private static let latencySettings: [String] = ["appendfsync", "nfs-latency", "traffic", "cpu"]
@@ -24,9 +25,9 @@ struct AlternativeCluster {
     /// The parts of the change whose effect is not known, as sentences.
     private(set) var unknown: [String] = []
     private(set) var notes: [String] = []
-    /// The words of a similar question whose cluster can run.
+    /// If this cluster can't run, the arguments of a similar `what-if` question whose cluster can.
     private(set) var nextWords: [String]?
-    /// Whether it has got safer roles, although today's cluster could have them too.
+    /// True if the change also reassigns roles that are unsafe today. Part of its benefit then comes from those roles.
     private(set) var hasSaferRoles: Bool = false
     private let input: ClusterInput
 
@@ -52,13 +53,22 @@ struct AlternativeCluster {
             description.obstacle = try obstacle(error.diagnostics[0], question)
             return
         }
+        addCaveats(comparedWith: today)
+        findObstacle(question, today: today)
+        hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
+        if loaded.demand != nil, settings.contains(where: { Self.latencySettings.contains($0.name.text) }) {
+            notes.append("The latency of requests is not compared. For that, run rehearse capacity with --set.")
+        }
+    }
+
+    /// Records the settings that are not simulated, the workers that are only assumed, and new warnings about settings.
+    private mutating func addCaveats(comparedWith today: LoadedModel) {
         unknown = settings.filter { !$0.isSimulated }.map {
             "\($0.label) is not simulated, so its effect is not known."
         }
-        if loaded.model.kubernetes != nil, !loaded.model.evidence.workers.isKnown,
-            loaded.model.workerCount > today.model.workerCount,
-            !settings.contains(where: { ["workers", "zones"].contains($0.name.text) })
-        {
+        let lacksNodes = loaded.model.kubernetes != nil && !loaded.model.evidence.workers.isKnown
+        let setsWorkers = settings.contains { ["workers", "zones"].contains($0.name.text) }
+        if lacksNodes, loaded.model.workerCount > today.model.workerCount, !setsWorkers {
             unknown.append(
                 "The input has no Node objects, and \(loaded.model.workerCount) workers are assumed. "
                     + "Add workers=N with your number."
@@ -68,11 +78,6 @@ struct AlternativeCluster {
         for warning in loaded.warnings
         where !today.warnings.contains(warning) && !unsimulated.contains(warning.location) {
             if case .option(let text) = warning.location { notes.append("\(text): \(warning.what): \(warning.why).") }
-        }
-        findObstacle(question, today: today)
-        hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
-        if loaded.demand != nil, settings.contains(where: { Self.latencySettings.contains($0.name.text) }) {
-            notes.append("The latency of requests is not compared. For that, run rehearse capacity with --set.")
         }
     }
 
@@ -114,14 +119,16 @@ struct AlternativeCluster {
         if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: today.model) {
             description.obstacle = pending.reason
             guard !pending.remedy.isEmpty else { return }
-            let stated = question.changes.filter { change in
+            // The remedy's settings replace the user's settings of the same name.
+            let replacedPositions = question.changes.filter { change in
                 pending.remedy.contains { $0.hasPrefix("\(change.name.text)=") }
             }.map(\.position)
-            nextWords =
-                question.words.indices.filter { !stated.contains($0) }.map { question.words[$0] } + pending.remedy
+            let keptWords = question.words.indices.filter { !replacedPositions.contains($0) }.map { question.words[$0] }
+            nextWords = keptWords + pending.remedy
             return
         }
-        // Every event fails on servers that can't hold their workload, so only one that is asked for is simulated.
+        // Every event fails on servers that can't hold their workload, so they are simulated only if the user names an
+        // event.
         let overload = Overload(loaded.model)
         let isNewlyOverloaded = overload?.isCertain == true && Overload(today.model)?.isCertain != true
         guard loaded.isTooLargeToSimulate || (isNewlyOverloaded && question.chains.isEmpty) else { return }

@@ -8,7 +8,10 @@ import Survival
 import SystemModel
 import Wording
 
-/// Finds the simulation for some events of a question, on one version of the cluster.
+/// Turns a chain of events, such as `drain then kill-master`, into a simulation for one version of the cluster.
+///
+/// A single event that the overview also has reuses the overview's runs. Any other chain becomes one scenario, which
+/// joins the timelines of its events. A "place" here is a worker or a zone.
 struct ChainReader {
     enum Simulation {
         /// A line of the overview, which covers every worker or master.
@@ -32,7 +35,7 @@ struct ChainReader {
 
     mutating func simulation(of chain: [AskedEvent]) throws(QuestionError) -> Simulation {
         if chain.count == 1, let simple = simulationOfOverview(chain[0]) { return simple }
-        var whole = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
+        var combined = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
         var start: Int64 = 0
         var usedPlaces: [String] = chain.compactMap { ($0["node"] ?? $0["zone"])?.value }
         for (index, var event) in chain.enumerated() {
@@ -47,16 +50,16 @@ struct ChainReader {
                         at: event.positions, "its steps refer to each other, so it can't be chained",
                         use: ["kill-master"])
                 }
-                whole.timeline += part.timeline.map { Scenario.Step(at: start + $0.at, action: $0.action) }
-                whole.horizon = max(whole.horizon, start + part.horizon)
+                combined.timeline += part.timeline.map { Scenario.Step(at: start + $0.at, action: $0.action) }
+                combined.horizon = max(combined.horizon, start + part.horizon)
             }
         }
-        whole.timeline.sort { $0.at < $1.at }
+        combined.timeline.sort { $0.at < $1.at }
         let placed = chain.reduce(loaded) { model, event in
             model.withLayout(forScenario: event.derived?.scenario ?? event.name)
         }
-        let needsWrites = whole.timeline.contains { $0.action.kind == .storageFault }
-        return .scenario(whole, on: needsWrites ? placed.withWrites.model : placed.model)
+        let needsWrites = combined.timeline.contains { $0.action.kind == .storageFault }
+        return .scenario(combined, on: needsWrites ? placed.withWrites.model : placed.model)
     }
 
     /// Nil unless the overview has the same event, whose runs can then be used.
@@ -123,26 +126,33 @@ struct ChainReader {
             overrides.append(try override(parameter, of: event, template, extras: extras))
         }
         let count = extras.contains("count") ? try count(of: event) : 1
+        // Several workers or zones need a scenario each. Several servers are one target of a single scenario.
+        let scenarioCount = place == nil ? 1 : count
         var scenarios: [Scenario] = []
         var chosen: [String] = []
-        for number in 0..<(place == nil ? 1 : count) {
-            var own = overrides
+        for index in 0..<scenarioCount {
+            var scenarioOverrides = overrides
             if let place {
-                let stated = number == 0 ? event[place.name]?.value : nil
-                let name =
-                    if let stated { stated } else {
-                        try nextPlace(place.name, preferring: place.value, besides: used, for: event)
-                    }
-                if stated == nil { chosen.append(name) }
+                let name: String
+                if index == 0, let stated = event[place.name] {
+                    name = stated.value
+                } else {
+                    name = try nextPlace(place.name, preferring: place.value, besides: used, for: event)
+                    chosen.append(name)
+                }
                 used.append(name)
-                own = own.filter { !$0.hasPrefix("scenario.\(place.name)=") } + ["scenario.\(place.name)=\(name)"]
+                let prefix = "scenario.\(place.name)="
+                scenarioOverrides.removeAll { $0.hasPrefix(prefix) }
+                scenarioOverrides.append(prefix + name)
             }
             var scenario: Scenario
-            do { scenario = try loaded.scenario(named: template.name, overrides: own) } catch {
+            do { scenario = try loaded.scenario(named: template.name, overrides: scenarioOverrides) } catch {
                 throw question.error(at: event.positions, error.diagnostics[0].why, use: [event.name])
             }
-            if hitsOneServer, let target = try target(of: event, count: count, extras: extras) {
-                scenario.timeline[0].action = scenario.timeline[0].action.hitting(target) ?? scenario.timeline[0].action
+            if hitsOneServer, let target = try target(of: event, count: count, extras: extras),
+                let retargeted = scenario.timeline[0].action.hitting(target)
+            {
+                scenario.timeline[0].action = retargeted
             }
             if extras.contains("for"), let time = try event["for"].map(duration) {
                 let workers = Target.union(scenario.timeline[0].action.targets)
@@ -161,8 +171,8 @@ struct ChainReader {
     /// Records the choices that were made for the user.
     private mutating func describe(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
-            assumptions.append(
-                "\(event.name) hits \(Phrase.list(victims))\(state.situations.isKnown ? " (the riskiest)" : "")")
+            let remark = state.situations.isKnown ? " (the riskiest)" : ""
+            assumptions.append("\(event.name) hits \(Phrase.list(victims))\(remark)")
         }
         if let explanation = event.derived?.explanation { assumptions.append(explanation) }
         // A scenario's question begins with a sentence on what happens.
@@ -191,9 +201,10 @@ struct ChainReader {
                     "\(event.name) has no duration; \(freeze) keeps a server away for a time",
                     use: [freeze, "for=\(parameter.value)"])
             }
-            let reason = "\(event.name) takes \(names.isEmpty ? "no parameters" : "only \(Phrase.list(names))")"
-            throw question.error(
-                at: parameter.position, reason, use: parameter.position == event.position ? [event.name] : [])
+            let accepted = names.isEmpty ? "no parameters" : "only \(Phrase.list(names))"
+            // In a form such as `drain=10min`, the event and its parameter are one word.
+            let replacement = parameter.position == event.position ? [event.name] : []
+            throw question.error(at: parameter.position, "\(event.name) takes \(accepted)", use: replacement)
         }
         let endless = ["forever", "never"]
         let takesDuration =
@@ -257,9 +268,9 @@ struct ChainReader {
             return .process(server)
         }
         let hitsReplicas = event.derived?.hitsReplicas == true
-        let most = hitsReplicas ? shape.nodes - shape.masters : shape.masters
-        if count > most, let parameter = event["count"] {
-            throw question.error(at: parameter.position, "there are only \(most)", use: ["count=\(most)"])
+        let available = hitsReplicas ? shape.nodes - shape.masters : shape.masters
+        if count > available, let parameter = event["count"] {
+            throw question.error(at: parameter.position, "there are only \(available)", use: ["count=\(available)"])
         }
         if hitsReplicas { return .replicas(count: count) }
         return count > 1 ? .masters(count: count) : nil

@@ -51,7 +51,8 @@ struct ScenarioEvent {
         let situation = assessment.state.situations.likeliest
         let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
         guard !loss.recovers else { return nil }
-        return "meanwhile \((loss.hasMajority ? Harm.shardLost : .noQuorum).phrase)"
+        let harm: Harm = loss.hasMajority ? .shardLost : .noQuorum
+        return "meanwhile \(harm.phrase)"
     }
 
     private var harm: Harm? {
@@ -65,7 +66,8 @@ struct ScenarioEvent {
         return blockedRuns > 0 ? .hangs : nil
     }
 
-    /// The rules don't cover scenarios, so the evidence that is missing for the overview's events counts.
+    /// The facts that the input lacks for a verdict. The survival rules don't cover arbitrary scenarios, so these are
+    /// the facts that they need for a crash and, if workers are hit, for the loss of a worker.
     private var needs: [MissingEvidence] {
         let hitsWorkers = scenario.timeline.contains { !$0.action.workers.isEmpty || $0.action.kind == .workerFault }
         let kinds: [FaultKind] = hitsWorkers ? [.crash, .loseWorker] : [.crash]

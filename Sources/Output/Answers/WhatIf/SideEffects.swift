@@ -6,7 +6,8 @@ import Results
 import Survival
 import SystemModel
 
-/// A question about one event must not hide that the change harms others. They are screened with a few runs.
+/// Finds the events that a `what-if` change makes worse, apart from those that the user asked about. Each gets only a
+/// few runs.
 struct SideEffects {
     /// A median needs six runs to have an interval.
     private static let runs: Int = 6
@@ -22,7 +23,9 @@ struct SideEffects {
         survey.options.requestedRuns = min(size.isLarge ? size.pilotRuns : Self.runs, survey.options.runCount)
         survey.findsBreakingPoints = false
         survey.onlyEvents = FaultKind.allCases.filter { kind in
-            !question.chains.contains { $0.text == kind.rawValue } && !(size.isLarge && kind.visitsEveryPod)
+            let isInQuestion = question.chains.contains { $0.text == kind.rawValue }
+            let takesTooLong = size.isLarge && kind.visitsEveryPod
+            return !isInQuestion && !takesTooLong
         }
         self.survey = survey
         self.sets = sets

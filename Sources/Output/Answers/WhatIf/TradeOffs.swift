@@ -62,7 +62,7 @@ struct TradeOffs {
             && (first.isWorse(than: second, as: .count) || second.isWorse(than: first, as: .count))
     }
 
-    /// Nil if nothing changes on which false failovers depend much.
+    /// Nil if the node timeout, the disturbances, and the delays of the network and NFS are all unchanged.
     private func falseFailovers(with other: WhatIfSide.Results) throws(Interrupted) -> Figure? {
         func causes(_ side: WhatIfSide.Results) -> [String] {
             let model = side.report.loaded.model
@@ -109,7 +109,8 @@ struct TradeOffs {
         return figures.max { rank($0) < rank($1) }
     }
 
-    /// Tells a partial outage from a total one. One run is too few to show a difference, unless a setting explains it.
+    /// The number of shards that are down at once, which distinguishes a partial outage from a total one. It comes from
+    /// a single run, so a difference is shown only if a change of `cluster-require-full-coverage` explains it.
     private func shardsDown(with other: WhatIfSide.Results) -> Figure? {
         guard let before = today.shardsDown, let after = other.shardsDown else { return nil }
         let old = today.report.loaded.model

@@ -12,7 +12,8 @@ package import SafeChanges
 import SavedText
 import SystemModel
 
-/// The folder of `what-if --patch`. It is that of the overview for steps, and that of `diff` for other changes.
+/// The folder that `what-if --patch` writes. Steps of a plan get the same folder as from the overview's `--patch`, and
+/// changed settings the same as from `diff --patch`.
 package enum WhatIfFolder {
     case steps(PlannedPatch)
     case change(ChangeFolder)
@@ -85,16 +86,18 @@ package enum WhatIfFolder {
         shared.files.generated[editedName] = GeneratedText(
             SourceFile(path: editedName, text: text), title: draft.today.model.name, editedFile: editedName,
             namespace: chart?.namespace)
+        // With a chart, its current rendering is the old side. All other paths describe the running cluster.
         let old = shared.paths.filter(ChartSource.isWord)
         shared.paths.removeAll(where: old.contains)
         guard let change = try PlannedChange(on: shared, old: old, new: [editedName], isPartial: chart == nil) else {
             throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
         }
 
-        // The edited files must have the effect by themselves. Only a version that environment.yaml states is replaced.
+        // The alternative's settings are left out, because the edited files must have the effect by themselves. The
+        // exception is `engine`, which environment.yaml may still set to the old version.
         let merged = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)
-        let kept = merged.dropLast(draft.overrides.count)
-        let after = try change.after(overrides: kept + draft.overrides.filter { $0.hasPrefix("engine=") })
+        let userOverrides = merged.dropLast(draft.overrides.count)
+        let after = try change.after(overrides: userOverrides + draft.overrides.filter { $0.hasPrefix("engine=") })
         var fields = FieldAccount(from: draft.today, to: after, change: change, renderings: renderings)
         fields.vouched = vouched
         guard let study = MergeStudy(from: draft.today, to: after.withDataset, fields: fields) else {

@@ -26,6 +26,7 @@ struct WhatIfHeadline {
         guard let alternative = cluster.alternative else { return cluster.summary }
         if let obstacle = alternative.obstacle { return "\(alternative.label) can't run: \(obstacle)" }
         let events = (cluster.figures ?? []).filter { $0.kind == .event }
+        // The label is empty if the question changes nothing, and only asks about today's cluster.
         guard !alternative.label.isEmpty else {
             if alternative.events.isEmpty { return headlineOfToday }
             return events.prefix(3).map { "\($0.id) \($0.after.effect ?? $0.after.text)" }.joined(separator: "; ")
@@ -44,6 +45,7 @@ struct WhatIfHeadline {
         return "with \(change), \(balance(of: cluster))"
     }
 
+    /// A clause that sets the main improvements against the main regressions.
     private func balance(of cluster: DiffResult.Cluster) -> String {
         let gains = Phrase.list(clauses(.better, in: cluster, includesEvents: true))
         let costs = Phrase.list(clauses(.worse, in: cluster, includesEvents: true))

@@ -62,6 +62,7 @@ struct WhatIfSide {
         }
         let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
         var results = Results(report: report, diffSide: DiffSide(report))
+        // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
             results.outcomes[event.kind.rawValue] = event.result.runs.map(\.outcome)
         }
@@ -78,6 +79,7 @@ struct WhatIfSide {
         return results
     }
 
+    /// Simulates one chain, unless the overview has done so, and adds it to the results as an event with this ID.
     private func add(_ simulation: ChainReader.Simulation, id: String, to results: inout Results) throws(Interrupted) {
         let assessment = results.report.study.assessment
         var study = OverviewStudy(assessment)

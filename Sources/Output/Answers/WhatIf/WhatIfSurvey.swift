@@ -48,7 +48,8 @@ package struct WhatIfSurvey {
             "what-if", options.input.paths + words + options.input.demandOption + arguments, options.input.overrides)
     }
 
-    /// The words of a question that runs. The correction of one mistake may show the next.
+    /// A corrected question to suggest after an error; empty if none is found. Correcting one mistake may reveal
+    /// another, so this repeats until the question is valid.
     package func corrected(after first: QuestionError) -> [String] {
         var words = first.correctedWords
         let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: overviewSurvey.choices[0]))
@@ -103,6 +104,9 @@ package struct WhatIfSurvey {
         return (result, comparisons[0].folder)
     }
 
+    /// Compares every alternative with today's version of one cluster.
+    ///
+    /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
     private func comparison(choosing sets: [String]?) throws -> Comparison {
         let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
         var reporter = WarningReporter(host: options.host)
@@ -110,7 +114,8 @@ package struct WhatIfSurvey {
         let reading = try Self.read(words, about: loaded, input)
         let question = reading.question
         let alternatives = try addingSteps(of: question, to: reading.alternatives)
-        // Safer roles need no change of the cluster, so their gain must not be credited to one.
+        // If every alternative also gets safer roles, the baseline gets them too. Roles can be fixed without the
+        // change, so the change must not get the credit for them.
         let repaired = alternatives.allSatisfy(\.hasSaferRoles) ? loaded.model.repairedRoles : nil
         let baseline = repaired.map { loaded.replacingModel(by: loaded.model.placed($0)) } ?? loaded
         let today = WhatIfSide(baseline, question)
@@ -152,7 +157,8 @@ package struct WhatIfSurvey {
     private func addingSteps(of question: WhatIfQuestion, to alternatives: [AlternativeCluster]) throws
         -> [AlternativeCluster]
     {
-        guard question.hasChange || !makesPlan && !gate.failsOnWorse else {
+        let needsChange = makesPlan || gate.failsOnWorse
+        guard question.hasChange || !needsChange else {
             throw UsageError(
                 "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
         }
@@ -185,11 +191,9 @@ package struct WhatIfSurvey {
         diff.notes += alternative.notes
         for (index, id) in alternative.description.events.enumerated() {
             guard let error = sides.old.error(inChain: index) ?? sides.new.error(inChain: index) else { continue }
-            if sides.old.needsNFS(inChain: index) || sides.new.needsNFS(inChain: index),
-                sides.old.loaded.model.isOnNFS != sides.new.loaded.model.isOnNFS
-            {
-                continue
-            }
+            // If the change adds or removes NFS, an NFS fault on one side only is a real difference, not a gap.
+            let isNFSFault = sides.old.needsNFS(inChain: index) || sides.new.needsNFS(inChain: index)
+            if isNFSFault, sides.old.loaded.model.isOnNFS != sides.new.loaded.model.isOnNFS { continue }
             diff.leaveOut(id, because: "\(error.word) is simulated on one side only: \(error.reason).")
         }
         if let cache = results.diffSide.overview.cache, cache != tradeOffs.today.diffSide.overview.cache {
@@ -198,7 +202,7 @@ package struct WhatIfSurvey {
         let shown = diff.result.changes.map(\.id) + alternative.description.events
         if let note = try clientNote(about: shown, in: results.report) { diff.notes.append(note) }
         var cluster = diff.result
-        // The name of a cluster may count its workloads.
+        // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
         cluster.figures? += try tradeOffs.figures(with: results)
         var description = alternative.description
