@@ -10,8 +10,10 @@ package import SystemModel
 
 /// A cluster as the user names it: files, a chart and `--set` options.
 package struct ClusterInput: Sendable {
-    /// The directories and files, followed by the chart's word (see `ChartSource`).
+    /// The directories and files. A Helm chart comes last, as a pseudo-path that holds its options
+    /// (`ChartSource.word`).
     package var paths: [String]
+    /// The `--set` options. Each has a full key, or a shorthand such as `workers=3` that becomes an `InputDraft`.
     package var overrides: [String]
     /// The file of `--demand`.
     package let demand: String?
@@ -20,7 +22,7 @@ package struct ClusterInput: Sendable {
     /// The chart as it is rendered, with the release and the namespace of the dump.
     package private(set) var chart: ChartSource?
     private let traces = TraceCache()
-    /// The edits that the words among the overrides make, by the paths and the overrides.
+    /// Caches `draft()` for all copies. The key is `[paths, overrides]`.
     private let drafts = Memo<[[String]], InputDraft?>()
 
     /// Runs Helm if there is a chart, and throws if that fails. The model itself is read later.
@@ -39,7 +41,8 @@ package struct ClusterInput: Sendable {
         self.paths.append(chart.word)
     }
 
-    /// Makes the chart's word readable as a path, and returns the chart as it was rendered.
+    /// Renders a chart, and stores the manifests under its pseudo-path. Returns the chart with the release and the
+    /// namespace that were used.
     package mutating func render(_ named: ChartSource, beside paths: [String]) throws -> ChartSource {
         var chart = named
         chart.files = files
@@ -86,10 +89,10 @@ package struct ClusterInput: Sendable {
         return try AlternativeReader.read(input, with: draft()).withDataset
     }
 
-    /// The overrides with absolute keys in place of words, for a plan that is applied later.
+    /// The overrides with full keys in place of shorthands, for a plan that is applied later.
     package var absoluteOverrides: [String] { AlternativeReader.overrides(overrides, with: try? draft()) }
 
-    /// The edits that words such as `workers=3` make; nil if the overrides have none.
+    /// The edits that shorthands such as `workers=3` make; nil if the overrides have none.
     package func draft() throws(ModelError) -> InputDraft? {
         try drafts.value(for: [paths, overrides]) { () throws(ModelError) in try AlternativeReader.draft(for: forReader)
         }

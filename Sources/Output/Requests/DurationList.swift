@@ -3,6 +3,7 @@ import Wording
 
 /// A list of durations such as `1s,2s,5s`, sorted in ascending order and without duplicates.
 package struct DurationList: Sendable {
+    /// In ns.
     package let values: [Int64]
     package let text: String
 

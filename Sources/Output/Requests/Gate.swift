@@ -27,9 +27,10 @@ package struct Gate: Sendable {
     package private(set) var accepted: [FaultKind: String] = [:]
 
     package private(set) var acceptedRollout: String?
-    /// The reason if lost keys are accepted. Unlike an accepted event, this does change the conditions.
+    /// The reason if lost keys are accepted. Unlike an accepted event, this lets conditions pass that would fail.
     package var acceptedLostKeys: String?
-    /// The items that are not understood and that the policy file declares harmless, with their reasons.
+    /// The policy's `vouch` lines: parts of the input that Rehearse can't interpret and that the user declares
+    /// harmless, with the reason for each ID.
     package var vouched: [String: String] = [:]
 
     private var count: Int { texts.count }
@@ -39,37 +40,43 @@ package struct Gate: Sendable {
 
     /// - Parameters:
     ///   - text: `lose-worker:15s,drain`
-    ///   - file: of such conditions, one a line; what follows `#` is a comment.
+    ///   - file: the path of a policy file, with one such condition on each line. `#` begins a comment.
     ///   - option: the option that `text` comes from.
     package init(_ text: String?, file: String?, option: String = "--fail-on") throws {
         // A comma between digits is a decimal comma.
-        let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
+        let list = text?.replacing(/(?<whole>[0-9]),(?<fraction>[0-9])/) { "\($0.whole).\($0.fraction)" }
         for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
         if option != "--fail-on", clientLimit != nil {
             throw UsageError("\(option) can't have a limit for clients, because their settings decide; use --fail-on")
         }
         // An empty variable in a pipeline must not make the gate pass.
         if text != nil, isEmpty { throw UsageError("\(option) names no event; write one, as in lose-worker:15s") }
-        guard let file else { return }
-        let before = count
+        if let file { try readPolicy(file) }
+    }
+
+    /// Adds the lines of a policy file: conditions, `accept EVENT: REASON` and `vouch ID: REASON`.
+    private mutating func readPolicy(_ file: String) throws {
+        let countBefore = count
         guard let source = try? InputFiles().read(named: file) else {
             throw UsageError("--policy \(file): the file can't be read")
         }
         for (index, line) in source.lines.enumerated() {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
-            let phrase = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            let withoutComment = line.prefix { $0 != "#" }
+            let phrase = withoutComment.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
             guard phrase.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
             let location = InputLocation.file(file, line: index + 1, column: 1)
-            if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
-                let risk = try AcceptedRisk(String(risk.1), at: location, needsReason: true)
-                accept(risk)
-            } else if let entry = phrase.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
-                try vouch(for: String(entry.1), because: String(entry.2), location)
+            // An accepted risk is matched on the raw line, so that its reason can contain quotes or "#123".
+            if let match = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(?<risk>.*?)(\s+#\s.*)?$/) {
+                accept(try AcceptedRisk(String(match.risk), at: location, needsReason: true))
+            } else if let match = phrase.wholeMatch(of: /vouch[:\s]\s*(?<id>[^\s:]*)[\s:]*(?<reason>.*?)\s*/) {
+                try vouch(for: String(match.id), because: String(match.reason), location)
             } else {
                 try add(String(phrase), location)
             }
         }
-        if count == before, accepted.isEmpty, acceptedRollout == nil, acceptedLostKeys == nil, vouched.isEmpty {
+        let acceptsNothing = accepted.isEmpty && acceptedRollout == nil && acceptedLostKeys == nil
+        if count == countBefore, acceptsNothing, vouched.isEmpty {
             throw UsageError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
@@ -108,16 +115,17 @@ package struct Gate: Sendable {
         vouched[id.replacing("\\", with: "")] = PrintableText.line(of: reason)
     }
 
+    /// Adds one condition: `EVENT`, `EVENT:LIMIT`, `clients:LIMIT` or `availability:TARGET`.
     private mutating func add(_ text: String, _ location: InputLocation) throws {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimming(where: \.isWhitespace) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
+        let shownValue = parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing"
         if parts.first == Self.clientsID {
             guard parts.count > 1, let limit = DurationText.nanoseconds(parts[1]) else {
                 throw ModelError([
                     Diagnostic(
-                        at: location,
-                        "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the limit for clients",
+                        at: location, "\(shownValue) as the limit for clients",
                         "a duration is needed", instead: "write clients:5s")
                 ])
             }
@@ -130,8 +138,7 @@ package struct Gate: Sendable {
         guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
             throw ModelError([
                 Diagnostic(
-                    at: location,
-                    "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    at: location, "\(shownValue) as the availability",
                     AvailabilityTarget.expectation, instead: "write availability:99.95%")
             ])
         }
@@ -141,9 +148,8 @@ package struct Gate: Sendable {
     /// - Parameter others: further names that are valid in this place.
     package static func kind(named name: String, _ location: InputLocation, among others: [String]) throws -> FaultKind
     {
-        if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
-            return kind
-        }
+        let aliases = ["lose-host": "lose-worker", "rollout": "rolling-restart"]
+        if let kind = FaultKind(rawValue: aliases[name] ?? name) { return kind }
         let names = FaultKind.allCases.map(\.rawValue) + others
         let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
         throw ModelError([
@@ -171,9 +177,9 @@ package struct Gate: Sendable {
     /// The kinds of fault whose events show the gate's results, in the overview's order.
     package func kinds(in state: ClusterState) -> [FaultKind] {
         // If no zone has several workers, losing a zone is the same as losing a worker.
-        let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
+        let required = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
         let forClients = clientLimit == nil ? [] : ClientEvent.plannedKinds
-        return FaultKind.allCases.filter((asked + forClients).contains)
+        return FaultKind.allCases.filter((required + forClients).contains)
     }
 
     /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.

@@ -30,8 +30,9 @@ package struct GoalRequest {
 
     /// The options that repeat the answer, after those of the model.
     package var arguments: [String] {
-        let pairs = [("--demand", input.demand), ("--in", later), ("--goal", text), ("--seed", "\(options.seed)")]
-        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + stepArguments
-            + accepted.flatMap { ["--accept", $0] }
+        var arguments = input.demandOption
+        if let later { arguments += ["--in", later] }
+        arguments += ["--goal", text, "--seed", "\(options.seed)"]
+        return arguments + stepArguments + accepted.flatMap { ["--accept", $0] }
     }
 }

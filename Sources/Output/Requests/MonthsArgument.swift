@@ -2,17 +2,18 @@
 package struct MonthsArgument {
     package let months: Double
 
+    private static let daysPerMonth: Double = 30.436_875
     private static let units: [(names: [String], months: Double)] = [
-        (["months", "month", "mo"], 1), (["years", "year", "y"], 12), (["weeks", "week", "w"], 7 / 30.436_875),
-        (["days", "day", "d"], 1 / 30.436_875),
+        (["months", "month", "mo"], 1), (["years", "year", "y"], 12), (["weeks", "week", "w"], 7 / daysPerMonth),
+        (["days", "day", "d"], 1 / daysPerMonth),
     ]
-    private static let longest = 600.0
+    private static let maxMonths = 600.0
 
     package init?(_ text: String) {
         let number = text.prefix { $0.isNumber || $0 == "." }
         let unit = text.dropFirst(number.count).drop { $0 == " " }.lowercased()
         guard let count = Double(number), let months = Self.units.first(where: { $0.names.contains(unit) })?.months,
-            count > 0, count * months <= Self.longest
+            count > 0, count * months <= Self.maxMonths
         else { return nil }
         self.months = count * months
     }

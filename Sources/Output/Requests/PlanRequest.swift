@@ -1,7 +1,7 @@
 package import Planning
 package import Survival
 
-/// The user's wishes for a plan.
+/// The goal that a plan must reach, and the risks that it may leave.
 package struct PlanRequest: Sendable {
     package var goal = PlanGoal()
     /// The user's reason for each accepted risk; it may be empty.
@@ -23,8 +23,10 @@ package struct PlanRequest: Sendable {
         require(gate, isExact: true)
     }
 
-    /// - Parameter isExact: the gate's limits replace the default ones, and its events get as many runs as a gate.
-    ///   Otherwise the default limits hold too.
+    /// Adds the conditions of a gate to the goal. Of two limits for the same event, the stricter one applies.
+    ///
+    /// - Parameter isExact: if true, the gate's limits replace the default ones, and its events get as many runs as in
+    ///   a gate. If false, an event that is in the goal already must also meet its default limit.
     package mutating func require(_ gate: Gate, isExact: Bool) {
         for condition in gate.conditions {
             let isNew = goal.events.insert(condition.kind).inserted

@@ -24,10 +24,12 @@ package struct WarningReporter {
         return loaded
     }
 
-    /// Reports the choices behind the words of `--set`, and the pods that they leave without a worker.
+    /// Reports the assumptions behind shorthands such as `--set workers=3`, and the pods that they leave Pending.
     private mutating func explain(_ draft: InputDraft, giving loaded: LoadedModel) {
-        var lines =
-            draft.assumptions.isEmpty ? [] : ["note: --set assumes: \(draft.assumptions.joined(separator: "; "))"]
+        var lines: [String] = []
+        if !draft.assumptions.isEmpty {
+            lines.append("note: --set assumes: \(draft.assumptions.joined(separator: "; "))")
+        }
         if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: draft.today.model) {
             lines.append("warning: with --set, \(pending.reason)")
         }

@@ -30,9 +30,10 @@ package struct AskedEvent: Sendable {
         FaultKind.allCases.map(\.rawValue) + DerivedEvent.allCases.map(\.rawValue)
         + ["kill-shard", "cut-worker", "lose-power", "full-disk", "lose-pod"]
 
-    /// People name an event by a thing and by what happens to it, in either order: `node-failure`, `crash-master`.
-    private static let phrases: [(things: [String], happenings: [String], event: String)] = {
-        let ends = [
+    /// Synonyms of the events: a noun and a verb in either order, such as `node-failure` or `crash-master`. An empty
+    /// string lets the other word stand alone. The first match wins.
+    private static let phrases: [(nouns: [String], verbs: [String], event: String)] = {
+        let failures = [
             "lose", "loss", "lost", "kill", "killed", "crash", "crashes", "die", "dies", "death", "fail",
             "fails", "failure", "down", "outage",
         ]
@@ -43,23 +44,24 @@ package struct AskedEvent: Sendable {
         let masters = ["master", "primary", "pod", "server"]
         let replicas = ["replica", "slave"]
         return [
-            (workers, ends, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
+            (workers, failures, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
             (workers + ["kubernetes", "k8s"], ["upgrade", "patch"], "upgrade-workers"),
-            (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], ends, "lose-zone"),
-            (["nfs", "nfsserver", "storage"], ends, "lose-nfs"), (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
-            (masters, ends, "kill-master"), (masters + [""], hangs, "freeze-master"),
+            (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], failures, "lose-zone"),
+            (["nfs", "nfsserver", "storage"], failures, "lose-nfs"),
+            (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
+            (masters, failures, "kill-master"), (masters + [""], hangs, "freeze-master"),
             (masters, deletions, "delete-master"),
-            (replicas, ends, "kill-replica"), (replicas, hangs, "freeze-replica"),
+            (replicas, failures, "kill-replica"), (replicas, hangs, "freeze-replica"),
             (replicas, deletions, "delete-replica"),
-            (["shard"], ends, "kill-shard"), (workers + [""], ["reboot", "reboots"], "reboot-worker"),
+            (["shard"], failures, "kill-shard"), (workers + [""], ["reboot", "reboots"], "reboot-worker"),
             (workers, ["restart"], "reboot-worker"),
-            (["volume", "pvc", "pv", "disk", "ebs"], ends + ["delete", "wipe", "corrupt"], "lose-volume"),
+            (["volume", "pvc", "pv", "disk", "ebs"], failures + ["delete", "wipe", "corrupt"], "lose-volume"),
             (["zone", "az"], cuts, "cut-zone"),
             (["nfs", "nfsserver"], ["restart", "reboot"], "nfs-restart"),
             (masters + [""], ["crashloop", "crashloopbackoff"], "lose-pod"),
             (masters, ["forcedelete"], "force-delete"), (["brain"], ["split"], "cut-worker"),
             (["command", "script"], ["slow"], "freeze-master"),
-            (["all", "allpods"], ["delete", "restart"], "restart-all"), (["power"], ends, "lose-power"),
+            (["all", "allpods"], ["delete", "restart"], "restart-all"), (["power"], failures, "lose-power"),
             (["disk", "volume"], ["full", "fill"], "full-disk"),
             (["oom"], ["", "kill", "killed", "master"], "out-of-memory"),
             (["spot"], ["", "reclaim"], "spot-interruption"),
@@ -72,7 +74,8 @@ package struct AskedEvent: Sendable {
         let letters = Names.letters(of: word)
         if let exact = (usual + scenarios).first(where: { Names.letters(of: $0) == letters }) { return exact }
         let phrase = phrases.first { phrase in
-            phrase.things.contains { thing in phrase.happenings.contains { [thing + $0, $0 + thing].contains(letters) }
+            phrase.nouns.contains { noun in
+                phrase.verbs.contains { verb in letters == noun + verb || letters == verb + noun }
             }
         }
         return phrase?.event

@@ -1,6 +1,6 @@
 package import SystemModel
 
-/// An event of `what-if` that is a built-in scenario with another victim or verb.
+/// An event of `what-if` that is derived from a built-in scenario by changing its target or its action.
 package enum DerivedEvent: String, CaseIterable, Sendable {
     case killReplica = "kill-replica"
     case deleteReplica = "delete-replica"
@@ -10,7 +10,7 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
     case rebootWorker = "reboot-worker"
     case cutZone = "cut-zone"
     case nfsRestart = "nfs-restart"
-    /// The scenario's own name is also the ID of a step.
+    /// The scenario `failover`, renamed because `what-if` reads that word as a step of the plan.
     case manualFailover = "manual-failover"
 
     package var scenario: String {
@@ -37,7 +37,7 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
         }
     }
 
-    /// The scenario's action with this event's verb.
+    /// Converts the action of the built-in scenario to that of this event.
     package func adapting(_ action: Action) -> Action {
         let second: Int64 = 1_000_000_000
         return switch (self, action) {

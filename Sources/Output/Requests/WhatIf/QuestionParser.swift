@@ -22,23 +22,27 @@ extension WhatIfQuestion {
         Proposal.Kind.allCases.map(\.traits.id) + ["plan", "then"] + AskedEvent.usual
 }
 
+/// Reads the words of a question from left to right. Each is a change (`timeout=2s`), a step of the plan (`hook`), an
+/// event (`drain`), a parameter of an event (`for=10min`), or `then`, which chains two events into one run.
 private struct QuestionParser {
     var question: WhatIfQuestion
     let today: LoadedModel
     /// The position of a `then` whose event has not come yet.
-    var openThen: Int?
+    var pendingThen: Int?
     /// Parameters whose event has not come yet.
-    var waiting: [AskedEvent.Parameter] = []
+    var pendingParameters: [AskedEvent.Parameter] = []
 
+    /// The canonical name for each accepted spelling of a parameter.
     private static let parameterNames: [String: String] = [
         "for": "for", "duration": "for", "after": "after", "delay": "after", "count": "count", "pod": "pod",
     ]
+    /// Pairs of settings that set the same value, and so can't be combined.
     private static let overlaps: Set<Set<String>> = [
         ["traffic", "demand.reads"], ["traffic", "demand.writes"], ["traffic", "environment.load"],
         ["data", "demand.keys"], ["data", "demand.newKeys"], ["nfs-latency", "environment.nfs.rtt"],
         ["network-latency", "environment.network.betweenHosts"],
     ]
-    /// With a number in place of a name, these are changes.
+    /// Parameters that select a worker, zone or rack, as in `zone=a`. With a number, as in `zone=3`, they are changes.
     private static let placeNames: [String: String] = [
         "node": "node", "worker": "node", "host": "node", "zone": "zone", "az": "zone", "rack": "rack",
     ]
@@ -58,10 +62,10 @@ private struct QuestionParser {
     }
 
     mutating func finish() throws(QuestionError) -> WhatIfQuestion {
-        if let openThen {
-            throw question.error(at: openThen, "an event must follow it", use: ["then", "kill-master"])
+        if let pendingThen {
+            throw question.error(at: pendingThen, "an event must follow it", use: ["then", "kill-master"])
         }
-        if let parameter = waiting.first {
+        if let parameter = pendingParameters.first {
             let event = ["node": "lose-worker", "zone": "lose-zone", "for": "freeze-master"][parameter.name]
             let word = question.words[parameter.position]
             throw question.error(
@@ -79,7 +83,7 @@ private struct QuestionParser {
         let known = WhatIfQuestion.bareWords + today.scenarioNames
         if word.lowercased() == "then" {
             // After a change, as in `workers=3 then drain`, there is nothing to chain.
-            if !question.chains.isEmpty { openThen = position }
+            if !question.chains.isEmpty { pendingThen = position }
         } else if ["plan", "fixes", "all-fixes"].contains(word) {
             question.takesPlan = true
         } else if let step = Proposal.Kind(meantBy: word) {
@@ -97,37 +101,40 @@ private struct QuestionParser {
         }
     }
 
-    /// A word that is far from all names is dropped with its parameters, because a guess would answer another question.
+    /// The error for an unknown word. The suggested question drops the word and its parameters, because guessing its
+    /// meaning could answer another question.
     private func unknownWord(_ word: String, at position: Int, known: [String]) -> QuestionError {
         if word.count > 3, let whole = known.first(where: { $0.hasPrefix(word) }) {
             return question.error(at: position, "that is only the start of a name", use: [whole])
         }
         let parameters = question.words.indices.dropFirst(position + 1).prefix { index in
             let parts = question.words[index].split(separator: "=", omittingEmptySubsequences: false).map(String.init)
-            return parts.count == 1
-                ? parameter(withValue: parts[0]) != nil : parameter(named: parts[0], value: parts[1]) != nil
+            if parts.count == 1 { return parameter(withValue: parts[0]) != nil }
+            return parameter(named: parts[0], value: parts[1]) != nil
         }
         let events = Set(AskedEvent.usual + today.scenarioNames).sorted().joined(separator: ", ")
         return question.error(
-            at: [position] + parameters + [openThen].compactMap(\.self),
+            at: [position] + parameters + [pendingThen].compactMap(\.self),
             "that is no file, no step of the plan, and no event that Rehearse simulates. The events are \(events)")
     }
 
-    /// The same event twice can only mean one after the other.
+    /// Starts a new chain, unless the event follows `then` or repeats the previous event.
     private mutating func add(_ event: AskedEvent) {
         var event = event
-        event.parameters = waiting
-        if openThen != nil || question.chains.last?.last?.text == event.name {
+        event.parameters = pendingParameters
+        if pendingThen != nil || question.chains.last?.last?.text == event.name {
             question.chains[question.chains.count - 1].append(event)
         } else {
             question.chains.append([event])
         }
-        waiting = []
-        openThen = nil
+        pendingParameters = []
+        pendingThen = nil
     }
 
     private mutating func add(_ parameter: AskedEvent.Parameter) {
-        guard openThen == nil, var chain = question.chains.popLast() else { return waiting.append(parameter) }
+        guard pendingThen == nil, var chain = question.chains.popLast() else {
+            return pendingParameters.append(parameter)
+        }
         // A delay implies `then`.
         if parameter.name == "after", chain.count == 1, let earlier = question.chains.popLast() {
             chain = earlier + chain
@@ -136,6 +143,7 @@ private struct QuestionParser {
         question.chains.append(chain)
     }
 
+    /// The canonical name of the event's parameter that `name=value` sets; nil if it is not a parameter.
     private func parameter(named name: String, value: String) -> String? {
         if name.hasPrefix("scenario.") { return String(name.trimmingPrefix("scenario.")) }
         if let parameter = Self.parameterNames[name] { return parameter }
@@ -159,8 +167,8 @@ private struct QuestionParser {
     /// One chain for each combination of the parameters' values.
     private func expanded(_ chain: [AskedEvent]) throws(QuestionError) -> [[AskedEvent]] {
         var chains = [chain]
-        for (event, asked) in chain.enumerated() {
-            for (index, parameter) in asked.parameters.enumerated() {
+        for (eventIndex, event) in chain.enumerated() {
+            for (index, parameter) in event.parameters.enumerated() {
                 let values = try values(in: parameter.value, at: parameter.position)
                 guard chains.count * values.count <= WhatIfQuestion.maxAlternatives else {
                     throw question.error(
@@ -171,7 +179,7 @@ private struct QuestionParser {
                 chains = chains.flatMap { original in
                     values.map { value in
                         var copy = original
-                        copy[event].parameters[index].value = value
+                        copy[eventIndex].parameters[index].value = value
                         return copy
                     }
                 }
@@ -184,9 +192,9 @@ private struct QuestionParser {
 
     private mutating func readChange(_ written: String, _ value: String, at position: Int) throws(QuestionError) {
         let values = try values(in: value, at: position)
-        if let openThen {
+        if let pendingThen {
             throw question.error(
-                at: [openThen, position], "a change applies from the start, and can't follow an event",
+                at: [pendingThen, position], "a change applies from the start, and can't follow an event",
                 use: [question.words[position]])
         }
         var meanings = SettingName.meanings(of: written, value: values[0])
@@ -245,11 +253,13 @@ private struct QuestionParser {
             return [text.replacing(",", with: "")]
         }
         if text.isEmpty { return [text] }
+        // A range of integers, such as `3..6`, has a default step of 1.
         let step = text.wholeMatch(of: /\d+\.\.\d+/) == nil ? "" : ":1"
         do {
             let values = try Factor.read(["values=\(text)\(step)"], option: "what-if").flatMap(\.values)
+            // Numbers from 1000 on don't get the unit, because `1000,2s` hardly means 1000 s.
             guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z]+)/),
-                values.dropLast().allSatisfy({ Double($0) ?? .infinity < 1000 })
+                values.dropLast().allSatisfy({ (Double($0) ?? .infinity) < 1000 })
             else { return values }
             return values.dropLast().map { $0 + last.unit } + values.suffix(1)
         } catch {

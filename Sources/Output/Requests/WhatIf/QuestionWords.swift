@@ -41,28 +41,45 @@ struct QuestionWords {
     private static func parts(of argument: String) -> [String] {
         let isOneSetting = argument.count { $0 == "=" } == 1 && !argument.prefix { $0 != "=" }.trimmed.contains(" ")
         if isOneSetting { return [argument.trimmed] }
+        // A comma separates words if another NAME= follows it. So do all commas of an argument that has no "=" and does
+        // not start like a number, such as `hook,pdb`.
         return argument.replacing(/,(?=[a-zA-Z][\w.-]*=)|^[^=\d+][^=]*$/) { $0.output.replacing(",", with: " ") }
             .split(whereSeparator: \.isWhitespace).map(String.init)
     }
 
     /// Two words that are meant as one: `timeout = 2s`, `for 10min`, `3 workers`, `kill master`, `1ms, 20ms`.
     private func joining(_ word: String, _ next: String) -> String? {
-        let isValue = next.first?.isNumber == true || next.first == "+"
+        let isValue = Self.startsLikeNumber(next)
         if next.hasPrefix("=") { return word + next }
         if next.contains("=") { return nil }
-        if word.contains("=") {
-            let isUnit =
-                word.last?.isNumber == true && [AmountUnit.duration, .bytes].contains { $0.parse("1" + next) != nil }
-            let isOpen = word.hasSuffix("=") && word != "save=" || word.hasSuffix(",") && isValue
-            return isOpen || isUnit && !isValue ? word + next : nil
-        }
+        if word.contains("=") { return Self.continuesValue(of: word, with: next) ? word + next : nil }
+        // `kill master`
         if AskedEvent.name(meantBy: word + next, scenarios: scenarios) != nil { return "\(word)-\(next)" }
+        // `3 workers`
         if word.first?.isNumber == true, Self.isSetting(next, value: word) { return "\(next)=\(word)" }
         if ["for", "after", "valkey", "redis"].contains(word), isValue { return "\(word)=\(next)" }
         if ["no", "without"].contains(word) { return "no-\(next)" }
-        if Word.all.contains(where: { $0.name == next && $0.choices.contains(word) }) { return "\(next)=\(word)" }
-        let isChoice = Word.all.contains { $0.name == word && $0.choices.contains(next) }
-        return isChoice || isValue && Self.isSetting(word, value: next) ? "\(word)=\(next)" : nil
+        // `local storage`, or `storage local`
+        if Self.isChoice(word, of: next) { return "\(next)=\(word)" }
+        if Self.isChoice(next, of: word) { return "\(word)=\(next)" }
+        // `workers 3`
+        if isValue, Self.isSetting(word, value: next) { return "\(word)=\(next)" }
+        return nil
+    }
+
+    /// Whether the next word belongs to the value of a setting: `timeout= 2s`, `timeout=1s, 2s` or `timeout=2 s`.
+    private static func continuesValue(of setting: String, with next: String) -> Bool {
+        // `save=` is complete, because an empty value disables snapshots.
+        if setting.hasSuffix("="), setting != "save=" { return true }
+        if startsLikeNumber(next) { return setting.hasSuffix(",") }
+        guard setting.last?.isNumber == true else { return false }
+        return [AmountUnit.duration, .bytes].contains { unit in unit.parse("1" + next) != nil }
+    }
+
+    private static func startsLikeNumber(_ word: String) -> Bool { word.first?.isNumber == true || word.first == "+" }
+
+    private static func isChoice(_ value: String, of setting: String) -> Bool {
+        Word.all.contains { $0.name == setting && $0.choices.contains(value) }
     }
 
     private static func isSetting(_ name: String, value: String) -> Bool {

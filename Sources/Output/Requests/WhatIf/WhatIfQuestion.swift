@@ -2,7 +2,7 @@ package import Alternatives
 package import ModelFile
 package import Planning
 
-/// The words of `what-if`, as they were understood.
+/// The parsed arguments of `what-if`: changed settings, steps of the plan, and events.
 package struct WhatIfQuestion: Sendable {
     /// A setting with one or several values.
     package struct Change: Sendable {
@@ -41,24 +41,24 @@ package struct WhatIfQuestion: Sendable {
         var alternatives = [Alternative()]
         for change in changes {
             let name = change.typedName
-            let room = Self.maxAlternatives / alternatives.count
-            guard change.values.count <= room else {
+            let maxValues = Self.maxAlternatives / alternatives.count
+            guard change.values.count <= maxValues else {
                 throw error(
                     at: change.position, "at most \(Self.maxAlternatives) alternatives fit in one answer",
-                    use: ["\(name)=\(change.values.prefix(room).joined(separator: ","))"])
+                    use: ["\(name)=\(change.values.prefix(maxValues).joined(separator: ","))"])
             }
             let settings = try change.values.map { value throws(QuestionError) in
                 do throws(SettingError) { return try Setting(change.name, value, for: today) } catch {
                     throw self.error(at: change.position, error.reason, use: error.correction)
                 }
             }
-            alternatives = alternatives.flatMap { shorter in
+            alternatives = alternatives.flatMap { partial in
                 zip(settings, change.values).map { setting, value in
-                    var longer = shorter
-                    longer.settings.append(setting)
-                    longer.typed.append("\(name)=\(value)")
-                    if settings.count > 1 { longer.varied.append("\(name)=\(value)") }
-                    return longer
+                    var extended = partial
+                    extended.settings.append(setting)
+                    extended.typed.append("\(name)=\(value)")
+                    if settings.count > 1 { extended.varied.append("\(name)=\(value)") }
+                    return extended
                 }
             }
         }
