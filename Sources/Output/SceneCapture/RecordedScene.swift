@@ -5,20 +5,24 @@ package import Results
 import SystemModel
 import Wording
 
-/// A recording as a story with its picture, in the fields of `rehearse.timeline/v1`: the servers' views of themselves
-/// and each other, which servers responded, and hence which slots accepted writes.
+/// Converts a recording of a real cluster to a timeline in the format `rehearse.timeline/v1`: a list of events in words
+/// (the story), and the data to animate them (the scene).
+///
+/// It follows the servers' CLUSTER NODES, which servers responded, and hence which slots accepted writes. Servers are
+/// identified by their index in `names`. Times are in ns after the fault, unless stated otherwise.
 package struct RecordedScene {
-
     private let names: [NodeName]
     private let model: SystemModel
-    private let cast: [RecordedServer]
-    private let fault: Int64
+    private let servers: [RecordedServer]
+    /// On the recording's clock, in µs.
+    private let faultTime: Int64
     private let horizon: Int64
     private let actions: [(time: Int64, text: String)]
 
     private var views: SceneViews
+    /// Each server's latest CLUSTER NODES lines, by node ID.
     private var lines: [[NodeName: ClusterView.Node]]
-    private var life: RecordedService
+    private var service: RecordedService
     private var initialLines: [InitialNodeLine] = []
     private var initialServers: [Scene.Server] = []
     private var initialSlots: [ReplayResult.SlotRange] = []
@@ -29,92 +33,95 @@ package struct RecordedScene {
         names = replay.reconstruction.names
         model = replay.reconstruction.model
         let origin = replay.scenario.steps.first?.middle ?? replay.reconstruction.begins
-        fault = origin
+        faultTime = origin
         horizon = replay.horizon
-        let cast = RecordedServer.all(of: recording, names)
-        self.cast = cast
+        let servers = RecordedServer.all(of: recording, names)
+        self.servers = servers
         actions = replay.scenario.steps.map { step in
-            let whom = step.targets.map { cast[$0].name }.joined(separator: ", ")
-            return (step.middle.microsecondsLater(than: origin) * 1000, "\(whom) \(step.action.displayName)")
+            let targetNames = step.targets.map { servers[$0].name }.joined(separator: ", ")
+            return (step.middle.microsecondsLater(than: origin) * 1000, "\(targetNames) \(step.action.displayName)")
         }
         lines = Array(repeating: [:], count: names.count)
-        let early = recording.entries.prefix { $0.time < origin }
+        let beforeFault = recording.entries.prefix { $0.time < origin }
+        // Replay the entries before the fault to find the initial state. Until then, the views are a placeholder.
         views = SceneViews(model.shape, views: [])
-        life = RecordedService(model)
-        for entry in early { _ = take(entry) }
+        service = RecordedService(model)
+        for entry in beforeFault { _ = apply(entry) }
         views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: Array($0.values)) })
-        noteBeginning()
+        recordInitialState()
         for action in actions { addLine(action.time, nil, "FAULT: \(action.text)", []) }
-        for entry in recording.entries.dropFirst(early.count) { show(entry) }
+        for entry in recording.entries.dropFirst(beforeFault.count) { record(entry) }
     }
 
-    private func number(of name: NodeName) -> Int? { names.firstIndex(of: name) }
+    private func serverIndex(of name: NodeName) -> Int? { names.firstIndex(of: name) }
 
     // MARK: Reading
 
-    /// Takes an observer's new lines, each with its previous version.
-    private mutating func take(
+    /// Updates the state of the server that made an entry. For CLUSTER NODES, it returns each new line with its
+    /// previous version.
+    private mutating func apply(
         _ entry: Recording.Entry
-    ) -> (observer: Int, shown: [(old: ClusterView.Node?, new: ClusterView.Node)])? {
-        guard let observer = entry.observer.flatMap(number) else { return nil }
+    ) -> (observer: Int, updatedLines: [(old: ClusterView.Node?, new: ClusterView.Node)])? {
+        guard let observer = entry.observer.flatMap(serverIndex) else { return nil }
         let new: [ClusterView.Node]
         switch entry {
         case .view(let seen): new = seen.view.nodes
         case .change(let change): new = change.lines
         case .silence(let silence):
-            life.states[observer] = silence.kind
+            service.states[observer] = silence.kind
             return nil
         case .status(let status):
             guard let state = status.fields.first(where: { $0.name == "cluster_state" }) else { return nil }
-            life.isOk[observer] = state.value == "ok"
+            service.isOk[observer] = state.value == "ok"
             return nil
         case .server, .note: return nil
         }
-        let shown = new.map { (old: lines[observer][$0.id], new: $0) }
+        let updatedLines = new.map { (old: lines[observer][$0.id], new: $0) }
         for line in new { lines[observer][line.id] = line }
-        return (observer, shown)
+        return (observer, updatedLines)
     }
 
-    private mutating func show(_ entry: Recording.Entry) {
-        guard let observer = entry.observer.flatMap(number) else { return }
-        let time = entry.time.microsecondsLater(than: fault) * 1000
+    /// Applies an entry after the fault, and adds its effects to the story and the scene.
+    private mutating func record(_ entry: Recording.Entry) {
+        guard let observer = entry.observer.flatMap(serverIndex) else { return }
+        let time = entry.time.microsecondsLater(than: faultTime) * 1000
         guard time <= horizon else { return }
-        let state = life.states[observer]
-        let wasOk = life.isOk[observer]
-        if let (_, shown) = take(entry) {
-            for line in shown { show(line.new, after: line.old, by: observer, at: time) }
+        let state = service.states[observer]
+        let wasOk = service.isOk[observer]
+        if let (_, updatedLines) = apply(entry) {
+            for line in updatedLines { record(line.new, after: line.old, by: observer, at: time) }
         }
-        if life.states[observer] != state {
-            let state = life.states[observer]
-            note(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
-            addLine(time, nil, "\(cast[observer].name) \(RecordedService.phrase(state))", [])
+        if service.states[observer] != state {
+            let state = service.states[observer]
+            addChange(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
+            addLine(time, nil, "\(servers[observer].name) \(RecordedService.phrase(state))", [])
         }
-        if life.isOk[observer] != wasOk {
-            let state: Scene.ClusterState = life.isOk[observer] ? .ok : .fail
-            note(.clusterState(server: name(observer), state), at: time)
+        if service.isOk[observer] != wasOk {
+            let state: Scene.ClusterState = service.isOk[observer] ? .ok : .fail
+            addChange(.clusterState(server: name(observer), state), at: time)
             addLine(time, observer, "changes to cluster_state:\(state.rawValue)", [])
         }
-        for reply in life.replies(views, at: time) {
-            note(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
+        for reply in service.replies(views, at: time) {
+            addChange(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
         }
     }
 
-    private mutating func show(
+    private mutating func record(
         _ line: ClusterView.Node, after old: ClusterView.Node?, by observer: Int, at time: Int64
     ) {
         guard let change = views.learn(line, by: observer) else { return }
-        note(change.event(naming: name), at: time)
+        addChange(change.event(naming: name), at: time)
         let phrase: String
         switch change {
         case .role(let server, let isMaster, let shard):
-            if isMaster { life.owners[shard] = server }
+            if isMaster { service.owners[shard] = server }
             phrase = isMaster ? "is a master" : "is a replica"
         case .opinion(let subject, _, let opinion):
             phrase =
                 switch opinion {
-                case .well: "no longer suspects \(cast[subject].name)"
-                case .suspected: "suspects \(cast[subject].name) (fail?)"
-                case .failed: "counts \(cast[subject].name) as failed (fail)"
+                case .well: "no longer suspects \(servers[subject].name)"
+                case .suspected: "suspects \(servers[subject].name) (fail?)"
+                case .failed: "counts \(servers[subject].name) as failed (fail)"
                 }
         }
         addLine(time, observer, phrase, [(old?.text ?? "", line.text)])
@@ -129,33 +136,33 @@ package struct RecordedScene {
 
     // MARK: Writing
 
-    private func name(_ server: Int) -> String { cast[server].name }
+    private func name(_ server: Int) -> String { servers[server].name }
 
-    private mutating func note(_ event: SceneChange.Event, at time: Int64) {
+    private mutating func addChange(_ event: SceneChange.Event, at time: Int64) {
         changes.append(SceneChange(time: time.inMilliseconds, event: event))
     }
 
-    private mutating func noteBeginning() {
-        initialLines = cast.indices.map { InitialNodeLine(who: name($0), line: lines[$0][names[$0]]?.text) }
-        initialServers = cast.indices.map { server in
+    private mutating func recordInitialState() {
+        initialLines = servers.indices.map { InitialNodeLine(who: name($0), line: lines[$0][names[$0]]?.text) }
+        initialServers = servers.indices.map { server in
             views.server(
-                server, on: cast[server].worker, RecordedService.sceneState(life.states[server]),
-                isOk: life.isOk[server],
+                server, on: servers[server].worker, RecordedService.sceneState(service.states[server]),
+                isOk: service.isOk[server],
                 naming: name)
         }
-        initialSlots = life.replies(views, at: -1).map { reply in
+        initialSlots = service.replies(views, at: -1).map { reply in
             ReplayResult.SlotRange(
                 shard: reply.shard, slots: reply.slots, master: reply.master.map(name), clients: reply.text)
         }
     }
 
     package var timeline: ReplayResult.Timeline {
-        let (unserved, isServed) = life.unserved(until: horizon)
-        let workers = Set(cast.map(\.worker)).sorted { $0.precedesNumerically($1) }
+        let (unserved, isServed) = service.unserved(until: horizon)
+        let workers = Set(servers.map(\.worker)).sorted { $0.precedesNumerically($1) }
         // Sorting is stable, so events of one moment keep their order.
         return ReplayResult.Timeline(
             horizon: horizon.inMilliseconds, recovered: isServed, anySlotUnserved: unserved.inMilliseconds,
-            promotions: life.owners.count, before: initialLines,
+            promotions: service.owners.count, before: initialLines,
             machines: workers.map { Scene.Machine(name: $0, zone: nil, kind: nil) }, servers: initialServers,
             slots: initialSlots, story: story.sorted { $0.time < $1.time },
             changes: changes.sorted { $0.time < $1.time })

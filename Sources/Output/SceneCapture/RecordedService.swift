@@ -16,14 +16,17 @@ struct RecordedService {
         var text: String
     }
 
+    /// By server: whether it responds, and whether it reports cluster_state:ok.
     var states: [ObservedSilence.Kind]
     var isOk: [Bool]
-    /// The new master of each shard that has one.
+    /// The server that has been promoted, by one-based shard number.
     var owners: [Int: Int] = [:]
+    /// Each shard's slots and initial master.
     private let parts: [(shard: Int, owner: Int, slots: String)]
-    private var last: [Reply] = []
+    private var previous: [Reply] = []
     /// In ns after the fault; nil while all slots accept writes.
     private var unservedSince: Int64?
+    /// The total length of the outages that have ended, in ns.
     private var unserved: Int64 = 0
 
     init(_ model: SystemModel) {
@@ -38,11 +41,14 @@ struct RecordedService {
     }
 
     /// The replies for all slot ranges at first, and afterwards for those whose reply has changed.
+    /// It also updates the total downtime, so calls must be in chronological order.
     mutating func replies(_ views: SceneViews, at time: Int64) -> [Reply] {
-        let now = parts.map { part in reply(part, views) }
-        let changed = now.indices.filter { !last.indices.contains($0) || last[$0] != now[$0] }.map { now[$0] }
-        last = now
-        let isServed = now.allSatisfy { $0.master != nil }
+        let current = parts.map { part in reply(part, views) }
+        let changed = current.indices.filter { !previous.indices.contains($0) || previous[$0] != current[$0] }.map {
+            current[$0]
+        }
+        previous = current
+        let isServed = current.allSatisfy { $0.master != nil }
         if isServed, let since = unservedSince {
             unserved += time - since
             unservedSince = nil
@@ -67,7 +73,8 @@ struct RecordedService {
 
     /// How long any slot was down, and whether all slots are served at the end.
     func unserved(until end: Int64) -> (time: Int64, isServed: Bool) {
-        (unserved + (unservedSince.map { max(0, end - $0) } ?? 0), unservedSince == nil)
+        guard let unservedSince else { return (unserved, true) }
+        return (unserved + max(0, end - unservedSince), false)
     }
 
     static func sceneState(_ state: ObservedSilence.Kind) -> Scene.ServerState {

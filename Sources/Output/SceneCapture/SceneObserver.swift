@@ -1,7 +1,9 @@
 import ClusterModel
 import RedisCluster
 
-/// Observes a run at each moment of its story: where the servers are, and the reply to a write to each slot range.
+/// Observes a simulated run at given times: where the servers are, and the reply to a write to each slot range.
+///
+/// A "piece" or "part" is a slot range that always has a single owner. A resharding splits new pieces off old ones.
 struct SceneObserver: WorldObserver {
     /// A change of a server's own cluster_state.
     struct StateChange {
@@ -13,11 +15,12 @@ struct SceneObserver: WorldObserver {
     struct Move {
         let time: Int64
         let process: Int
+        /// -1 while the pod is Pending.
         let worker: Int
     }
 
     struct Reply: Equatable {
-        /// The server that accepts the range's writes; -1 for none.
+        /// The server that accepts the range's writes; -1 for none, and `Int.min` before the first observation.
         var master = Int.min
         var text = ""
     }
@@ -28,22 +31,23 @@ struct SceneObserver: WorldObserver {
     private let serving: [ServingChange]
     /// The pieces at the end of the run. Until a piece is split off another, it has the same state as that one.
     private let pieces: [SlotPiece]
-    private var polls = 0
-    private var statesSeen = 0
-    private var servingSeen = 0
-    /// The current state of each server in the story.
+    /// The next unread indices of `times`, `states` and `serving`.
+    private var timeIndex = 0
+    private var stateIndex = 0
+    private var servingIndex = 0
+    /// Whether each server currently has cluster_state:ok.
     private var isOk: [Bool] = []
-    /// The master of each piece of the slots.
+    /// The master that serves each piece; -1 for none.
     private var masters: [Int] = []
     /// The address to which a client sends each piece's writes: the server that last accepted them.
     private var clientAddresses: [Address] = []
     private var workers: [Int] = []
     private var replies: [Reply] = []
-    /// The state of each server before the fault.
+    /// Whether each server had cluster_state:ok before the fault.
     private(set) var wasOk: [Bool] = []
     /// The changes since the previous observation. The first observation lists everything.
     private(set) var moves: [Move] = []
-    private var answers: [(time: Int64, part: Int, reply: Reply)] = []
+    private var replyChanges: [(time: Int64, part: Int, reply: Reply)] = []
 
     /// - Parameters:
     ///   - times: moments of the story in ns after the fault, in any order.
@@ -58,7 +62,7 @@ struct SceneObserver: WorldObserver {
     static let beforeFault: Int64 = -1
 
     mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
-        if polls == 0 { begin(world) }
+        if timeIndex == 0 { begin(world) }
         catchUp(with: time)
         for process in workers.indices {
             let worker = world.isPending(process) ? -1 : world.worker(of: process)
@@ -71,24 +75,25 @@ struct SceneObserver: WorldObserver {
             let reply = Reply(master: masters[part], text: text(part, at: time, world))
             guard replies[part] != reply else { continue }
             replies[part] = reply
-            answers.append((time, part, reply))
+            replyChanges.append((time, part, reply))
         }
-        polls += 1
-        return polls < times.count ? times[polls] : nil
+        timeIndex += 1
+        return timeIndex < times.count ? times[timeIndex] : nil
     }
 
-    /// The story runs ahead of the simulation by the duration of a save.
+    /// Applies the recorded changes up to a time. The simulation's current state can't be used instead, because the
+    /// recorded times can differ from its clock by the time that a server takes to save nodes.conf.
     private mutating func catchUp(with time: Int64) {
-        while statesSeen < states.count, states[statesSeen].time <= time {
-            isOk[states[statesSeen].process] = states[statesSeen].isOk
-            statesSeen += 1
+        while stateIndex < states.count, states[stateIndex].time <= time {
+            isOk[states[stateIndex].process] = states[stateIndex].isOk
+            stateIndex += 1
         }
-        while servingSeen < serving.count, serving[servingSeen].time <= time {
-            let change = serving[servingSeen]
+        while servingIndex < serving.count, serving[servingIndex].time <= time {
+            let change = serving[servingIndex]
             for piece in masters.indices where ancestor(of: piece, at: change.time) == change.part {
                 masters[piece] = change.process
             }
-            servingSeen += 1
+            servingIndex += 1
         }
     }
 
@@ -104,7 +109,7 @@ struct SceneObserver: WorldObserver {
             world.write(toPart: 0, at: process, time: SceneObserver.beforeFault) != .refused
         }
         isOk = wasOk
-        // No worker or host has this number.
+        // No worker has this number, so the first observation records a move for every server.
         workers = Array(repeating: .min, count: world.processCount)
         masters = Array(repeating: -1, count: pieces.count)
         clientAddresses = Array(repeating: noAddress, count: pieces.count)
@@ -124,9 +129,12 @@ struct SceneObserver: WorldObserver {
     }
 
     private func text(_ part: Int, of process: Int, at time: Int64, _ world: ClusterSimulation) -> String {
-        var known = part
-        while known >= world.slotPieceCount, let origin = pieces[known].origin { known = origin.piece }
-        switch world.write(toPart: known, at: process, time: time) {
+        // A piece that has not been split off yet gets the reply of the piece that contains it.
+        var existingPart = part
+        while existingPart >= world.slotPieceCount, let origin = pieces[existingPart].origin {
+            existingPart = origin.piece
+        }
+        switch world.write(toPart: existingPart, at: process, time: time) {
         // The server will reply once it has saved its promotion.
         case .done, .silence: return SceneObserver.silence
         case .moved: return "MOVED"
@@ -145,21 +153,26 @@ struct SceneObserver: WorldObserver {
 
     /// The replies, with each silence that is too short for a client to notice replaced by the next or the previous
     /// reply.
-    var heard: [(time: Int64, part: Int, reply: Reply)] {
-        var heard = answers
-        for positions in Dictionary(grouping: answers.indices, by: { answers[$0].part }).values {
-            for (before, (now, next)) in zip(
-                [nil] + positions.map(Optional.some), zip(positions, positions.dropFirst()))
-            where answers[now].reply.text == SceneObserver.silence {
-                guard answers[next].time - answers[now].time < SceneObserver.replyTimeout else { continue }
-                if answers[next].reply.master < 0 {
-                    heard[now].reply.text = answers[next].reply.text
-                } else if let before, heard[before].reply.master < 0 {
-                    heard[now].reply = heard[before].reply
+    var clientReplies: [(time: Int64, part: Int, reply: Reply)] {
+        var smoothed = replyChanges
+        let indicesByPart = Dictionary(grouping: replyChanges.indices) { replyChanges[$0].part }
+        for indices in indicesByPart.values {
+            for position in indices.indices.dropLast() {
+                let current = indices[position]
+                let next = replyChanges[indices[position + 1]]
+                let isBrief = next.time - replyChanges[current].time < SceneObserver.replyTimeout
+                guard isBrief, replyChanges[current].reply.text == SceneObserver.silence else { continue }
+                // Only an error may replace a silence, so that the downtime stays the same.
+                if next.reply.master < 0 {
+                    smoothed[current].reply.text = next.reply.text
+                } else if position > 0 {
+                    let previous = smoothed[indices[position - 1]].reply
+                    if previous.master < 0 { smoothed[current].reply = previous }
                 }
             }
         }
-        var last: [Int: Reply] = [:]
-        return heard.filter { last.updateValue($0.reply, forKey: $0.part) != $0.reply }
+        // Drop the replies that now repeat the previous one of their part.
+        var latest: [Int: Reply] = [:]
+        return smoothed.filter { latest.updateValue($0.reply, forKey: $0.part) != $0.reply }
     }
 }

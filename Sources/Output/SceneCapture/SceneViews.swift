@@ -3,7 +3,7 @@ import RedisCluster
 import Results
 import SystemModel
 
-/// The servers' views of themselves and of each other, from a story's CLUSTER NODES lines.
+/// Tracks each server's role, and its opinion of the others (healthy, PFAIL or FAIL), from lines of CLUSTER NODES.
 struct SceneViews {
     typealias Opinion = SceneChange.Opinion
 

@@ -3,7 +3,8 @@ import RedisCluster
 package import Results
 import SystemModel
 
-/// The data for a story's picture: the initial placement, and each change with its time.
+/// One simulated run as a list of events in words (its story), with the data to animate it (its scene): the initial
+/// placement, and each change with its time.
 ///
 /// The run is simulated three times with the same random numbers, to observe the servers' views, which servers are
 /// alive, and the replies that clients get at the moments found by the first pass. Observing does not change the run.
@@ -12,10 +13,11 @@ package struct StoryScene {
     private let model: SystemModel
     private let names: [String]
     private let workers: SceneWorkers
+    /// Each server's initial CLUSTER NODES, and the times at which it stops or resumes responding.
     private let watch: Watch
     private let states: [SceneObserver.StateChange]
     private let observer: SceneObserver
-    private let heard: [(time: Int64, part: Int, reply: SceneObserver.Reply)]
+    private let clientReplies: [(time: Int64, part: Int, reply: SceneObserver.Reply)]
     private let outages: [SceneWorkers.Outage]
     private let pieces: [SlotPiece]
     /// Workers that are single points of failure at the end of the run.
@@ -26,6 +28,7 @@ package struct StoryScene {
         model = simulation.model
         self.names = names ?? (0..<simulation.model.shape.nodes).map(simulation.model.name(ofProcess:))
         workers = SceneWorkers(model.deployment)
+        // First pass: the story, the owners of the slots, and each server's cluster_state.
         simulation.recorder.keepsServing = true
         story = simulation.trace(run: runNumber)
         simulation.recorder.keepsServing = false
@@ -39,14 +42,16 @@ package struct StoryScene {
                 default: nil
                 }
             }, \.time)
+        // Second pass: which servers respond.
         _ = simulation.watch(runNumber)
         watch = simulation.watch
+        // Third pass: the placement and the clients' replies, at every time when something happened.
         let moments = story.lines.map(\.time) + serving.map(\.time) + watch.answers.map(\.time)
         var observer = SceneObserver(at: moments, states: states, serving: serving, pieces: pieces)
         _ = simulation.replicate(runNumber, observedBy: &observer, from: SceneObserver.beforeFault)
         self.observer = observer
         fatalWorkers = simulation.fatalWorkers.compactMap(workers.name)
-        heard = observer.heard
+        clientReplies = observer.clientReplies
         let moves = observer.moves
         outages =
             simulation.scenario.map { scenario in
@@ -56,11 +61,12 @@ package struct StoryScene {
             } ?? []
     }
 
-    /// Servers can run ahead of each other by the duration of a save.
+    /// Sorts stably by time. Records can be out of order, because a server that saves a file runs ahead of the others.
     private static func inOrder<Element>(_ elements: [Element], _ time: (Element) -> Int64) -> [Element] {
         elements.enumerated().sorted { (time($0.element), $0.offset) < (time($1.element), $1.offset) }.map(\.element)
     }
 
+    /// -1 if the server has no worker at that time.
     private static func worker(of server: Int, before time: Int64, _ moves: [SceneObserver.Move]) -> Int {
         moves.last { $0.process == server && $0.time < max(time, 0) }?.worker ?? -1
     }
@@ -83,7 +89,7 @@ extension StoryScene {
         let changes = story.lines.flatMap { line in
             views.learn(line).map { Change(time: line.time, event: $0.event(naming: name)) }
         }
-        let all = changes + lives + stateChanges + moves + outageChanges + answers
+        let all = changes + livenessChanges + stateChanges + moves + outageChanges + replyChanges
         return Scene(
             machines: usedWorkers, servers: servers, slots: slots,
             changes: StoryScene.inOrder(all, \.time).map { SceneChange(time: $0.time.inMilliseconds, event: $0.event) })
@@ -122,7 +128,7 @@ extension StoryScene {
     private func slots(_ views: SceneViews) -> [Scene.SlotRange] {
         pieces.indices.sorted { pieces[$0].slots.lowerBound < pieces[$1].slots.lowerBound }.map { piece in
             // The first observation has a reply for each piece.
-            let reply = heard.first { $0.part == piece }?.reply ?? SceneObserver.Reply()
+            let reply = clientReplies.first { $0.part == piece }?.reply ?? SceneObserver.Reply()
             return Scene.SlotRange(
                 slots: range(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
                 clients: reply.text)
@@ -137,7 +143,7 @@ extension StoryScene {
 
     // MARK: After the fault
 
-    private var lives: [Change] {
+    private var livenessChanges: [Change] {
         watch.answers.filter { $0.time >= 0 }.map { answer in
             let state: Scene.ServerState =
                 switch answer.kind {
@@ -153,7 +159,8 @@ extension StoryScene {
     private func isOff(_ server: Int, at time: Int64) -> Bool {
         let worker = StoryScene.worker(of: server, before: time, observer.moves)
         return outages.contains { outage in
-            outage.worker == worker && outage.state == .off && outage.from <= time && time < outage.until ?? .max
+            guard outage.worker == worker, outage.state == .off else { return false }
+            return outage.from <= time && time < (outage.until ?? .max)
         }
     }
 
@@ -173,13 +180,13 @@ extension StoryScene {
         outages.flatMap { outage -> [Change] in
             let worker = workers.name(outage.worker)
             let begin = Change(time: outage.from, event: .machine(worker, outage.state))
-            let end = outage.until.map { Change(time: $0, event: .machine(worker, .up)) }
-            return [begin] + [end].compactMap(\.self)
+            guard let end = outage.until else { return [begin] }
+            return [begin, Change(time: end, event: .machine(worker, .up))]
         }
     }
 
-    private var answers: [Change] {
-        heard.filter { $0.time >= 0 }.map { answer in
+    private var replyChanges: [Change] {
+        clientReplies.filter { $0.time >= 0 }.map { answer in
             Change(
                 time: answer.time,
                 event: .slots(range(answer.part), master: master(of: answer.reply), reply: answer.reply.text))
