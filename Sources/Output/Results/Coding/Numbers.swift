@@ -3,7 +3,8 @@ import Wording
 extension Double {
     /// The value that a reader gets back when this one is written with at most `decimals` (0...9) decimals.
     package func rounded(decimals: Int) -> Double {
-        isFinite ? Double(Digits.fixed(self, decimals)) ?? self : self
+        guard isFinite else { return self }
+        return Double(Digits.fixed(self, decimals)) ?? self
     }
 
     /// The rounded value, or nil if it is not finite: JSON has null for those.

@@ -32,6 +32,7 @@ extension JSONValue {
     }
 }
 
+/// Decodes one node of a JSON tree. Unlike `JSONDecoder`, it supports `@Inline` fields and keeps the order of keys.
 private struct ResultDecoder: Decoder, SingleValueDecodingContainer {
     let json: JSONValue
     let codingPath: [any CodingKey]

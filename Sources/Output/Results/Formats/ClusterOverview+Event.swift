@@ -1,3 +1,7 @@
+// One line of the overview: a failure or a maintenance operation, and its simulated outcome. Its subjects are the
+// workers or zones that it can hit. Its downtime ends by itself (`alone`), after the manual action in `then`
+// (`afterAction`), or when the lost component returns (`withTheFault`).
+
 extension ClusterOverview {
     package struct Event: Codable, Sendable {
         /// The way in which the downtime ends.

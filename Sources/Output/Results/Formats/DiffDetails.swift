@@ -115,7 +115,7 @@ extension DiffResult {
 }
 
 extension [DiffResult.Cluster] {
-    /// The alternatives of each cluster, which follow each other.
+    /// Groups consecutive entries with the same name. In `what-if`, each group has the alternatives of one cluster.
     package var byName: [[DiffResult.Cluster]] {
         reduce(into: []) { groups, cluster in
             if groups.last?.first?.name == cluster.name {

@@ -1,3 +1,6 @@
+// `diff` and `what-if` both write this format. A side is the old or the new version. A gate is the set of conditions of
+// `--fail-on`, and a `vouch` line in its policy file declares harmless a field that Rehearse can't interpret.
+
 /// `rehearse.diff/v1`: the differences between two versions of a cluster.
 package struct DiffResult: CommandResult {
     package static let format = "rehearse.diff/v1"

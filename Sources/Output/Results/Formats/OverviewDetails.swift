@@ -90,6 +90,7 @@ extension ClusterOverview.Growth {
     package var status: ClusterOverview.Status {
         guard let factor else { return .ok }
         if factor < 1 { return .warn }
-        return factor < 1.1 || (months ?? .infinity) < 1 ? .close : .ok
+        let isClose = factor < 1.1 || (months ?? .infinity) < 1
+        return isClose ? .close : .ok
     }
 }

@@ -1,3 +1,6 @@
+// A plan is the list of changes that Rehearse recommends so that a cluster meets a goal, such as surviving the loss of
+// any worker. Results list its steps as `ClusterOverview.Fix`.
+
 /// The facts about a plan besides its steps.
 package struct PlanSummary: Codable, Sendable {
     /// A condition of the goal that the plan does not meet.

@@ -1,3 +1,6 @@
+// A transition is one change in one server's view, such as flagging a master as PFAIL. A stage is a step of the
+// failover as a whole. The recorded times of both are compared with their distribution over many simulated runs.
+
 /// Recordings of real clusters, compared with the simulation. `replay` and `compare` write it.
 package struct ReplayResult: CommandResult {
     package static let format = "rehearse.replay/v1"

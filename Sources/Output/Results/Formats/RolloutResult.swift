@@ -1,3 +1,6 @@
+// A rollout applies a change to a running cluster, either as a plain `kubectl apply` or by the steps of a plan. If the
+// client libraries in use are unknown, common ones are simulated as stand-ins.
+
 /// The cost of one way to make a change. Times are in seconds.
 package struct RolloutResult: Codable, Sendable {
     package struct Damage: Codable, Sendable {

@@ -73,6 +73,8 @@ package struct PrecisionOutcome: Codable, Sendable {
 
     /// The statistic that the goal is about. Older results name it only at the start of the goal.
     package var statisticName: String {
-        statistic ?? goal.firstRange(of: " within ").map { String(goal[..<$0.lowerBound]) } ?? goal
+        if let statistic { return statistic }
+        guard let separator = goal.firstRange(of: " within ") else { return goal }
+        return String(goal[..<separator.lowerBound])
     }
 }

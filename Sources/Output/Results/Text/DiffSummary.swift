@@ -2,31 +2,45 @@ import Wording
 
 /// The headline and the gate of `rehearse.diff/v1`.
 extension DiffResult.Cluster {
-    /// Regressions first, in one line.
+    /// The regressions, the undecided points and the improvements, in one line.
     package var summary: String {
-        let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
-        let harm = damages.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimming { $0 == " " })" }
-        let limits = exceededLimits.isEmpty ? [] : ["\(Phrase.count(exceededLimits.count, "limit")) exceeded"]
-        let others =
-            harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
-        let regressions = others + eventPhrases(.worse, "WORSE")
-        let open = [
-            ("event", changes.count { $0.becomesUndecided == true && $0.accepted == nil }),
-            ("point", unknown?.count ?? 0),
-        ]
-        let doubts = open.filter { _, count in count > 0 }.map { noun, count in "\(Phrase.count(count, noun)) undecided"
-        }
-        let gains =
-            eventPhrases(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
-            + yearPhrases(.better, "falls")
-        guard !(regressions + gains).isEmpty else {
-            let isSame =
-                affectsServers != true && sizes == nil && changes.isEmpty && (newFindings ?? []).isEmpty
-                && (resolvedFindings ?? []).isEmpty && (fields ?? []).isEmpty
-            let verdict = isSame ? "nothing changes" : "nothing gets worse or better"
+        let regressions = regressionsBesidesEvents + eventPhrases(.worse, "WORSE")
+        let doubts = undecidedPhrases
+        var gains = eventPhrases(.better, "better")
+        gains += Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
+        gains += yearPhrases(.better, "falls")
+        if regressions.isEmpty, gains.isEmpty {
+            let verdict = isUnchanged ? "nothing changes" : "nothing gets worse or better"
             return doubts.isEmpty ? verdict : "\(verdict) as far as is known, \(doubts.joined(separator: ", "))"
         }
-        return (others.isEmpty ? "" : "WORSE: ") + (regressions + doubts + gains).joined(separator: ", ")
+        // The phrase about events has its own "WORSE".
+        let prefix = regressionsBesidesEvents.isEmpty ? "" : "WORSE: "
+        return prefix + (regressions + doubts + gains).joined(separator: ", ")
+    }
+
+    private var regressionsBesidesEvents: [String] {
+        var phrases: [String] = []
+        if let damage = damages.first {
+            let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
+            let withoutDetails = damage.words.prefix { $0 != "(" }.trimming { $0 == " " }
+            phrases.append("\(subject) \(withoutDetails)")
+        }
+        if !exceededLimits.isEmpty { phrases.append("\(Phrase.count(exceededLimits.count, "limit")) exceeded") }
+        phrases += Self.counts(newFindings, of: [.problem, .warning], "new")
+        return phrases + yearPhrases(.worse, "rises")
+    }
+
+    private var undecidedPhrases: [String] {
+        var phrases: [String] = []
+        let eventCount = changes.count { $0.becomesUndecided == true && $0.accepted == nil }
+        if eventCount > 0 { phrases.append("\(Phrase.count(eventCount, "event")) undecided") }
+        if let unknown, !unknown.isEmpty { phrases.append("\(Phrase.count(unknown.count, "point")) undecided") }
+        return phrases
+    }
+
+    private var isUnchanged: Bool {
+        guard affectsServers != true, sizes == nil, changes.isEmpty else { return false }
+        return (newFindings ?? []).isEmpty && (resolvedFindings ?? []).isEmpty && (fields ?? []).isEmpty
     }
 
     private var damages: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }

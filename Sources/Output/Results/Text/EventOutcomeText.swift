@@ -13,7 +13,7 @@ extension ClusterOverview.Event {
     /// Unknown facts could change its result.
     package var isUndecided: Bool { dependsOnRoles || verdict.verdict == .undecided }
 
-    /// Never says "never": such writes wait for an operator, or for the lost component to return.
+    /// The p50 and p99 columns of the table. If the downtime does not end by itself, they say what ends it.
     package var downtimeColumns: (p50: String, p99: String) {
         switch ends {
         case .afterAction: return ("until you act", delayAfterAction.map { "+\(Self.time($0))" } ?? "")
@@ -23,12 +23,14 @@ extension ClusterOverview.Event {
         }
     }
 
-    /// Nil if writes resume at once, or if downtime that begins after the fault is shorter than the operator's delay.
+    /// The median time from the operator's action until writes resume, in ms. Nil if there is no action, or if the
+    /// total downtime is no longer than the time before the action.
     package var delayAfterAction: Double? {
         guard let then, let downtime = then.outage.p50, downtime - then.at >= 1 else { return nil }
         return downtime - then.at
     }
 
+    /// The table's last column: the state that the event leaves, or the action that ends it.
     package var thenColumn: String {
         [consequence ?? consequenceInOldResult, drift?.words ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
     }
@@ -39,7 +41,8 @@ extension ClusterOverview.Event {
             return "\(Phrase.percent(Double(downtime.unended) / Double(downtime.count))) of runs never recover"
         }
         if let title = then?.title { return title.lowercasedFirst }
-        return withoutKeys?.value ?? 0 > 0 ? ResidualRiskText.withoutKeys : ""
+        let losesKeys = (withoutKeys?.value ?? 0) > 0
+        return losesKeys ? ResidualRiskText.withoutKeys : ""
     }
 }
 
