@@ -16,9 +16,9 @@ package struct ClusterReading: Sendable {
 
     /// Describes what is missing if some masters with slots did not answer.
     package func shortfall(of view: ClusterView) -> String? {
-        let all = view.nodes.count { $0.flags.has(.master) && !$0.slots.isEmpty }
-        guard masters.count < all else { return nil }
-        return "only \(masters.count) of \(all) masters answered: keys, reads and writes cover only these"
+        let masterCount = view.nodes.count { $0.flags.has(.master) && !$0.slots.isEmpty }
+        guard masters.count < masterCount else { return nil }
+        return "only \(masters.count) of \(masterCount) masters answered: keys, reads and writes cover only these"
     }
 
     package var masters: [ServerReading] { servers.filter(\.isMaster) }
@@ -46,8 +46,8 @@ package struct ClusterReading: Sendable {
         _ seeds: [ServerAddress], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
         var reading = ClusterReading(servers: [], problems: [])
-        let (nodes, contact) = try await reading.nodes(seeds, options)
-        try await reading.ask(
+        let (nodes, contact) = try await reading.discoverServers(seeds, options)
+        try await reading.readServers(
             nodes, contact?.owners, ServerQueries.directives, options: options, watch: watch, sample: sample)
         if let shortfall = contact.flatMap({ reading.shortfall(of: $0.view) }) { reading.problems.append(shortfall) }
         return reading
@@ -58,31 +58,33 @@ package struct ClusterReading: Sendable {
         of contact: ClusterContact, directives: [String], options: ConnectionOptions, watch: Duration, sample: Int
     ) async throws -> ClusterReading {
         var reading = ClusterReading(servers: [], problems: [])
-        try await reading.ask(
+        try await reading.readServers(
             contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample)
         return reading
     }
 
-    private mutating func ask(
+    /// Reads INFO from every server twice, `watch` apart, and then its directives and a sample of its keys. A server
+    /// that fails is added to `problems`. `owners` are the addresses of the slot owners, if they are known.
+    private mutating func readServers(
         _ nodes: [ServerAddress], _ owners: Set<ServerAddress>?, _ directives: [String], options: ConnectionOptions,
         watch: Duration, sample: Int
     ) async throws {
-        var open: [Opened] = []
+        var openServers: [OpenServer] = []
         for address in nodes {
             do {
                 let queries = ServerQueries(
                     connection: try await RedisConnection.connect(to: address, options: options))
-                open.append(
-                    Opened(address: address, queries: queries, before: try await queries.info(), start: .now))
+                openServers.append(
+                    OpenServer(address: address, queries: queries, before: try await queries.info(), start: .now))
             } catch {
                 problems.append("\(address): \(error)")
             }
         }
-        guard !open.isEmpty else { throw Failure.noAnswer(problems) }
+        guard !openServers.isEmpty else { throw Failure.noAnswer(problems) }
         try await Task.sleep(for: watch)
         // All counters are read before any sample is taken, so that the servers are watched over the same time.
-        var watched: [(entry: Opened, after: InfoReply, seconds: Double)] = []
-        for entry in open {
+        var watched: [(entry: OpenServer, after: InfoReply, seconds: Double)] = []
+        for entry in openServers {
             do {
                 watched.append(
                     (entry, try await entry.queries.info(), (ContinuousClock.now - entry.start) / .seconds(1)))
@@ -118,9 +120,9 @@ package struct ClusterReading: Sendable {
         into server: inout ServerReading, _ queries: ServerQueries, _ sample: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {
-            let share = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
+            let progress = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
             problems.append(
-                "\(server.address) is loading its data\(share): only the keys loaded so far are counted; try again "
+                "\(server.address) is loading its data\(progress): only the keys loaded so far are counted; try again "
                     + "when it has finished")
             return
         }
@@ -131,7 +133,7 @@ package struct ClusterReading: Sendable {
     }
 
     /// A server after the first reading.
-    private struct Opened {
+    private struct OpenServer {
         var address: ServerAddress
         var queries: ServerQueries
         var before: InfoReply
@@ -140,7 +142,7 @@ package struct ClusterReading: Sendable {
 
     /// The addresses of all current nodes, and their view of the cluster. A standalone server gives only its own
     /// address, and no view.
-    private mutating func nodes(
+    private mutating func discoverServers(
         _ seeds: [ServerAddress], _ options: ConnectionOptions
     ) async throws -> (addresses: [ServerAddress], contact: ClusterContact?) {
         do {

@@ -32,7 +32,10 @@ package struct LiveDemand: Sendable {
     private func setting(_ name: String) -> String? {
         let values = reading.servers.compactMap { $0.configuration[name] }
         guard name == "maxmemory" else { return values.first }
-        return values.filter { $0 != "0" }.min { (Double($0) ?? 0) < (Double($1) ?? 0) } ?? values.first
+        // A maxmemory of 0 means no limit.
+        let limits = values.filter { $0 != "0" }
+        let smallestLimit = limits.min { (Double($0) ?? 0) < (Double($1) ?? 0) }
+        return smallestLimit ?? values.first
     }
 
     /// The workload with every value that the servers reported, unless the user has set it. Growth, expectations and

@@ -96,11 +96,11 @@ struct ServerQueries {
     /// Up to `count` random keys. Skips keys that vanish meanwhile, and names that are not text.
     private func sample(_ count: Int) async throws(RedisError) -> (keys: [SampledKey], refusal: String?) {
         var keys: [SampledKey] = []
-        var left = count
-        var savable = Self.maxSaved
-        while left > 0 {
-            let batch = min(left, Self.batch)
-            left -= batch
+        var remaining = count
+        var dumpBudget = Self.maxDumpBytesPerServer
+        while remaining > 0 {
+            let batch = min(remaining, Self.batch)
+            remaining -= batch
             let replies = try await connection.pipeline([[String]](repeating: ["RANDOMKEY"], count: batch))
             if let failure = replies.lazy.compactMap(\.failure).first { return (keys, "RANDOMKEY: \(failure.message)") }
             let names = replies.compactMap { $0.bytes.flatMap { String(validating: $0, as: UTF8.self) } }
@@ -109,6 +109,7 @@ struct ServerQueries {
                 names.flatMap { [["TYPE", $0], ["MEMORY", "USAGE", $0], ["STRLEN", $0]] })
             var found: [(name: String, key: SampledKey)] = []
             for (index, name) in names.enumerated() {
+                // Each key has three replies: TYPE, MEMORY USAGE and STRLEN.
                 let answer = Array(answers[(index * 3)..<(index * 3 + 3)])
                 // If one command is refused, the sample is incomplete and must not be reported as measured.
                 for (question, reply) in zip(["TYPE", "MEMORY USAGE", "STRLEN"], answer) {
@@ -121,47 +122,48 @@ struct ServerQueries {
                     nameLength: Double(name.utf8.count), type: type, bytes: Double(bytes), length: length)
                 found.append((name, key))
             }
-            keys += try await measureValues(into: found, &savable)
+            keys += try await measureValues(into: found, &dumpBudget)
         }
         return (keys, nil)
     }
 
     /// Limits for dumping values to find their snapshot size: per value and per server, in bytes. Dumps are measured
     /// and discarded.
-    private static let largestSaved = 16_384.0
-    private static let maxSaved = 1_000_000.0
+    private static let maxDumpBytesPerValue = 16_384.0
+    private static let maxDumpBytesPerServer = 1_000_000.0
+    /// In a DUMP reply, the RDB version and a checksum follow the value (cluster.c, createDumpPayload).
+    private static let dumpTrailerBytes = 10
 
     /// The command that counts the elements of each type.
-    private static let counts = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
+    private static let countCommands = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
 
     /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.
     private func measureValues(
-        into found: [(name: String, key: SampledKey)], _ savable: inout Double
+        into found: [(name: String, key: SampledKey)], _ dumpBudget: inout Double
     ) async throws(RedisError) -> [SampledKey] {
         var queries: [[String]] = []
-        var asked: [(index: Int, isCount: Bool)] = []
+        var purposes: [(index: Int, isCount: Bool)] = []
         for (index, entry) in found.enumerated() {
-            if let count = Self.counts[entry.key.type] {
+            if let count = Self.countCommands[entry.key.type] {
                 queries.append([count, entry.name])
-                asked.append((index, true))
+                purposes.append((index, true))
             }
-            if entry.key.bytes <= Self.largestSaved, entry.key.bytes <= savable {
-                savable -= entry.key.bytes
+            if entry.key.bytes <= Self.maxDumpBytesPerValue, entry.key.bytes <= dumpBudget {
+                dumpBudget -= entry.key.bytes
                 queries.append(["DUMP", entry.name])
-                asked.append((index, false))
+                purposes.append((index, false))
             }
         }
         var keys = found.map(\.key)
         guard !queries.isEmpty else { return keys }
-        for (question, reply) in zip(asked, try await connection.pipeline(queries)) {
+        for (question, reply) in zip(purposes, try await connection.pipeline(queries)) {
             if question.isCount {
                 keys[question.index].elements = reply.integer.map(Double.init)
             } else if let bytes = reply.bytes {
-                // Version and checksum follow the value (cluster.c, createDumpPayload).
-                keys[question.index].saved = Double(bytes.count - 10)
+                keys[question.index].saved = Double(bytes.count - Self.dumpTrailerBytes)
             } else if reply.failure != nil {
                 // Servers log refused commands, so do not try again.
-                savable = 0
+                dumpBudget = 0
             }
         }
         return keys

@@ -3,7 +3,7 @@ package import RedisCluster
 
 /// The members of a live cluster, and the address at which each answers.
 package struct ClusterContact: Sendable {
-    /// A node that is not gone.
+    /// A node that has an address, and is either not marked FAIL or still answers for its slots.
     package struct Member: Sendable {
         package var id: NodeName
         /// The IP address as the cluster knows it.
@@ -21,7 +21,8 @@ package struct ClusterContact: Sendable {
     package var greeting: Greeting
     package var problems: [String]
 
-    /// The addresses of the slot owners; nil if no node owns slots. A cut-off master still calls itself a master.
+    /// The addresses of the slot owners; nil if no node owns slots. This is more reliable than a server's own role,
+    /// because a master that was cut off and replaced still calls itself a master.
     package var owners: Set<ServerAddress>? {
         let owners = members.filter { view[$0.id]?.slots.isEmpty == false }
         return owners.isEmpty ? nil : Set(owners.map(\.address))
@@ -34,30 +35,30 @@ package struct ClusterContact: Sendable {
     package static func make(
         _ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool = true
     ) async throws(LiveClusterError) -> ClusterContact {
-        let inquiry = await ClusterDiscovery(seeds, options, asksEpoch: asksEpoch)
-        var problems = inquiry.failures.map { "\(seeds[$0.seed]): \($0.error)" }
+        let discovery = await ClusterDiscovery(seeds, options, asksEpoch: asksEpoch)
+        var problems = discovery.failures.map { "\(seeds[$0.seed]): \($0.error)" }
         // A loading node has a stale view, so it is only used to find other nodes.
-        let answers = inquiry.answers.filter { !$0.isLoading }
-        let loading = inquiry.answers.filter { $0.isLoading && seeds.contains($0.address) }
+        let answers = discovery.answers.filter { !$0.isLoading }
+        let loadingSeeds = discovery.answers.filter { $0.isLoading && seeds.contains($0.address) }
         guard !answers.isEmpty else {
-            for (seed, error) in inquiry.failures where loading.isEmpty {
+            for (seed, error) in discovery.failures where loadingSeeds.isEmpty {
                 if case .server(_, let message)? = error as? RedisError { throw .noCluster(seeds[seed], message) }
             }
-            problems += loading.map { "\($0.address): it is loading its data, and no other server answers" }
+            problems += loadingSeeds.map { "\($0.address): it is loading its data, and no other server answers" }
             throw .noAnswer(problems)
         }
-        let weighed = ReconciledView(answers.map(\.view))
-        let best = answers[weighed.best]
-        problems += loading.map {
+        let reconciled = ReconciledView(answers.map(\.view))
+        let best = answers[reconciled.best]
+        problems += loadingSeeds.map {
             "\($0.address): it is loading its data; using \(best.address) to discover the servers"
         }
-        for outsider in weighed.outsiders.map({ answers[$0] }) where seeds.contains(outsider.address) {
+        for outsider in reconciled.outsiders.map({ answers[$0] }) where seeds.contains(outsider.address) {
             problems.append(
                 "\(outsider.address): it is cut off from the others, or has just come back: its view of the "
                     + "cluster is stale, so the view of \(best.address) is used")
         }
-        var view = weighed.view
-        view.vars = ClusterView.Vars(currentEpoch: inquiry.answers.map(\.epoch).max() ?? 0, lastVoteEpoch: 0)
+        var view = reconciled.view
+        view.vars = ClusterView.Vars(currentEpoch: discovery.answers.map(\.epoch).max() ?? 0, lastVoteEpoch: 0)
         return ClusterContact(
             view: view, observer: best.address, members: members(of: view, answers), greeting: best.greeting,
             problems: problems)
@@ -70,8 +71,10 @@ package struct ClusterContact: Sendable {
         return view.nodes.compactMap { node -> Member? in
             // A cut-off node is still queried for slots that no other node has taken over.
             let isOwner = !node.slots.isEmpty && answering[node.id] != nil
-            if node.flags.has([.handshake, .noAddress]) || node.flags.has(.fail) && !isOwner { return nil }
+            if node.flags.has([.handshake, .noAddress]) { return nil }
+            if node.flags.has(.fail), !isOwner { return nil }
             guard var address = answering[node.id] ?? ServerAddress(of: node) else { return nil }
+            // The initialiser turns an empty host name into nil.
             address.announcedName = ServerAddress(host: "", port: 0, announcedName: node.address.hostname).announcedName
             return Member(id: node.id, ip: node.address.ip, address: address)
         }.sorted { $0.address.description < $1.address.description }

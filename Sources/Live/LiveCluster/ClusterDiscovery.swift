@@ -23,8 +23,8 @@ struct ClusterDiscovery {
     private let options: ConnectionOptions
     private let asksEpoch: Bool
     /// Tracked by id and by address, so no node is asked twice.
-    private var known: Set<NodeName> = []
-    private var asked: Set<ServerAddress> = []
+    private var answeredIDs: Set<NodeName> = []
+    private var queriedAddresses: Set<ServerAddress> = []
 
     /// In a large cluster this many views are enough. Ids are random, so the first ones are a fair sample.
     private static let maxViews = 50
@@ -34,38 +34,42 @@ struct ClusterDiscovery {
         self.options = options
         self.asksEpoch = asksEpoch
         let first = await ask(seeds.map { (nil, $0) })
-        for (number, result) in first.enumerated() {
+        for (position, result) in first.enumerated() {
             switch result {
-            case .success(let answer): take(answer)
-            case .failure(let error): failures.append((number, error))
+            case .success(let answer): add(answer)
+            case .failure(let error): failures.append((position, error))
             }
         }
-        // A cut-off node may list addresses that other nodes use by now.
+        // Query in rounds: a cut-off seed may list stale addresses, and later replies then lead to the other nodes.
         while answers.count < Self.maxViews {
-            let next = others { _ in true }.prefix(Self.maxViews - answers.count)
+            let next = unqueriedNodes { _ in true }.prefix(Self.maxViews - answers.count)
             if next.isEmpty { break }
-            for case .success(let answer) in await ask(Array(next)) { take(answer) }
+            for case .success(let answer) in await ask(Array(next)) { add(answer) }
         }
-        // The others may not know yet that such a master has just become a replica.
-        let doubtful = others { $0.flags.has(.master) && $0.slots.isEmpty }
-        for case .success(let answer) in await ask(doubtful) { take(answer) }
+        // A master without slots may have just become a replica, which only that node knows yet. Query it even if there
+        // are enough views.
+        let emptyMasters = unqueriedNodes { $0.flags.has(.master) && $0.slots.isEmpty }
+        for case .success(let answer) in await ask(emptyMasters) { add(answer) }
     }
 
-    private mutating func take(_ answer: Answer) {
-        if let name = answer.view.myself, !known.insert(name).inserted { return }
+    private mutating func add(_ answer: Answer) {
+        if let name = answer.view.myself, !answeredIDs.insert(name).inserted { return }
         answers.append(answer)
     }
 
     /// Known nodes that have not been asked yet. Failed nodes are skipped, since they would only time out.
-    private func others(
-        _ areWanted: (ClusterView.Node) -> Bool
+    private func unqueriedNodes(
+        _ isWanted: (ClusterView.Node) -> Bool
     ) -> [(id: NodeName?, address: ServerAddress)] {
         var found: [NodeName: ServerAddress] = [:]
         for answer in answers {
-            var passedOver: NodeFlags = [.myself, .handshake, .noAddress]
-            if !answer.isLoading { passedOver.insert(.fail) }
-            for node in answer.view.nodes where !node.flags.has(passedOver) && !known.contains(node.id) {
-                guard areWanted(node), let address = ServerAddress(of: node), !asked.contains(address) else { continue }
+            var excludedFlags: NodeFlags = [.myself, .handshake, .noAddress]
+            // A loading node's FAIL flags date from before its restart, so they are ignored.
+            if !answer.isLoading { excludedFlags.insert(.fail) }
+            for node in answer.view.nodes where !node.flags.has(excludedFlags) && !answeredIDs.contains(node.id) {
+                guard isWanted(node), let address = ServerAddress(of: node), !queriedAddresses.contains(address) else {
+                    continue
+                }
                 found[node.id] = address
             }
         }
@@ -74,22 +78,22 @@ struct ClusterDiscovery {
 
     /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
     private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)]) async -> [Result<Answer, any Error>] {
-        asked.formUnion(nodes.map(\.address))
+        queriedAddresses.formUnion(nodes.map(\.address))
         return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
-            for (number, node) in nodes.enumerated() {
+            for (position, node) in nodes.enumerated() {
                 group.addTask {
                     do {
                         let answer = try await Self.answer(of: node.address, options, asksEpoch: asksEpoch)
                         // The address may belong to another cluster's node by now.
                         guard node.id == nil || node.id == answer.view.myself else { throw RedisError.refused }
-                        return (number, .success(answer))
+                        return (position, .success(answer))
                     } catch {
-                        return (number, .failure(error))
+                        return (position, .failure(error))
                     }
                 }
             }
             var results: [Int: Result<Answer, any Error>] = [:]
-            for await (number, result) in group { results[number] = result }
+            for await (position, result) in group { results[position] = result }
             return nodes.indices.compactMap { results[$0] }
         }
     }
@@ -98,7 +102,8 @@ struct ClusterDiscovery {
         of address: ServerAddress, _ options: ConnectionOptions, asksEpoch: Bool
     ) async throws -> Answer {
         let connection = try await RedisConnection.connect(to: address, options: options)
-        let questions = [["CLUSTER", "NODES"], ["INFO"]] + (asksEpoch ? [["CLUSTER", "INFO"]] : [])
+        var questions = [["CLUSTER", "NODES"], ["INFO"]]
+        if asksEpoch { questions.append(["CLUSTER", "INFO"]) }
         let replies: [RESPValue]
         do { replies = try await connection.pipeline(questions) } catch {
             await connection.close()

@@ -4,10 +4,9 @@ import RedisCluster
 
 /// Decides which addresses to poll and which answers to record, following the cluster through its nodes' own views.
 ///
-/// A value without I/O: answers and failures go in with their times (µs after the start), and entries and places to
-/// poll come out. A place is an address; its answers show which node is there. A node is polled where it answers. A
-/// silent node is looked for at its last address and at any address that others report, so it is followed when it
-/// moves.
+/// A value without I/O: answers and failures go in with their times (µs after the start), and recording entries and
+/// addresses to poll come out. The answers from an address show which node is there. A silent node is looked for at its
+/// last address and at any address that other nodes report, so it is followed when it moves.
 struct ClusterFollower {
     typealias AddressID = Int
 
@@ -21,7 +20,7 @@ struct ClusterFollower {
         var actions: [Request] = []
         /// The answering node's view or role has changed, so its other facts may have changed too.
         var isNews = false
-        /// There is unusual activity in the cluster.
+        /// Something happened that calls for the fast polling rate.
         var isUnusualActivity = false
         /// Describes a reply that could not be understood.
         var problem: String?
@@ -35,6 +34,7 @@ struct ClusterFollower {
         var isFormer = false
         /// The node that last answered at this address.
         var id: NodeName?
+        /// Whether the last poll of this address was answered.
         var answers = false
         var identity: ServerIdentity?
         var configuration: [ObservedServer.Setting]?
@@ -83,23 +83,25 @@ struct ClusterFollower {
             addresses[addressID]?.configuration = settings
             describeServer(at: addressID, received, &output)
         case .nodes(let bytes):
-            take(bytes, from: addressID, ObservedInterval(after: sent, before: received), &output)
+            handleClusterNodes(bytes, from: addressID, ObservedInterval(after: sent, before: received), &output)
         case .status(let source, let fields):
             if let id = addresses[addressID]?.id, let interval = nodes[id]?.interval(of: source, sent, received) {
                 record(nodes[id]?.changed(fields, from: source, interval, id), &output)
             }
         case .loading(let view):
             addresses[addressID]?.answers = false
-            fallSilent(addressID, .loading, ObservedInterval(after: sent, before: received), &output)
-            if let view { askOthers(in: view, &output) }
+            recordSilence(addressID, .loading, ObservedInterval(after: sent, before: received), &output)
+            if let view { pollSavedPeers(in: view, &output) }
         }
         finish(&output)
         return output
     }
 
-    private mutating func take(
+    /// Records a reply to CLUSTER NODES: the whole view at first and after a silence, and otherwise only its changes.
+    private mutating func handleClusterNodes(
         _ bytes: [UInt8], from addressID: AddressID, _ poll: ObservedInterval, _ output: inout Output
     ) {
+        // The common case needs no parsing: the same node gave the same reply as last time.
         if let id = addresses[addressID]?.id, addresses[addressID]?.answers == true, nodes[id]?.addressID == addressID,
             let known = nodes[id]?.reply, ClusterNodesReply.areSame(known, bytes)
         {
@@ -127,7 +129,7 @@ struct ClusterFollower {
             output.problem = "a former member's address now belongs to an unknown node"
             return
         }
-        guard settle(id, at: addressID, &output) else { return }
+        guard assign(id, at: addressID, &output) else { return }
         var node = nodes[id] ?? FollowedNode()
         if let silence = node.silence {
             let end = ObservedInterval(after: max(node.lastFailure, silence.before), before: poll.before)
@@ -149,15 +151,16 @@ struct ClusterFollower {
         node.silence = nil
         nodes[id] = node
         describeServer(at: addressID, poll.before, &output)
-        follow(&output)
+        updatePolledAddresses(&output)
     }
 
     /// Records that node `id` responds there. Returns false if it is already polled at another of its addresses.
-    private mutating func settle(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
-        if let other = nodes[id]?.addressID, other != addressID, let there = addresses[other], there.answers,
-            there.id == id
+    private mutating func assign(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
+        if let other = nodes[id]?.addressID, other != addressID, let otherAddress = addresses[other],
+            otherAddress.answers,
+            otherAddress.id == id
         {
-            if there.identity?.runID == addresses[addressID]?.identity?.runID {
+            if otherAddress.identity?.runID == addresses[addressID]?.identity?.runID {
                 stop(addressID, &output)
                 return false
             }
@@ -182,7 +185,7 @@ struct ClusterFollower {
     }
 
     /// If no node answers, a loading server's saved view gives the addresses to poll.
-    private mutating func askOthers(in bytes: [UInt8], _ output: inout Output) {
+    private mutating func pollSavedPeers(in bytes: [UInt8], _ output: inout Output) {
         guard !nodes.keys.contains(where: isAnswering),
             let view = try? ClusterView(parsing: String(decoding: bytes, as: UTF8.self))
         else { return }
@@ -198,12 +201,12 @@ struct ClusterFollower {
     ///   - failed: when the failure was detected.
     mutating func failed(_ addressID: AddressID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
         var output = Output()
-        guard let found = addresses[addressID] else { return output }
+        guard let polled = addresses[addressID] else { return output }
         addresses[addressID]?.answers = false
         // The server that comes back may be a different one.
         addresses[addressID]?.identity = nil
         addresses[addressID]?.configuration = nil
-        if let id = found.id, nodes[id]?.addressID == addressID {
+        if let id = polled.id, nodes[id]?.addressID == addressID {
             let kind: ObservedSilence.Kind =
                 switch failure {
                 case .refused: .refused
@@ -211,9 +214,10 @@ struct ClusterFollower {
                 case .unreachable: nodes[id]?.silenceKind ?? .timeout
                 }
             let isRefusal = if case .unusable = failure { true } else { false }
-            fallSilent(addressID, kind, isRefusal: isRefusal, ObservedInterval(after: asked, before: failed), &output)
+            recordSilence(
+                addressID, kind, isRefusal: isRefusal, ObservedInterval(after: asked, before: failed), &output)
         }
-        follow(&output)
+        updatePolledAddresses(&output)
         finish(&output)
         return output
     }
@@ -227,20 +231,21 @@ struct ClusterFollower {
         }
         addresses[addressID]?.answers = false
         // The silence had begun by the time that the first unanswered poll should have been answered.
-        let lost = min(time, asked + max(interval, ClusterFollower.maxAnswerTime))
-        fallSilent(addressID, .timeout, ObservedInterval(after: asked, before: lost), &output)
-        follow(&output)
+        let silentBy = min(time, asked + max(interval, ClusterFollower.maxAnswerTime))
+        recordSilence(addressID, .timeout, ObservedInterval(after: asked, before: silentBy), &output)
+        updatePolledAddresses(&output)
         finish(&output)
         return output
     }
 
-    private mutating func fallSilent(
+    private mutating func recordSilence(
         _ addressID: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
         _ output: inout Output
     ) {
         guard let id = addresses[addressID]?.id, var node = nodes[id], node.addressID == addressID else { return }
         if node.silenceKind != kind || isRefusal && node.silence?.isRefusal == false {
-            var after = node.silence == nil ? node.lastPoll?.after ?? attempt.after : node.lastFailure
+            var after = node.lastFailure
+            if node.silence == nil { after = node.lastPoll?.after ?? attempt.after }
             // A closed connection is detected at once, however long ago the last poll was.
             if kind == .refused, node.silence == nil {
                 after = max(after, attempt.before - max(interval, ClusterFollower.maxAnswerTime))
@@ -272,12 +277,12 @@ struct ClusterFollower {
     // MARK: Servers
 
     private mutating func describeServer(at addressID: AddressID, _ time: Int64, _ output: inout Output) {
-        guard let found = addresses[addressID], let id = found.id, found.answers, let identity = found.identity,
-            let configuration = found.configuration
+        guard let polled = addresses[addressID], let id = polled.id, polled.answers, let identity = polled.identity,
+            let configuration = polled.configuration
         else { return }
         let announced = nodes[id]?.view?[id]?.address
         let address = NodeAddress(
-            ip: found.address.host, port: found.address.port, busPort: announced?.busPort,
+            ip: polled.address.host, port: polled.address.port, busPort: announced?.busPort,
             hostname: announced?.hostname)
         var server = ObservedServer(
             at: time, id: id, address: address, runID: identity.runID, product: identity.product,
@@ -301,10 +306,10 @@ struct ClusterFollower {
         if let status { output.entries.append(.status(status)) }
     }
 
-    // MARK: Places
+    // MARK: Polled addresses
 
     /// Starts and stops polling after a change.
-    private mutating func follow(_ output: inout Output) {
+    private mutating func updatePolledAddresses(_ output: inout Output) {
         var wanted: Set<ServerAddress> = []
         var known: Set<NodeName> = []
         for id in nodes.keys.sorted() {
@@ -320,9 +325,10 @@ struct ClusterFollower {
         // If no node reports the membership, keep polling all last known addresses.
         guard !known.isEmpty else { return }
         for addressID in addresses.keys.sorted() {
-            guard let found = addresses[addressID], !found.answers, !wanted.contains(found.address) else { continue }
-            let isLast = found.id.map { known.contains($0) && nodes[$0]?.addressID == addressID } ?? found.isSeed
-            if !isLast { stop(addressID, &output) }
+            guard let polled = addresses[addressID], !polled.answers, !wanted.contains(polled.address) else { continue }
+            let isLastKnownAddress =
+                polled.id.map { known.contains($0) && nodes[$0]?.addressID == addressID } ?? polled.isSeed
+            if !isLastKnownAddress { stop(addressID, &output) }
         }
         for id in nodes.keys.sorted()
         where !known.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
@@ -330,21 +336,21 @@ struct ClusterFollower {
         }
     }
 
-    /// Whether a place has never answered, although it is a seed or an answering node reports a healthy node there.
+    /// Whether an address has never answered, although it is a seed or an answering node reports a healthy node there.
     func isMissing(_ addressID: AddressID) -> Bool {
-        guard let found = addresses[addressID], found.id == nil else { return false }
-        if found.isSeed { return true }
+        guard let polled = addresses[addressID], polled.id == nil else { return false }
+        if polled.isSeed { return true }
         return nodes.values.contains { node in
             guard node.silence == nil else { return false }
             return node.view?.nodes.contains { line in
-                !line.flags.has([.myself, .fail, .handshake, .noAddress]) && ServerAddress(of: line) == found.address
+                !line.flags.has([.myself, .fail, .handshake, .noAddress]) && ServerAddress(of: line) == polled.address
             } ?? false
         }
     }
 
     private func isAnswering(_ id: NodeName) -> Bool {
-        guard let addressID = nodes[id]?.addressID, let found = addresses[addressID] else { return false }
-        return found.answers && found.id == id
+        guard let addressID = nodes[id]?.addressID, let polled = addresses[addressID] else { return false }
+        return polled.answers && polled.id == id
     }
 
     private mutating func start(_ address: ServerAddress, isSeed: Bool, _ output: inout Output) {
@@ -367,11 +373,13 @@ struct ClusterFollower {
         output.actions.append(.stop(addressID))
     }
 
+    /// Completes an output. `handleClusterNodes` has already judged the changes of views, so they are skipped here.
     private mutating func finish(_ output: inout Output) {
         if let last = output.entries.last { lastEntry = max(lastEntry, last.time) }
-        output.isUnusualActivity =
-            output.isUnusualActivity
-            || output.entries.contains { if case .change = $0 { false } else { $0.isUnusualActivity(since: nil) } }
+        for entry in output.entries where !output.isUnusualActivity {
+            if case .change = entry { continue }
+            output.isUnusualActivity = entry.isUnusualActivity(since: nil)
+        }
     }
 }
 

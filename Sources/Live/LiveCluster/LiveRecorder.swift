@@ -74,6 +74,7 @@ package final class LiveRecorder: Sendable {
     /// The origin of the recording's times, on CLOCK_MONOTONIC in ns.
     package let origin: UInt64
     private let core: Bound<RecorderCore>
+    /// Succeeds when the recorder stops, and fails when the file can't be written.
     private let end: Promise
 
     private init(origin: UInt64, core: Bound<RecorderCore>, end: Promise) {
@@ -111,7 +112,7 @@ package final class LiveRecorder: Sendable {
         observer: LiveObserver = LiveObserver(), from origin: Instant = .now
     ) async throws -> LiveRecorder {
         let queue = EventQueue()
-        let contact = Promise()
+        let firstContact = Promise()
         let end = Promise()
         let header = Recording.Header(
             startedAt: WallClock.microseconds, interval: options.interval.microseconds, isRedacted: options.redacts)
@@ -121,13 +122,13 @@ package final class LiveRecorder: Sendable {
         let core = try await queue.run { [connection] in
             let core = RecorderCore(
                 queue: queue, origin: origin, options: options, connection: connection,
-                observer: observer, contact: contact, end: end)
+                observer: observer, contact: firstContact, end: end)
             core.begin(seeds)
             return Bound(core, to: queue)
         }
         let recorder = LiveRecorder(origin: UInt64(origin.nanoseconds), core: core, end: end)
         do {
-            try await contact.get()
+            try await firstContact.get()
             try await queue.run { try core.value.open(destination, header) }
             return recorder
         } catch {

@@ -6,7 +6,7 @@ package struct LiveTable {
     private var views: [NodeName: ClusterView] = [:]
     private var servers: [NodeName: ObservedServer] = [:]
     private var silences: [NodeName: ObservedSilence.Kind] = [:]
-    private var states: [NodeName: String] = [:]
+    private var clusterStates: [NodeName: String] = [:]
     /// In the order in which they were found.
     private var order: [NodeName] = []
     private var events: [String] = []
@@ -26,16 +26,16 @@ package struct LiveTable {
         switch entry {
         case .server(let server):
             servers[server.id] = server
-        case .view(let seen): see(seen.view, by: seen.observer, at: seen.interval.before)
+        case .view(let seen): updateView(seen.view, by: seen.observer, at: seen.interval.before)
         case .change(let change):
             let earlier = views[change.observer] ?? ClusterView()
-            see(earlier.applying(change), by: change.observer, at: change.interval.before)
+            updateView(earlier.applying(change), by: change.observer, at: change.interval.before)
         case .status(let status):
             for field in status.fields where field.name == "cluster_state" {
-                if let old = states[status.observer], old != field.value {
+                if let old = clusterStates[status.observer], old != field.value {
                     addEvent(status.interval.before, "\(name(status.observer)) says cluster_state \(field.value)")
                 }
-                states[status.observer] = field.value
+                clusterStates[status.observer] = field.value
             }
         case .silence(let silence):
             silences[silence.observer] = silence.kind == .answers ? nil : silence.kind
@@ -45,7 +45,7 @@ package struct LiveTable {
         }
     }
 
-    private mutating func see(_ view: ClusterView, by observer: NodeName, at time: Int64) {
+    private mutating func updateView(_ view: ClusterView, by observer: NodeName, at time: Int64) {
         let earlier = views[observer]
         views[observer] = view
         for id in view.nodes.map(\.id) where !order.contains(id) && view[id]?.flags.has(.handshake) == false {
@@ -59,7 +59,7 @@ package struct LiveTable {
     }
 
     private mutating func addEvent(_ time: Int64, _ text: String) {
-        events.append("\(LiveTable.clock(time))  \(text)")
+        events.append("\(LiveTable.timestamp(time))  \(text)")
         if events.count > LiveTable.eventCount { events.removeFirst() }
     }
 
@@ -90,7 +90,7 @@ package struct LiveTable {
         case .appeared: "appeared"
         case .vanished: "vanished"
         case .flags(let from, let to): "\(from.text) -> \(to.text)"
-        case .master(let from, let to): "replica of \(short(from)) -> \(short(to))"
+        case .master(let from, let to): "replica of \(shortID(from)) -> \(shortID(to))"
         case .address(let from, let to): "\(from.text) -> \(to.text)"
         case .configEpoch(let from, let to): "epoch \(from) -> \(to)"
         case .slots(let from, let to): "\(count(from)) slots -> \(count(to))"
@@ -98,12 +98,12 @@ package struct LiveTable {
         }
     }
 
-    private static func short(_ node: NodeName?) -> String { node.map { String($0.text.prefix(8)) } ?? "-" }
+    private static func shortID(_ node: NodeName?) -> String { node.map { String($0.text.prefix(8)) } ?? "-" }
 
     private static func count(_ slots: [ClosedRange<Int>]) -> Int { slots.reduce(0) { $0 + $1.count } }
 
     /// `01:02:03.456` after the start.
-    private static func clock(_ time: Int64) -> String {
+    private static func timestamp(_ time: Int64) -> String {
         func padded(_ number: Int64, _ width: Int) -> String {
             let digits = String(number)
             return String(repeating: "0", count: max(0, width - digits.count)) + digits
@@ -119,7 +119,8 @@ package struct LiveTable {
     package func lines(width: Int) -> [String] {
         var rows = [["NODE", "ID", "ROLE", "SLOTS", "EPOCH", "ANSWERS", "STATE", "OTHERS SAY", "WORKER"]]
         rows += order.map(row)
-        if !rows.dropFirst().contains(where: { !$0[8].isEmpty }) { rows = rows.map { Array($0.dropLast()) } }
+        let hasWorkers = rows.dropFirst().contains { $0.last != "" }
+        if !hasWorkers { rows = rows.map { Array($0.dropLast()) } }
         let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
         var lines = rows.map { row in
             zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(separator: "  ")
@@ -128,23 +129,38 @@ package struct LiveTable {
         return lines.map { String($0.prefix(max(1, width))) }
     }
 
+    /// A node's line of CLUSTER NODES. For a silent node, an answering node's view is preferred to its own last one.
+    private func currentLine(of id: NodeName) -> ClusterView.Node? {
+        for observer in [id] + order where silences[observer] == nil {
+            if let line = views[observer]?[id] { return line }
+        }
+        return views[id]?[id]
+    }
+
+    private func role(in line: ClusterView.Node?) -> String {
+        guard let line else { return "?" }
+        guard line.flags.has(.replica) else { return "master" }
+        let master = line.master.map(name) ?? "-"
+        return "replica of \(master)"
+    }
+
+    private func responsiveness(of id: NodeName) -> String {
+        if let silence = silences[id] { return LiveTable.phrase(silence) }
+        return views[id] == nil ? "not yet" : "yes"
+    }
+
     private func row(_ id: NodeName) -> [String] {
-        let own = silences[id] == nil ? views[id]?[id] : nil
-        // A silent node is shown as the others see it.
-        let seen = own ?? order.lazy.compactMap { silences[$0] == nil ? views[$0]?[id] : nil }.first ?? views[id]?[id]
-        let role =
-            seen.map { line in
-                line.flags.has(.replica) ? "replica of \(line.master.map(name) ?? "-")" : "master"
-            } ?? "?"
-        let answers = silences[id].map(LiveTable.phrase) ?? (views[id] == nil ? "not yet" : "yes")
+        let line = currentLine(of: id)
+        let slotCount = LiveTable.count(line?.slots ?? [])
+        let epoch = line?.configEpoch ?? 0
         return [
-            name(id), String(id.text.prefix(8)), role, "\(LiveTable.count(seen?.slots ?? []))",
-            "\(seen?.configEpoch ?? 0)", answers, states[id] ?? "?", opinion(of: id), location(of: id),
+            name(id), LiveTable.shortID(id), role(in: line), "\(slotCount)", "\(epoch)", responsiveness(of: id),
+            clusterStates[id] ?? "?", failureReports(of: id), location(of: id),
         ]
     }
 
     /// How many answering nodes mark it as fail? or fail.
-    private func opinion(of id: NodeName) -> String {
+    private func failureReports(of id: NodeName) -> String {
         let observers = order.filter { $0 != id && silences[$0] == nil && views[$0] != nil }
         let lines = observers.compactMap { views[$0]?[id] }
         let failed = lines.count { $0.flags.has(.fail) }
@@ -158,7 +174,8 @@ package struct LiveTable {
 
     private func location(of id: NodeName) -> String {
         guard let server = servers[id] else { return "" }
-        let phase = server.podPhase.flatMap { $0 == "Running" ? nil : " (\($0))" } ?? ""
-        return (server.worker ?? "") + phase
+        let worker = server.worker ?? ""
+        guard let phase = server.podPhase, phase != "Running" else { return worker }
+        return "\(worker) (\(phase))"
     }
 }

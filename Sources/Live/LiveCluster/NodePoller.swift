@@ -11,12 +11,12 @@ final class NodePoller {
     private let queue: EventQueue
     private var connection: RedisConnection?
     /// When the connection attempt started.
-    private var connecting: Instant?
+    private var connectingSince: Instant?
     /// When the outstanding poll was sent.
-    private var asked: Instant?
-    private var ticks: QueueTimer?
-    private var stateDue = Instant.distantPast
-    private var statusDue = Instant.distantPast
+    private var pollSentAt: Instant?
+    private var pollTimer: QueueTimer?
+    private var clusterInfoDue = Instant.distantPast
+    private var roleAndInfoDue = Instant.distantPast
     private var configurationDue = Instant.distantPast
     /// The phase of its ticks, as a fraction of the interval.
     private let phase: Double
@@ -50,21 +50,21 @@ final class NodePoller {
     /// Polls at the core's interval from now on.
     func applyInterval() {
         guard !isStopped else { return }
-        ticks?.cancel()
-        stateDue = .distantPast
+        pollTimer?.cancel()
+        clusterInfoDue = .distantPast
         let bound = Bound(self, to: queue)
-        ticks = queue.execute(from: .now + core.interval * phase, every: core.interval) { bound.value.tick() }
+        pollTimer = queue.execute(from: .now + core.interval * phase, every: core.interval) { bound.value.tick() }
     }
 
     func stop() {
         isStopped = true
-        ticks?.cancel()
-        ticks = nil
-        drop()
+        pollTimer?.cancel()
+        pollTimer = nil
+        disconnect()
     }
 
-    private func drop() {
-        asked = nil
+    private func disconnect() {
+        pollSentAt = nil
         guard let connection else { return }
         self.connection = nil
         Task { await connection.close() }
@@ -75,7 +75,7 @@ final class NodePoller {
     private func connect() {
         guard !isStopped, let address = core.address(of: addressID) else { return }
         let start = Instant.now
-        connecting = start
+        connectingSince = start
         beginWaiting()
         let bound = Bound(self, to: queue)
         Task { [queue, options = core.connectionOptions] in
@@ -89,7 +89,7 @@ final class NodePoller {
     }
 
     private func connected(_ connection: RedisConnection, since start: Instant) {
-        connecting = nil
+        connectingSince = nil
         guard !isStopped else {
             Task { await connection.close() }
             return
@@ -105,9 +105,9 @@ final class NodePoller {
             guard let current = bound.value.connection, current === connection else { return }
             bound.value.failed(.reset, asked: .now)
         }
-        // INFO is interpreted with the configuration, and the view with the identity in INFO.
+        // The order matters: INFO is interpreted with the configuration, and CLUSTER NODES with the run ID in INFO.
         let now = Instant.now
-        statusDue = now + core.statusInterval
+        roleAndInfoDue = now + core.statusInterval
         askConfiguration()
         ask([.info])
         poll(now)
@@ -117,8 +117,8 @@ final class NodePoller {
 
     private func failed(_ error: RedisError, asked: Instant) {
         guard !isStopped else { return }
-        drop()
-        connecting = nil
+        disconnect()
+        connectingSince = nil
         // The recorder itself did not run for much of the time limit, so the timeout is no evidence about the server.
         if case .timeout(_, let limit) = error, waited < min(limit, core.silenceAfter) / 2 { return connect() }
         awaitedSince = nil
@@ -142,7 +142,7 @@ final class NodePoller {
     private func tick() {
         guard !isStopped else { return }
         let now = Instant.now
-        if let waiting = asked ?? connecting {
+        if let waiting = pollSentAt ?? connectingSince {
             if waited > core.silenceAfter { core.overdue(addressID, asked: waiting) }
         } else if connection != nil {
             poll(now)
@@ -150,34 +150,36 @@ final class NodePoller {
         }
     }
 
-    // MARK: Questions
+    // MARK: Queries
 
     /// CLUSTER INFO costs a server as much as CLUSTER NODES does, because it iterates over all slots.
-    private static let shortestStateInterval = Duration.milliseconds(20)
+    private static let shortestClusterInfoInterval = Duration.milliseconds(20)
 
     private func poll(_ now: Instant) {
-        asked = now
+        pollSentAt = now
         beginWaiting()
-        if core.isAtRest { expectAnswer(to: now) }
+        if core.isAtRest { watchForLateAnswer(to: now) }
         guard !isLoading else { return ask([.info, .nodes]) }
         var queries = [PollQuery.nodes]
-        if now >= stateDue {
-            stateDue = now + (max(core.interval, NodePoller.shortestStateInterval) - core.interval / 2)
+        if now >= clusterInfoDue {
+            // Subtract half an interval, so that a tick that comes slightly early still sends the query.
+            clusterInfoDue = now + (max(core.interval, NodePoller.shortestClusterInfoInterval) - core.interval / 2)
             queries.append(.clusterInfo)
         }
-        if now >= statusDue {
-            statusDue = now + core.statusInterval
+        if now >= roleAndInfoDue {
+            roleAndInfoDue = now + core.statusInterval
             queries += [.role, .info]
         }
         ask(queries)
     }
 
     /// The next poll is far off, so a late answer is treated as an early sign of trouble.
-    private func expectAnswer(to query: Instant) {
+    private func watchForLateAnswer(to query: Instant) {
         let bound = Bound(self, to: queue)
         queue.execute(at: query + NodePoller.lateAfter) {
             let poller = bound.value
-            guard !poller.isStopped, poller.asked == query, poller.waited > NodePoller.lateAfter * 0.8 else {
+            // Blame the server only if the recorder itself was running for at least 80 % of the wait.
+            guard !poller.isStopped, poller.pollSentAt == query, poller.waited > NodePoller.lateAfter * 0.8 else {
                 return
             }
             poller.core.noteActivity(isCertain: false)
@@ -189,7 +191,7 @@ final class NodePoller {
     private func ask(_ queries: [PollQuery]) {
         let bound = Bound(self, to: queue)
         connection?.request(
-            queries.map { query in (query.command, { bound.value.take($0, to: query) }) })
+            queries.map { query in (query.command, { bound.value.handle($0, to: query) }) })
     }
 
     private func askConfiguration() {
@@ -203,14 +205,14 @@ final class NodePoller {
                 command,
                 { @Sendable (result: Result<TimedReply, RedisError>) in
                     guard case .success(let reply) = result, answers.value.isComplete(with: reply.value) else { return }
-                    bound.value.take(answers.value.settings, reply)
+                    bound.value.handle(answers.value.settings, reply)
                 }
             )
         }
         connection.request(requests)
     }
 
-    private func take(_ settings: [ObservedServer.Setting], _ reply: TimedReply) {
+    private func handle(_ settings: [ObservedServer.Setting], _ reply: TimedReply) {
         guard !isStopped else { return }
         if reply.value.failure != nil, !asksDirectivesSingly {
             asksDirectivesSingly = true
@@ -221,22 +223,22 @@ final class NodePoller {
         core.answered(addressID, .configuration(settings), reply)
     }
 
-    private func take(_ result: Result<TimedReply, RedisError>, to query: PollQuery) {
+    private func handle(_ result: Result<TimedReply, RedisError>, to query: PollQuery) {
         guard !isStopped else { return }
         switch result {
         case .success(let reply):
             if query == .nodes {
-                asked = nil
+                pollSentAt = nil
                 awaitedSince = nil
             }
-            take(reply, to: query)
+            handle(reply, to: query)
         case .failure(let error):
             // The other queries on this connection fail too.
-            if connection != nil, error != .closed { failed(error, asked: asked ?? .now) }
+            if connection != nil, error != .closed { failed(error, asked: pollSentAt ?? .now) }
         }
     }
 
-    private func take(_ reply: TimedReply, to query: PollQuery) {
+    private func handle(_ reply: TimedReply, to query: PollQuery) {
         if let (code, message) = reply.value.failure {
             refused(query, code, message, reply)
             return
@@ -314,8 +316,10 @@ private final class ConfigurationAnswers {
     /// Takes the next reply. Returns true if it was the last.
     func isComplete(with reply: RESPValue) -> Bool {
         awaited -= 1
-        for pair in reply.failure == nil ? reply.pairs ?? [] : [] {
-            if let name = pair.key.text { values[name] = pair.value.text }
+        if reply.failure == nil, let pairs = reply.pairs {
+            for pair in pairs {
+                if let name = pair.key.text { values[name] = pair.value.text }
+            }
         }
         return awaited == 0
     }

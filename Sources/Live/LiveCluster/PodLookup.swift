@@ -13,8 +13,9 @@ extension ClusterFollower {
         guard !pods.isEmpty else { return nil }
         if let reached = pod(at: server.address.ip) { return reached }
         let peers = nodes.filter { $0.key != server.id && $0.value.silence == nil && $0.value.view != nil }
-        let witness = peers.keys.min() ?? server.id
-        return pod(at: nodes[witness]?.view?[server.id]?.address.ip) ?? pods.first { $0.name == server.pod }
+        let observer = peers.keys.min() ?? server.id
+        let listedIP = nodes[observer]?.view?[server.id]?.address.ip
+        return pod(at: listedIP) ?? pods.first { $0.name == server.pod }
     }
 }
 

@@ -16,61 +16,64 @@ struct ReconciledView {
 
     /// - Parameter views: at least one, each from a different node.
     init(_ views: [ClusterView]) {
-        let weights = views.indices.map { Weight(of: $0, in: views) }
-        best = weights.indices.reduce(0) { weights[$0] < weights[$1] ? $1 : $0 }
+        let connectivity = views.indices.map { Connectivity(of: $0, in: views) }
+        best = connectivity.indices.reduce(0) { best, next in connectivity[best] < connectivity[next] ? next : best }
         view = views[best]
-        var isNewer = false
-        for (number, other) in views.enumerated() where number != best {
-            guard let own = other.myself.flatMap({ other[$0] }) else { continue }
-            guard let index = view.nodes.firstIndex(where: { $0.id == own.id }) else { continue }
-            isNewer = view.nodes[index].takeRole(of: own) || isNewer
+        var hasRoleChanged = false
+        for (viewIndex, other) in views.enumerated() where viewIndex != best {
+            guard let ownLine = other.myself.flatMap({ other[$0] }) else { continue }
+            guard let index = view.nodes.firstIndex(where: { $0.id == ownLine.id }) else { continue }
+            if view.nodes[index].takeRole(of: ownLine) { hasRoleChanged = true }
         }
-        if isNewer { resolveSlots() }
+        if hasRoleChanged { resolveSlots() }
         correctOwnAddress(from: views)
-        outsiders = views.indices.filter { number in
-            guard number != best, let own = views[number].myself.flatMap({ views[number][$0] }) else { return false }
-            guard let known = view[own.id] else { return true }
-            return known.flags.has(.fail) || !own.slots.isEmpty && known.slots.isEmpty
+        outsiders = views.indices.filter { viewIndex in
+            guard viewIndex != best, let ownLine = views[viewIndex].myself.flatMap({ views[viewIndex][$0] }) else {
+                return false
+            }
+            guard let known = view[ownLine.id] else { return true }
+            let wasReplaced = !ownLine.slots.isEmpty && known.slots.isEmpty
+            return known.flags.has(.fail) || wasReplaced
         }
     }
 
     /// A restarted node keeps its old address in its own line, so the address that most other nodes list replaces it.
     private mutating func correctOwnAddress(from views: [ClusterView]) {
         guard let index = view.nodes.firstIndex(where: { $0.flags.has(.myself) }) else { return }
-        let own = view.nodes[index]
+        let ownLine = view.nodes[index]
         var votes: [String: Int] = [:]
         for other in views {
-            guard let line = other[own.id], line.isConnected, !line.address.ip.isEmpty,
+            guard let line = other[ownLine.id], line.isConnected, !line.address.ip.isEmpty,
                 !line.flags.has([.myself, .failing, .noAddress, .handshake])
             else { continue }
             votes[line.address.ip, default: 0] += 1
         }
-        guard let most = votes.values.max(), votes[own.address.ip] != most,
-            let commonest = votes.keys.sorted().first(where: { votes[$0] == most })
+        guard let mostVotes = votes.values.max(), votes[ownLine.address.ip] != mostVotes,
+            let commonest = votes.keys.sorted().first(where: { votes[$0] == mostVotes })
         else { return }
         view.nodes[index].address.ip = commonest
     }
 
     /// How much of the cluster a node is in contact with.
-    private struct Weight: Comparable {
+    private struct Connectivity: Comparable {
         var masters = 0
         var nodes = 0
         var epoch: UInt64 = 0
 
-        init(of number: Int, in views: [ClusterView]) {
-            let view = views[number]
+        init(of viewIndex: Int, in views: [ClusterView]) {
+            let view = views[viewIndex]
             epoch = view.nodes.map(\.configEpoch).max() ?? 0
             guard let id = view.myself else { return }
             for other in views {
-                guard let name = other.myself, let own = other[name] else { continue }
+                guard let name = other.myself, let ownLine = other[name] else { continue }
                 let isConnected = name == id || view.isHealthy(name) && other.isHealthy(id)
                 guard isConnected else { continue }
                 nodes += 1
-                if own.flags.has(.master), !own.slots.isEmpty { masters += 1 }
+                if ownLine.flags.has(.master), !ownLine.slots.isEmpty { masters += 1 }
             }
         }
 
-        static func < (one: Weight, other: Weight) -> Bool {
+        static func < (one: Connectivity, other: Connectivity) -> Bool {
             (one.masters, one.nodes, one.epoch) < (other.masters, other.nodes, other.epoch)
         }
     }
@@ -101,18 +104,18 @@ extension ClusterView {
 
 extension ClusterView.Node {
     /// Adopts a node's own report of its role, unless that is older. Returns true if this changed anything.
-    fileprivate mutating func takeRole(of own: ClusterView.Node) -> Bool {
+    fileprivate mutating func takeRole(of ownLine: ClusterView.Node) -> Bool {
         let roles: NodeFlags = [.master, .replica]
-        let role = own.flags.intersection(roles)
+        let role = ownLine.flags.intersection(roles)
         // The epoch in a replica's line is its master's.
-        let hasJustFollowed = flags.has(.master) && slots.isEmpty && own.flags.has(.replica)
-        guard own.configEpoch >= configEpoch || hasJustFollowed,
-            role != flags.intersection(roles) || own.master != master || own.slots != slots
-        else { return false }
+        let hasJustBecomeReplica = flags.has(.master) && slots.isEmpty && ownLine.flags.has(.replica)
+        let isCurrent = ownLine.configEpoch >= configEpoch || hasJustBecomeReplica
+        let differs = role != flags.intersection(roles) || ownLine.master != master || ownLine.slots != slots
+        guard isCurrent, differs else { return false }
         flags = flags.subtracting(roles).union(role)
-        master = own.master
-        slots = own.slots
-        configEpoch = own.configEpoch
+        master = ownLine.master
+        slots = ownLine.slots
+        configEpoch = ownLine.configEpoch
         return true
     }
 }

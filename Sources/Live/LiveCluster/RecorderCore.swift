@@ -2,20 +2,21 @@ import Recording
 import RedisClient
 import RedisCluster
 
-/// Connects the follower, its pollers and the file. Use only on its queue.
+/// The mutable state of a `LiveRecorder`. It passes each `NodePoller`'s replies to the `ClusterFollower`, writes the
+/// resulting entries to the file, and starts and stops pollers as the follower requests. Use only on its queue.
 final class RecorderCore {
     let queue: EventQueue
     private(set) var connectionOptions: ConnectionOptions
-    private var pace: PollingRate
+    private var pollingRate: PollingRate
     let statusInterval: Duration
     let configurationInterval: Duration
     let silenceAfter: Duration
     private let origin: Instant
-    /// The number of addresses that are tried first. They have the lowest place IDs.
-    private var seeds = 0
+    /// The number of addresses that are tried first. They have the lowest address IDs.
+    private var seedCount = 0
     private let formerMembers: [NodeName: ServerAddress]
     private var clock: RunningTime
-    private var beat: QueueTimer?
+    private var clockTimer: QueueTimer?
     private var follower: ClusterFollower
     private var pollers: [ClusterFollower.AddressID: NodePoller] = [:]
     private var redactor: Redactor?
@@ -23,16 +24,16 @@ final class RecorderCore {
     /// Entries that were recorded before the file was opened.
     private var pending: [Recording.Entry]? = []
     private let observer: LiveObserver
-    private var reported: Set<String> = []
-    /// The latest failure of each seed, by place.
+    private var reportedProblems: Set<String> = []
+    /// The latest failure of each seed, by address.
     private var seedFailures: [ClusterFollower.AddressID: String] = [:]
-    /// Why a place has not answered yet, and since when.
+    /// Why an address has not answered yet, and since when.
     private var missing: [ClusterFollower.AddressID: (since: Instant, error: RedisError)] = [:]
-    /// The missing places that were already reported.
+    /// The missing addresses that were already reported.
     private var reportedMissing: Set<ClusterFollower.AddressID> = []
-    /// Places whose certificate was not accepted.
+    /// Addresses whose certificate was not accepted.
     private var distrusted: Set<ClusterFollower.AddressID> = []
-    /// Succeeds with the first view, and fails if no seed gives one.
+    /// Succeeds with the first view, and fails if no seed gives one. It is nil once it has been settled.
     private var contact: Promise?
     /// Fails when the file can't be written.
     private let end: Promise
@@ -53,7 +54,7 @@ final class RecorderCore {
         self.contact = contact
         self.end = end
         connectionOptions = connection
-        pace = PollingRate(options, at: .now)
+        pollingRate = PollingRate(options, at: .now)
         statusInterval = options.statusInterval
         configurationInterval = options.configurationInterval
         silenceAfter = options.silenceAfter
@@ -62,13 +63,13 @@ final class RecorderCore {
     }
 
     /// The interval between two polls of a node.
-    var interval: Duration { pace.interval }
+    var interval: Duration { pollingRate.interval }
 
-    var isAtRest: Bool { pace.isAtRest }
+    var isAtRest: Bool { pollingRate.isAtRest }
 
     /// Switches all pollers to the fast rate, after activity or a late answer.
     func noteActivity(isCertain: Bool = true) {
-        if pace.noteActivity(at: .now, isCertain: isCertain) { applyInterval() }
+        if pollingRate.noteActivity(at: .now, isCertain: isCertain) { applyInterval() }
     }
 
     /// The time for which the recorder has actually been running.
@@ -87,9 +88,10 @@ final class RecorderCore {
 
     func begin(_ seeds: [ServerAddress]) {
         let bound = Bound(self, to: queue)
-        beat = queue.execute(from: .now, every: RunningTime.beat) { _ = bound.value.runningTime }
+        // `RunningTime` advances only if it is read regularly.
+        clockTimer = queue.execute(from: .now, every: RunningTime.beat) { _ = bound.value.runningTime }
         let output = follower.begin(seeds: seeds, formerMembers: formerMembers)
-        self.seeds = output.actions.count
+        seedCount = output.actions.count
         handle(output, from: nil)
     }
 
@@ -112,7 +114,7 @@ final class RecorderCore {
             summary.missing = reportedMissing.count(where: follower.isMissing)
         }
         isClosed = true
-        beat?.cancel()
+        clockTimer?.cancel()
         for addressID in pollers.keys.sorted() { pollers[addressID]?.stop() }
         pollers.removeAll()
         writer = nil
@@ -150,8 +152,8 @@ final class RecorderCore {
         let address = address(of: addressID)
         // Before the first contact, the failure is reported as a reason for the missing contact. A TLS failure may be
         // temporary: a joining node's name may still arrive and make its certificate acceptable.
-        let mayPass = if case .tls = error { distrusted.insert(addressID).inserted } else { false }
-        if contact == nil, !mayPass, case .unusable(let phrase) = failure, let address {
+        let isFirstTLSFailure = if case .tls = error { distrusted.insert(addressID).inserted } else { false }
+        if contact == nil, !isFirstTLSFailure, case .unusable(let phrase) = failure, let address {
             report("\(address): \(phrase)")
         }
         noteFailureOfSeed(addressID, error.description)
@@ -161,18 +163,20 @@ final class RecorderCore {
         if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(addressID) }
     }
 
-    /// There is no contact once every seed has failed.
+    /// Remembers why a seed failed, and fails `contact` once every seed has failed.
     private func noteFailureOfSeed(_ addressID: ClusterFollower.AddressID, _ reason: String) {
-        guard contact != nil, addressID < seeds, let address = address(of: addressID) else { return }
+        guard contact != nil, addressID < seedCount, let address = address(of: addressID) else { return }
         seedFailures[addressID] = "\(address): \(reason)"
-        guard seedFailures.count == seeds else { return }
-        let given = seedFailures.keys.sorted().filter { follower.addresses[$0]?.isSeed == true }
-        let others = seeds > given.count ? ["none of \(seeds - given.count) former members answers"] : []
-        contact?.settle(.failure(LiveClusterError.noAnswer(given.compactMap { seedFailures[$0] } + others)))
+        guard seedFailures.count == seedCount else { return }
+        let userSeeds = seedFailures.keys.sorted().filter { follower.addresses[$0]?.isSeed == true }
+        var reasons = userSeeds.compactMap { seedFailures[$0] }
+        let formerMemberCount = seedCount - userSeeds.count
+        if formerMemberCount > 0 { reasons.append("none of \(formerMemberCount) former members answers") }
+        contact?.settle(.failure(LiveClusterError.noAnswer(reasons)))
         contact = nil
     }
 
-    /// Nodes that join are announced before they can be reached.
+    /// How long an address may fail before that is reported. A joining node is announced before it can be reached.
     private static let missingAfter = Duration.seconds(2)
 
     /// Reports that a node's view is not recorded because it never answered.
@@ -198,7 +202,9 @@ final class RecorderCore {
     func show(_ pods: [PodObservation]) { handle(follower.show(pods, at: time(.now)), from: nil) }
 
     func report(_ problem: String) {
-        guard reported.count < RecorderCore.maxProblems, reported.insert(problem).inserted else { return }
+        guard reportedProblems.count < RecorderCore.maxProblems, reportedProblems.insert(problem).inserted else {
+            return
+        }
         observer.problem(problem)
     }
 
@@ -219,8 +225,8 @@ final class RecorderCore {
 
     private func handle(_ output: ClusterFollower.Output, from addressID: ClusterFollower.AddressID?) {
         record(output.entries)
-        if !output.actions.isEmpty, pace.resize(servers: follower.addresses.count) { applyInterval() }
-        if output.isUnusualActivity { noteActivity() } else if pace.observe(at: .now) { applyInterval() }
+        if !output.actions.isEmpty, pollingRate.resize(servers: follower.addresses.count) { applyInterval() }
+        if output.isUnusualActivity { noteActivity() } else if pollingRate.observe(at: .now) { applyInterval() }
         if let problem = output.problem, let addressID, let address = address(of: addressID) {
             report("\(address): \(problem)")
         }

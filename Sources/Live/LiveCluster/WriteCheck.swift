@@ -52,15 +52,16 @@ struct WriteCheck {
         let counted = (info.number("used_memory") ?? 0) - (info.number("mem_not_counted_for_evict") ?? 0)
         guard let limit = info.number("maxmemory"), limit > 0, counted > limit else { return false }
         let policy = info["maxmemory_policy"] ?? "noeviction"
-        if policy.hasPrefix("allkeys") { return info.part("keys", of: "db0") ?? 0 == 0 }
-        if policy.hasPrefix("volatile") { return info.part("expires", of: "db0") ?? 0 == 0 }
+        if policy.hasPrefix("allkeys") { return (info.part("keys", of: "db0") ?? 0) == 0 }
+        if policy.hasPrefix("volatile") { return (info.part("expires", of: "db0") ?? 0) == 0 }
         return true
     }
 
     private func cannotSave(_ info: InfoReply) -> Bool {
         let needsSnapshots = setting("save") != "" && setting("stop-writes-on-bgsave-error") != "no"
         if needsSnapshots, info["rdb_last_bgsave_status"] != "ok" { return true }
-        return info["aof_enabled"] == "1" && info["aof_last_write_status"] ?? "ok" != "ok"
+        let aofStatus = info["aof_last_write_status"] ?? "ok"
+        return info["aof_enabled"] == "1" && aofStatus != "ok"
     }
 
     /// INFO counts the good replicas only while `min-replicas-to-write` is in effect, so at least one is needed.

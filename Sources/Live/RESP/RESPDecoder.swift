@@ -17,7 +17,7 @@ package struct RESPDecoder: Sendable {
     private var bulk: Bulk?
     private var nesting: Nesting
     /// The offset at which the current value began.
-    private var start = 0
+    private var valueStart = 0
     private var failure: RESPError?
 
     package init(limits: RESPLimits = RESPLimits()) {
@@ -32,7 +32,7 @@ package struct RESPDecoder: Sendable {
         enum Kind: Sendable { case string, error, verbatim, chunk }
     }
 
-    /// Offset of the first byte that is not part of a value returned, or of its current line.
+    /// The stream offset of the first byte that has not been consumed.
     package var offset: Int { buffer.offset }
 
     /// Whether the bytes so far end with a complete value.
@@ -50,7 +50,7 @@ package struct RESPDecoder: Sendable {
         if let failure { throw failure }
         do throws(RESPError) {
             let value = try advance()
-            if value != nil { start = buffer.offset }
+            if value != nil { valueStart = buffer.offset }
             return value
         } catch {
             failure = error
@@ -85,7 +85,7 @@ package struct RESPDecoder: Sendable {
                 guard buffer[scanned + 1] == UInt8(ascii: "\n") else { throw fault(.brokenLine, after: scanned) }
                 let length = scanned
                 guard length > 0 else { throw fault(.unknownType(byte)) }
-                guard buffer.offset - start + length + 2 <= limits.valueBytes else {
+                guard buffer.offset - valueStart + length + 2 <= limits.valueBytes else {
                     throw fault(.valueTooLong(limit: limits.valueBytes))
                 }
                 scanned = 0
@@ -112,9 +112,9 @@ package struct RESPDecoder: Sendable {
         switch type {
         case LineType.simpleString: value = .simpleString(text.bytes)
         case LineType.error: value = .error(text.bytes)
-        case LineType.integer: value = .integer(try known(text.integer, or: .badInteger))
-        case LineType.double: value = .double(try known(text.double, or: .badDouble))
-        case LineType.boolean: value = .boolean(try known(text.boolean, or: .badBoolean))
+        case LineType.integer: value = .integer(try require(text.integer, or: .badInteger))
+        case LineType.double: value = .double(try require(text.double, or: .badDouble))
+        case LineType.boolean: value = .boolean(try require(text.boolean, or: .badBoolean))
         case LineType.bigNumber:
             guard text.isDecimal else { throw fault(.badBigNumber, after: 1) }
             value = .bigNumber(text.bytes)
@@ -135,7 +135,7 @@ package struct RESPDecoder: Sendable {
         return value
     }
 
-    private func known<T>(_ value: T?, or fault: RESPError.Fault) throws(RESPError) -> T {
+    private func require<T>(_ value: T?, or fault: RESPError.Fault) throws(RESPError) -> T {
         guard let value else { throw self.fault(fault, after: 1) }
         return value
     }
@@ -143,11 +143,11 @@ package struct RESPDecoder: Sendable {
     /// - Returns: the value if `text` already completes it: RESP2's null, or the end of a streamed string.
     private mutating func openBulk(_ kind: Bulk.Kind, _ text: Line) throws(RESPError) -> RESPValue? {
         if kind == .string, text.isNull { return .null }
-        let length = try known(text.length, or: .badLength)
+        let length = try require(text.length, or: .badLength)
         let joined = kind == .chunk ? nesting.stringBytes : 0
         guard length <= limits.bulkBytes - joined else { throw fault(.bulkTooLong(limit: limits.bulkBytes)) }
         // The header's own bytes are counted too: type, digits, CR LF.
-        guard buffer.offset - start + text.count + 3 + length + 2 <= limits.valueBytes else {
+        guard buffer.offset - valueStart + text.count + 3 + length + 2 <= limits.valueBytes else {
             throw fault(.valueTooLong(limit: limits.valueBytes))
         }
         if kind == .chunk, length == 0 { return nesting.endString() }
@@ -167,8 +167,8 @@ package struct RESPDecoder: Sendable {
         default: throw fault(.unknownType(type))
         }
         if type == LineType.array, text.isNull { return .null }
-        let streams = kind == .array || kind == .map || kind == .set
-        let count = streams && text.isStreamed ? nil : try known(text.length, or: .badLength)
+        let canBeStreamed = kind == .array || kind == .map || kind == .set
+        let count = canBeStreamed && text.isStreamed ? nil : try require(text.length, or: .badLength)
         return try nesting.open(kind, count: count, at: buffer.offset)
     }
 
@@ -181,6 +181,7 @@ package struct RESPDecoder: Sendable {
         guard buffer.count > end + 1 else { return nil }
         guard buffer[end + 1] == UInt8(ascii: "\n") else { throw fault(.missingTerminator, after: end + 1) }
         let bytes = Array(buffer.bytes(0..<end))
+        // A verbatim string begins with a three-letter format and a colon, such as `txt:`.
         if bulk.kind == .verbatim, end < 4 || bytes[3] != UInt8(ascii: ":") { throw fault(.badVerbatim) }
         buffer.consume(end + 2)
         self.bulk = nil

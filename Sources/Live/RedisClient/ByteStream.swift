@@ -15,11 +15,12 @@ final class ByteStream {
     private var writer: (any DispatchSourceWrite)?
     /// Sources that still watch the socket.
     private var watchers = 0
-    /// The bytes that the kernel has not accepted yet, from `taken` on.
+    /// The bytes that the kernel has not accepted yet, from `sentCount` on.
     private var outgoing: [UInt8] = []
-    private var taken = 0
+    private var sentCount = 0
     private var isOpen = true
     private var isPaused = false
+    /// `finish` was called, so the socket closes when everything has been sent.
     private var isEnding = false
     /// Called when everything has been sent.
     var onDrained: (() -> Void)?
@@ -52,7 +53,7 @@ final class ByteStream {
     private func watch(_ source: any DispatchSourceProtocol, _ action: @escaping @Sendable (ByteStream) -> Void) {
         let bound = Bound(self, to: queue)
         source.setEventHandler { action(bound.value) }
-        source.setCancelHandler { bound.value.released() }
+        source.setCancelHandler { bound.value.sourceWasCancelled() }
         watchers += 1
         source.activate()
     }
@@ -78,7 +79,7 @@ final class ByteStream {
         reader = nil
     }
 
-    var unsent: Int { outgoing.count - taken }
+    var unsent: Int { outgoing.count - sentCount }
 
     /// Stops reading until `resume`, which applies backpressure to the server.
     func pause() {
@@ -93,7 +94,7 @@ final class ByteStream {
         reader.resume()
     }
 
-    private func released() {
+    private func sourceWasCancelled() {
         watchers -= 1
         guard watchers == 0, !isOpen else { return }
         Glibc.close(socket)
@@ -107,7 +108,7 @@ final class ByteStream {
         if !isEnding { onEnd(reason) }
     }
 
-    // MARK: Out
+    // MARK: Sending
 
     func send(_ bytes: [UInt8]) {
         guard isOpen else { return }
@@ -121,16 +122,16 @@ final class ByteStream {
     }
 
     private func write() {
-        while isOpen, taken < outgoing.count {
+        while isOpen, sentCount < outgoing.count {
             let count = outgoing.withUnsafeBytes {
-                Glibc.send(socket, $0.baseAddress! + taken, $0.count - taken, CInt(MSG_NOSIGNAL))
+                Glibc.send(socket, $0.baseAddress! + sentCount, $0.count - sentCount, CInt(MSG_NOSIGNAL))
             }
             if count >= 0 {
-                taken += count
+                sentCount += count
             } else if errno == EAGAIN {
-                if taken > outgoing.count / 2 {
-                    outgoing.removeFirst(taken)
-                    taken = 0
+                if sentCount > outgoing.count / 2 {
+                    outgoing.removeFirst(sentCount)
+                    sentCount = 0
                 }
                 return awaitWritable()
             } else if errno != EINTR {
@@ -138,7 +139,7 @@ final class ByteStream {
             }
         }
         outgoing.removeAll(keepingCapacity: outgoing.count < 1 << 16)
-        taken = 0
+        sentCount = 0
         writer?.cancel()
         writer = nil
         if isEnding { close() } else { onDrained?() }
@@ -151,7 +152,7 @@ final class ByteStream {
         watch(source) { $0.write() }
     }
 
-    // MARK: In
+    // MARK: Receiving
 
     /// Limits reads per event so that other sockets get a turn. Remaining data triggers another event.
     private static let maxReads = 16
@@ -160,7 +161,7 @@ final class ByteStream {
         for _ in 0..<ByteStream.maxReads where isOpen && !isEnding {
             let count = buffer.withUnsafeMutableBytes { recv(socket, $0.baseAddress, $0.count, 0) }
             if count > 0 {
-                take(count)
+                deliver(count)
             } else if count == 0 {
                 return end(.reset)
             } else if errno == EAGAIN {
@@ -171,7 +172,7 @@ final class ByteStream {
         }
     }
 
-    private func take(_ count: Int) {
+    private func deliver(_ count: Int) {
         guard let session else {
             return buffer.withUnsafeBytes { onBytes(UnsafeRawBufferPointer(rebasing: $0[..<count])) }
         }

@@ -7,8 +7,8 @@ final class Dialer {
     private static let attemptDelay = Duration.milliseconds(250)
 
     private let queue: EventQueue
-    private let limit: Duration
-    private var done: ((Result<CInt, RedisError>) -> Void)?
+    private let timeout: Duration
+    private var completion: ((Result<CInt, RedisError>) -> Void)?
     private var untried: ArraySlice<SocketAddress> = []
     private var attempts: [CInt: any DispatchSourceWrite] = [:]
     private var connected: CInt?
@@ -16,19 +16,19 @@ final class Dialer {
     /// The failure to report if all addresses fail.
     private var firstFailure: RedisError?
 
-    private init(_ queue: EventQueue, _ limit: Duration, _ done: @escaping (Result<CInt, RedisError>) -> Void) {
+    private init(_ queue: EventQueue, _ timeout: Duration, _ completion: @escaping (Result<CInt, RedisError>) -> Void) {
         self.queue = queue
-        self.limit = limit
-        self.done = done
+        self.timeout = timeout
+        self.completion = completion
     }
 
     /// Returns a connected, non-blocking socket, which the caller must close.
     static func connect(
-        to address: ServerAddress, within limit: Duration, on queue: EventQueue
+        to address: ServerAddress, within timeout: Duration, on queue: EventQueue
     ) async throws(RedisError) -> CInt {
         guard (1...65_535).contains(address.port) else { throw .unreachable("\(address.port) is not a valid port") }
         let result = await withCheckedContinuation { continuation in
-            queue.execute { Dialer(queue, limit) { continuation.resume(returning: $0) }.begin(address) }
+            queue.execute { Dialer(queue, timeout) { continuation.resume(returning: $0) }.begin(address) }
         }
         return try result.get()
     }
@@ -36,8 +36,8 @@ final class Dialer {
     private func begin(_ address: ServerAddress) {
         let bound = Bound(self, to: queue)
         timers.append(
-            queue.execute(at: .now + limit) { [limit] in
-                bound.value.finish(.failure(.timeout(waitingFor: "connection", after: limit)))
+            queue.execute(at: .now + timeout) { [timeout] in
+                bound.value.finish(.failure(.timeout(waitingFor: "connection", after: timeout)))
             })
         if let literal = try? SocketAddress.all(of: address, onlyLiteral: true) { return tryAll(literal) }
         // The system resolver blocks the calling thread.
@@ -60,7 +60,7 @@ final class Dialer {
     }
 
     private func tryNext() {
-        guard done != nil else { return }
+        guard completion != nil else { return }
         guard let address = untried.popFirst() else {
             if attempts.isEmpty { finish(.failure(firstFailure ?? .unreachable("the name has no address"))) }
             return
@@ -80,7 +80,7 @@ final class Dialer {
     private func watch(_ socket: CInt) {
         let bound = Bound(self, to: queue)
         let source = queue.whenWritable(socket)
-        source.setEventHandler { bound.value.answered(socket) }
+        source.setEventHandler { bound.value.attemptEnded(socket) }
         source.setCancelHandler { bound.value.released(socket) }
         attempts[socket] = source
         source.activate()
@@ -89,7 +89,7 @@ final class Dialer {
         }
     }
 
-    private func answered(_ socket: CInt) {
+    private func attemptEnded(_ socket: CInt) {
         guard let source = attempts.removeValue(forKey: socket) else { return }
         var code: CInt = 0
         var length = socklen_t(MemoryLayout<CInt>.size)
@@ -105,19 +105,19 @@ final class Dialer {
     }
 
     private func failed(_ code: CInt) {
-        firstFailure = firstFailure ?? RedisError(errno: code, connectTimeout: limit)
+        firstFailure = firstFailure ?? RedisError(errno: code, connectTimeout: timeout)
         tryNext()
     }
 
     private func finish(_ result: Result<CInt, RedisError>) {
-        guard let done else {
+        guard let completion else {
             if case .success(let late) = result { close(late) }
             return
         }
-        self.done = nil
+        self.completion = nil
         for timer in timers { timer.cancel() }
         for source in attempts.values { source.cancel() }
         attempts = [:]
-        done(result)
+        completion(result)
     }
 }

@@ -45,21 +45,29 @@ struct Handshake {
         // Valkey 9 requires authentication even before it reports an unknown command.
         let mayHaveNoHello = code == "NOPERM" || code == "NOPROTO" || message.lowercased().contains("unknown command")
         guard mayHaveNoHello || (code == "NOAUTH" && credentials != nil) else {
-            // Redis replies ERR to a password if none is configured.
-            let mayBeGone = code == "WRONGPASS" && credentials?.user != nil
-            throw code == "NOAUTH" || code == "WRONGPASS" || message.contains("AUTH")
-                ? .auth(withoutPassword(message) + (mayBeGone ? Handshake.unsavedUserHint : ""))
-                : .server(code: code, message: withoutPassword(message))
+            throw helloError(code: code, message: message)
         }
         try await authenticate()
         return Greeting(protocolVersion: 2)
     }
 
-    private static let unsavedUserHint = "; a user is lost on restart unless it is saved with ACL SAVE"
+    /// Classifies an error reply to HELLO as an authentication failure or another server error.
+    private func helloError(code: String, message: String) -> RedisError {
+        var text = withoutPassword(message)
+        // If no password is configured, Redis rejects one with a plain ERR that mentions AUTH.
+        let isAuthFailure = code == "NOAUTH" || code == "WRONGPASS" || message.contains("AUTH")
+        guard isAuthFailure else { return .server(code: code, message: text) }
+        if code == "WRONGPASS", credentials?.user != nil {
+            text += "; a user is lost on restart unless it is saved with ACL SAVE"
+        }
+        return .auth(text)
+    }
 
     private func authenticate() async throws(RedisError) {
         guard let credentials else { return }
-        let arguments = ["AUTH"] + (credentials.user.map { [$0] } ?? []) + [credentials.password.secret]
+        var arguments = ["AUTH"]
+        if let user = credentials.user { arguments.append(user) }
+        arguments.append(credentials.password.secret)
         let reply = try await send(RESPCommand(arguments)).get().value
         if let (_, message) = reply.failure { throw .auth(withoutPassword(message)) }
     }

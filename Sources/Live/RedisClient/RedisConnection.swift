@@ -11,22 +11,22 @@ package final class RedisConnection: Sendable {
     /// The round trip of the first packet in ns, as the system measured it, excluding the server's own work. Nil if the
     /// system does not report it.
     package let roundTrip: Double?
-    private let opened: Opened
+    private let transport: Transport
 
-    private struct Opened: Sendable {
+    private struct Transport: Sendable {
         var requests: Bound<RequestQueue>
         var closed: Promise
         var roundTrip: Double?
     }
 
-    private init(address: ServerAddress, greeting: Greeting, opened: Opened) {
+    private init(address: ServerAddress, greeting: Greeting, transport: Transport) {
         self.address = address
         self.greeting = greeting
-        roundTrip = opened.roundTrip
-        self.opened = opened
+        roundTrip = transport.roundTrip
+        self.transport = transport
     }
 
-    deinit { RedisConnection.close(opened.requests) }
+    deinit { RedisConnection.close(transport.requests) }
 
     /// Connects, encrypts, authenticates and negotiates a protocol.
     ///
@@ -37,16 +37,16 @@ package final class RedisConnection: Sendable {
         to address: ServerAddress, options: ConnectionOptions = ConnectionOptions(), on queue: EventQueue? = nil,
         onPush: @escaping @Sendable (RESPValue) -> Void = { _ in }
     ) async throws(RedisError) -> RedisConnection {
-        let opened = try await open(address, options, queue ?? EventQueue(), onPush)
+        let transport = try await open(address, options, queue ?? EventQueue(), onPush)
         let handshake = Handshake(credentials: options.credentials) { command in
-            await RedisConnection.send([command], through: opened.requests)[0]
+            await RedisConnection.send([command], through: transport.requests)[0]
         }
-        let plainTextProbe = options.tls.map { probePlainText($0, of: opened.requests, address) }
+        let plainTextProbe = options.tls.map { probePlainText($0, of: transport.requests, address) }
         defer { plainTextProbe?.cancel() }
         do throws(RedisError) {
-            return RedisConnection(address: address, greeting: try await handshake.greet(), opened: opened)
+            return RedisConnection(address: address, greeting: try await handshake.greet(), transport: transport)
         } catch {
-            close(opened.requests)
+            close(transport.requests)
             throw error
         }
     }
@@ -54,11 +54,11 @@ package final class RedisConnection: Sendable {
     private static func open(
         _ address: ServerAddress, _ options: ConnectionOptions, _ queue: EventQueue,
         _ onPush: @escaping @Sendable (RESPValue) -> Void
-    ) async throws(RedisError) -> Opened {
+    ) async throws(RedisError) -> Transport {
         let socket = try await Dialer.connect(to: address, within: options.connectTimeout, on: queue)
-        let roundTrip = measuredTrip(of: socket)
+        let roundTrip = handshakeRoundTrip(of: socket)
         let closed = Promise()
-        let made = await withCheckedContinuation { continuation in
+        let result = await withCheckedContinuation { continuation in
             queue.execute {
                 let requests = Result { () throws(RedisError) in
                     Bound(
@@ -70,7 +70,7 @@ package final class RedisConnection: Sendable {
             }
         }
         do throws(RedisError) {
-            return Opened(requests: try made.get(), closed: closed, roundTrip: roundTrip)
+            return Transport(requests: try result.get(), closed: closed, roundTrip: roundTrip)
         } catch {
             Glibc.close(socket)
             throw error
@@ -80,8 +80,9 @@ package final class RedisConnection: Sendable {
     /// If the handshake takes longer than this, check whether the server uses TLS at all.
     private static let tlsProbeDelay = Duration.milliseconds(500)
 
-    /// A server without TLS treats the handshake as the start of a long line, and waits for its end. It does answer a
-    /// plain-text PING on another connection.
+    /// Starts a task that closes a stalled TLS connection with a helpful error if the server does not use TLS. Such a
+    /// server treats the handshake as the start of a long line and waits for its end, but it answers a plain-text PING
+    /// on a second connection.
     private static func probePlainText(_ tls: TLS, of requests: Bound<RequestQueue>, _ address: ServerAddress) -> Task<
         Void, Never
     > {
@@ -94,7 +95,7 @@ package final class RedisConnection: Sendable {
             guard !Task.isCancelled else { return }
             switch answer {
             case .success: close(requests, .unexpectedPeer(UnexpectedPeer.withoutTLS))
-            case .failure(.unexpectedPeer(let what)): close(requests, .unexpectedPeer(what))
+            case .failure(.unexpectedPeer(let message)): close(requests, .unexpectedPeer(message))
             case .failure: break
             }
         }
@@ -106,7 +107,7 @@ package final class RedisConnection: Sendable {
     }
 
     /// The round trip of the TCP handshake: nothing else has been sent yet.
-    private static func measuredTrip(of socket: CInt) -> Double? {
+    private static func handshakeRoundTrip(of socket: CInt) -> Double? {
         var info = tcp_info()
         var length = socklen_t(MemoryLayout<tcp_info>.size)
         guard getsockopt(socket, CInt(IPPROTO_TCP), TCP_INFO, &info, &length) == 0, info.tcpi_rtt > 0 else {
@@ -128,7 +129,7 @@ package final class RedisConnection: Sendable {
 
     /// Sends one request, and returns the reply with its times. An error reply is returned as a value.
     package func send(_ command: RESPCommand) async throws(RedisError) -> TimedReply {
-        try await RedisConnection.send([command], through: opened.requests)[0].get()
+        try await RedisConnection.send([command], through: transport.requests)[0].get()
     }
 
     /// Sends requests in one write, and returns their replies in order. Error replies are returned as values, because
@@ -141,7 +142,7 @@ package final class RedisConnection: Sendable {
         guard !commands.isEmpty else { return [] }
         var values: [RESPValue] = []
         values.reserveCapacity(commands.count)
-        for reply in await RedisConnection.send(commands, through: opened.requests) {
+        for reply in await RedisConnection.send(commands, through: transport.requests) {
             values.append(try reply.get().value)
         }
         return values
@@ -159,10 +160,10 @@ package final class RedisConnection: Sendable {
     package func request(
         _ requests: [(command: RESPCommand, completion: @Sendable (Result<TimedReply, RedisError>) -> Void)]
     ) {
-        let waiting = opened.requests
+        let requestQueue = transport.requests
         // Convert the pairs one by one, because the array does not convert as a whole.
-        let send: @Sendable () -> Void = { waiting.value.send(requests.map { ($0.command, $0.completion) }) }
-        if waiting.queue.isCurrent { send() } else { waiting.queue.execute(send) }
+        let send: @Sendable () -> Void = { requestQueue.value.send(requests.map { ($0.command, $0.completion) }) }
+        if requestQueue.queue.isCurrent { send() } else { requestQueue.queue.execute(send) }
     }
 
     /// Returns all replies once the last has arrived.
@@ -172,36 +173,31 @@ package final class RedisConnection: Sendable {
         await withCheckedContinuation { continuation in
             requests.queue.execute {
                 var replies: [Result<TimedReply, RedisError>] = []
-                requests.value.send(
-                    commands.map { command in
-                        (
-                            command,
-                            { reply in
-                                replies.append(reply)
-                                if replies.count == commands.count { continuation.resume(returning: replies) }
-                            }
-                        )
-                    })
+                let collect: RequestQueue.Completion = { reply in
+                    replies.append(reply)
+                    if replies.count == commands.count { continuation.resume(returning: replies) }
+                }
+                requests.value.send(commands.map { (command: $0, completion: collect) })
             }
         }
     }
 
-    // MARK: The end
+    // MARK: Closing
 
     /// Closes the connection at once; pending requests get `.closed`. Returns when the socket is closed. May be called
     /// again.
     package func close() async {
-        RedisConnection.close(opened.requests)
+        RedisConnection.close(transport.requests)
         await waitUntilClosed()
     }
 
     /// Returns when the connection has ended, for whatever reason.
-    package func waitUntilClosed() async { try? await opened.closed.get() }
+    package func waitUntilClosed() async { try? await transport.closed.get() }
 
     /// Calls `action` on the queue when the connection has ended, for whatever reason.
     package func onClose(_ action: @escaping @Sendable () -> Void) {
-        let queue = opened.requests.queue
-        opened.closed.whenComplete { _ in queue.execute(action) }
+        let queue = transport.requests.queue
+        transport.closed.whenComplete { _ in queue.execute(action) }
     }
 
     private static func close(_ requests: Bound<RequestQueue>, _ reason: RedisError = .closed) {

@@ -41,12 +41,12 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
 
     /// Advice for an OpenSSL error message; empty if the message is clear by itself.
     private static func advice(on reason: String) -> String {
-        let known = [
+        let known: [(fragment: String, advice: String)] = [
             ("in certificate chain", "specify the CA that signed it with --cacert"),
             ("local issuer", "specify the CA that signed it with --cacert"),
             ("certificate required", "the server requires a client certificate: use --cert and --key"),
         ]
-        return known.first { reason.contains($0.0) }.map { "; \($0.1)" } ?? ""
+        return known.first { reason.contains($0.fragment) }.map { "; \($0.advice)" } ?? ""
     }
 
     /// Rewords the reply to HELLO without a password, which only talks about HELLO.

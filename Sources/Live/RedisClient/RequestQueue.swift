@@ -14,7 +14,7 @@ package struct TimedReply: Sendable {
 final class RequestQueue {
     typealias Completion = (Result<TimedReply, RedisError>) -> Void
 
-    private struct Waiting {
+    private struct PendingRequest {
         var name: String
         var sent: Instant
         var completion: Completion
@@ -25,12 +25,12 @@ final class RequestQueue {
     private let onPush: @Sendable (RESPValue) -> Void
     private var decoder: RESPDecoder
     /// The pending requests, oldest first, starting at index `answered`.
-    private var waiting: [Waiting] = []
+    private var waiting: [PendingRequest] = []
     private var answered = 0
     private var stream: ByteStream?
     private var timer: QueueTimer?
     /// Why nothing can be sent any more.
-    private var end: RedisError?
+    private var closeReason: RedisError?
 
     /// Owns the socket until `close`. `closed` is settled when the socket is closed.
     init(
@@ -43,7 +43,7 @@ final class RequestQueue {
         decoder = RESPDecoder(limits: options.limits)
         stream = ByteStream(
             socket: socket, queue: queue, session: session, closed: closed,
-            onBytes: { self.take($0) }, onEnd: { self.close($0) })
+            onBytes: { self.receive($0) }, onEnd: { self.close($0) })
         stream?.open()
     }
 
@@ -51,8 +51,8 @@ final class RequestQueue {
 
     /// Sends requests in one write. Each completion is called once, on the queue, in the order of the requests.
     func send(_ requests: [(command: RESPCommand, completion: Completion)]) {
-        guard end == nil, let stream else {
-            for request in requests { request.completion(.failure(end ?? .closed)) }
+        guard closeReason == nil, let stream else {
+            for request in requests { request.completion(.failure(closeReason ?? .closed)) }
             return
         }
         var bytes: [UInt8] = []
@@ -60,16 +60,16 @@ final class RequestQueue {
         let now = Instant.now
         for request in requests {
             bytes += request.command.bytes
-            waiting.append(Waiting(name: request.command.name, sent: now, completion: request.completion))
+            waiting.append(PendingRequest(name: request.command.name, sent: now, completion: request.completion))
         }
-        watch()
+        startTimeoutTimer()
         stream.send(bytes)
     }
 
     /// Closes the connection. Pending requests fail with `reason`.
     func close(_ reason: RedisError) {
-        guard end == nil else { return }
-        end = reason
+        guard closeReason == nil else { return }
+        closeReason = reason
         timer?.cancel()
         timer = nil
         stream?.close()
@@ -77,9 +77,9 @@ final class RequestQueue {
         while let request = popOldest() { request.completion(.failure(reason)) }
     }
 
-    private var oldest: Waiting? { answered < waiting.count ? waiting[answered] : nil }
+    private var oldest: PendingRequest? { answered < waiting.count ? waiting[answered] : nil }
 
-    private func popOldest() -> Waiting? {
+    private func popOldest() -> PendingRequest? {
         guard let oldest else { return nil }
         answered += 1
         if answered == waiting.count {
@@ -90,7 +90,7 @@ final class RequestQueue {
     }
 
     /// One timer watches the oldest request; it is reset only when it fires, not with each reply.
-    private func watch() {
+    private func startTimeoutTimer() {
         guard timer == nil, let oldest else { return }
         let bound = Bound(self, to: queue)
         timer = queue.execute(at: oldest.sent + options.replyTimeout) { bound.value.checkDeadline() }
@@ -99,29 +99,32 @@ final class RequestQueue {
     private func checkDeadline() {
         timer = nil
         guard let oldest else { return }
-        guard oldest.sent + options.replyTimeout <= .now else { return watch() }
+        guard oldest.sent + options.replyTimeout <= .now else { return startTimeoutTimer() }
         close(.timeout(waitingFor: "reply to \(oldest.name)", after: options.replyTimeout))
     }
 
     // MARK: Replies
 
-    private func take(_ bytes: UnsafeRawBufferPointer) {
-        guard end == nil else { return }
+    private func receive(_ bytes: UnsafeRawBufferPointer) {
+        guard closeReason == nil else { return }
         let received = Instant.now
         decoder.feed(bytes)
         do throws(RESPError) {
-            while end == nil {
+            while closeReason == nil {
                 let start = decoder.offset
                 guard let value = try decoder.next() else { return }
-                take(value, received: received, offset: start)
+                receive(value, received: received, offset: start)
             }
         } catch {
-            let what = error.offset == 0 ? UnexpectedPeer.phrase(for: bytes) : nil
-            close(what.map { .unexpectedPeer($0) } ?? .protocol(what: error.what, offset: error.offset))
+            if error.offset == 0, let message = UnexpectedPeer.phrase(for: bytes) {
+                close(.unexpectedPeer(message))
+            } else {
+                close(.protocol(what: error.what, offset: error.offset))
+            }
         }
     }
 
-    private func take(_ value: RESPValue, received: Instant, offset: Int) {
+    private func receive(_ value: RESPValue, received: Instant, offset: Int) {
         if case .push = value.plain { return onPush(value) }
         guard let request = popOldest() else {
             // A server that rejects us sends an unsolicited error before it closes.

@@ -11,9 +11,11 @@ struct ServerNames {
     init(_ tls: TLS, _ address: ServerAddress) {
         // A node can announce any text as its name, so validate it.
         let announced = address.announcedName.flatMap { TLS.isName($0) ? $0 : nil }
-        asked = tls.serverName ?? announced ?? (address.isLiteral ? nil : address.host)
-        let named = [tls.serverName ?? address.host] + [announced].compactMap { $0 }
-        accepted = tls.verification == .full ? named : nil
+        let hostName = address.isLiteral ? nil : address.host
+        asked = tls.serverName ?? announced ?? hostName
+        var validNames = [tls.serverName ?? address.host]
+        if let announced { validNames.append(announced) }
+        accepted = tls.verification == .full ? validNames : nil
     }
 }
 
@@ -26,15 +28,17 @@ struct CertificateNames {
 
     /// Whether the certificate is valid for a name, possibly by wildcard, or for an address.
     func include(_ host: String) -> Bool {
-        ServerAddress(host: host, port: 1).isLiteral
-            ? X509_check_ip_asc(certificate, host, 0) == 1 : X509_check_host(certificate, host, 0, 0, nil) == 1
+        // The port plays no part in this test.
+        let isIPAddress = ServerAddress(host: host, port: 1).isLiteral
+        if isIPAddress { return X509_check_ip_asc(certificate, host, 0) == 1 }
+        return X509_check_host(certificate, host, 0, 0, nil) == 1
     }
 
     /// The maximum number of names in a message.
-    private static let most = 5
+    private static let maxListedNames = 5
 
-    /// The names in certificate order, without those that are not text.
-    private var all: [String] {
+    /// The certificate's first 100 names in order, without those that are not printable ASCII.
+    private var printableNames: [String] {
         var names: [String] = []
         var text = [CChar](repeating: 0, count: 256)
         for number in 0..<100 {
@@ -50,11 +54,13 @@ struct CertificateNames {
 
     /// A message that explains why the certificate is refused, and what to do.
     func refusal(of accepted: [String]) -> String {
-        let names = all
-        let more = names.count > Self.most ? " and \(names.count - Self.most) more" : ""
-        let own = names.isEmpty ? "no host name" : names.prefix(Self.most).joined(separator: ", ") + more
+        let names = printableNames
+        let expected = accepted.joined(separator: " or ")
+        let more = names.count > Self.maxListedNames ? " and \(names.count - Self.maxListedNames) more" : ""
+        let listedNames =
+            names.isEmpty ? "no host name" : names.prefix(Self.maxListedNames).joined(separator: ", ") + more
         return
-            "the server's certificate is for \(own), not for \(accepted.joined(separator: " or ")); pass one of its "
+            "the server's certificate is for \(listedNames), not for \(expected); pass one of its "
             + "names with --sni, or connect by that name; the other servers may also match their announced hostname "
             + "(cluster-announce-hostname)"
     }

@@ -37,6 +37,7 @@ package struct TLS: Sendable {
         if let serverName, !TLS.isName(serverName) { throw .badServerName(serverName) }
     }
 
+    /// Whether the text can be a DNS name: at most 253 printable ASCII characters, and not an IP address.
     static func isName(_ text: String) -> Bool {
         !text.isEmpty && text.utf8.count < 254 && text.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F }
             && !ServerAddress(host: text, port: 1).isLiteral
@@ -85,17 +86,18 @@ final class TLSContext: @unchecked Sendable {
             }
             return
         }
-        try read(authority, "certificate", SSL_CTX_load_verify_locations(pointer, authority, nil))
+        try checkLoaded(authority, "certificate", SSL_CTX_load_verify_locations(pointer, authority, nil))
     }
 
     func identify(certificate: String, key: String) throws(ConnectionOptionsError) {
-        try read(certificate, "certificate", SSL_CTX_use_certificate_chain_file(pointer, certificate))
-        try read(key, "private key", SSL_CTX_use_PrivateKey_file(pointer, key, SSL_FILETYPE_PEM))
-        try read(key, "private key", SSL_CTX_check_private_key(pointer))
+        try checkLoaded(certificate, "certificate", SSL_CTX_use_certificate_chain_file(pointer, certificate))
+        try checkLoaded(key, "private key", SSL_CTX_use_PrivateKey_file(pointer, key, SSL_FILETYPE_PEM))
+        try checkLoaded(key, "private key", SSL_CTX_check_private_key(pointer))
         hasIdentity = true
     }
 
-    private func read(_ path: String, _ content: String, _ status: CInt) throws(ConnectionOptionsError) {
+    /// Throws a readable error unless `status`, the result of loading a file with OpenSSL, is 1 for success.
+    private func checkLoaded(_ path: String, _ content: String, _ status: CInt) throws(ConnectionOptionsError) {
         guard status != 1 else { return }
         let reason = TLSContext.reason()
         // OpenSSL's error for a missing passphrase differs between versions.
