@@ -47,13 +47,13 @@ package struct Lab: Sendable {
         return try await withThrowingTaskGroup(of: Int.self) { group in
             for _ in 0..<min(options.jobs, options.trials) {
                 group.addTask {
-                    var held = 0
+                    var completed = 0
                     while !Task.isCancelled {
                         let index = counter.take()
                         guard index < options.trials else { break }
-                        if try await runWithRetries(writer.first + index, writer, onProgress) { held += 1 }
+                        if try await runWithRetries(writer.first + index, writer, onProgress) { completed += 1 }
                     }
-                    return held
+                    return completed
                 }
             }
             return try await group.reduce(0, +)
@@ -134,7 +134,8 @@ package struct Lab: Sendable {
             seeds: await cluster.addresses, options: RecordingOptions(interval: .nanoseconds(options.interval)),
             to: LiveRecorder.Destination(path: path, mode: .replace))
         do {
-            // The time of the fault must not be in phase with any periodic activity of the servers.
+            // Wait a random fraction of the node timeout (converted from ms to ns), so that the fault is not in phase
+            // with any periodic activity of the servers.
             let phase = rng.uniform() * Double(model.conf.nodeTimeout) * 1e6
             try await Task.sleep(for: .nanoseconds(Lab.recordedBefore + Int64(phase)))
             let trial = Trial(scenario, on: cluster, rng: rng) { action in

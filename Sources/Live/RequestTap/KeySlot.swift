@@ -12,10 +12,21 @@ package enum KeySlot {
     }
 
     private static func crc16(_ bytes: some Sequence<UInt8>) -> UInt16 {
-        bytes.reduce(0) { $0 << 8 ^ table[Int(UInt8($0 >> 8) ^ $1)] }
+        var crc: UInt16 = 0
+        for byte in bytes { crc = (crc << 8) ^ table[Int(UInt8(crc >> 8) ^ byte)] }
+        return crc
     }
 
-    private static let table: [UInt16] = (0..<256).map { byte in
-        (0..<8).reduce(UInt16(byte) << 8) { value, _ in value & 0x8000 == 0 ? value << 1 : value << 1 ^ 0x1021 }
+    private static let polynomial: UInt16 = 0x1021
+
+    /// The CRC of each possible byte.
+    private static let table: [UInt16] = (0..<256).map { (byte: Int) in
+        var crc = UInt16(byte) << 8
+        for _ in 0..<8 {
+            let isTopBitSet = crc & 0x8000 != 0
+            crc <<= 1
+            if isTopBitSet { crc ^= polynomial }
+        }
+        return crc
     }
 }

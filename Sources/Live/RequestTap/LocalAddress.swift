@@ -5,12 +5,15 @@ struct LocalAddress {
     let host: String
     let port: Int
 
+    /// Redis's default `tcp-backlog`.
+    private static let backlog: CInt = 511
+
     /// A socket that listens at the address; nil if that is not possible.
     func listen() -> CInt? {
         guard let socket = LocalAddress.socket() else { return nil }
         var yes: CInt = 1
         setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, socklen_t(MemoryLayout<CInt>.size))
-        guard call(Glibc.bind, socket) == 0, Glibc.listen(socket, 511) == 0 else {
+        guard call(Glibc.bind, socket) == 0, Glibc.listen(socket, Self.backlog) == 0 else {
             close(socket)
             return nil
         }
@@ -25,8 +28,8 @@ struct LocalAddress {
         return nil
     }
 
-    /// For a local connection, the kernel has answered by the time that `connect` returns. An unconnected socket is
-    /// closed.
+    /// Whether a socket from `connect` is connected; if not, it is closed. There is no need to wait, because the kernel
+    /// answers a local connection at once.
     static func isConnected(_ socket: CInt) -> Bool {
         var state = pollfd(fd: socket, events: Int16(POLLOUT), revents: 0)
         var code: CInt = 0
@@ -57,6 +60,7 @@ struct LocalAddress {
         return socket >= 0 ? socket : nil
     }
 
+    /// Calls `bind` or `connect` with this address.
     private func call(
         _ function: (CInt, UnsafePointer<sockaddr>?, socklen_t) -> CInt, _ socket: CInt
     ) -> CInt {

@@ -1,5 +1,5 @@
 /// Scans what a server sends, and finds where each reply ends and whether it is an error. Server addresses in a reply
-/// are replaced by the tap's, so that the client comes back to the tap.
+/// are replaced by those of the proxy (`RequestTap`), so that the client keeps connecting through it.
 struct ReplyScanner {
     enum Answer: Equatable {
         case value
@@ -9,7 +9,7 @@ struct ReplyScanner {
         case push
     }
 
-    /// A text and its replacement, of equal length.
+    /// The servers' address prefix, and the proxy's prefix of equal length that replaces it.
     struct Names: Sendable {
         var old: [UInt8]
         var new: [UInt8]
@@ -18,17 +18,17 @@ struct ReplyScanner {
     private let names: Names
     private var line: [UInt8] = []
     /// Values still missing from the current reply; 0 between replies.
-    private var missing = 0
+    private var missingValues = 0
     /// Bytes still missing from the current string, including its line end.
-    private var rest = 0
+    private var missingBytes = 0
     private var answer = Answer.value
-    /// The current reply, buffered if it names servers.
-    private var held: [UInt8]?
-    /// Set after a type that servers don't send. From then on everything is passed through.
+    /// The start of a reply that may contain addresses. It is held back until it is complete, and then rewritten.
+    private var heldReply: [UInt8]?
+    /// Set if the stream can't be parsed. From then on everything is passed through unchanged.
     private(set) var isLost = false
 
     /// Only this many bytes of a line are inspected.
-    private static let longest = 256
+    private static let maxLineBytes = 256
 
     init(_ names: Names) { self.names = names }
 
@@ -36,52 +36,56 @@ struct ReplyScanner {
     ///   - isAboutServers: called once at the start of each reply.
     ///   - out: receives the bytes for the client.
     mutating func read(
-        _ bytes: UnsafeRawBufferPointer, isAboutServers: () -> Bool, into out: inout [UInt8], _ found: (Answer) -> Void
+        _ bytes: UnsafeRawBufferPointer, isAboutServers: () -> Bool, into out: inout [UInt8],
+        _ onReply: (Answer) -> Void
     ) {
         var index = 0
+        // The first byte that has been neither forwarded nor held back.
         var start = 0
         while index < bytes.count, !isLost {
-            if missing == 0 {
+            if missingValues == 0 {
                 begin(bytes[index])
+                // Errors such as MOVED may contain addresses, and so may the replies to commands such as CLUSTER SLOTS.
                 if answer != .push, answer != .value || isAboutServers() {
                     out.append(contentsOf: bytes[start..<index])
                     start = index
-                    held = []
+                    heldReply = []
                 }
             }
-            if rest > 0 {
-                let count = min(rest, bytes.count - index)
+            if missingBytes > 0 {
+                let count = min(missingBytes, bytes.count - index)
                 index += count
-                rest -= count
-                if rest == 0 { missing -= 1 }
+                missingBytes -= count
+                if missingBytes == 0 { missingValues -= 1 }
             } else {
                 let byte = bytes[index]
                 index += 1
                 if byte == UInt8(ascii: "\n") {
                     endLine()
-                } else if line.count < ReplyScanner.longest {
+                } else if line.count < ReplyScanner.maxLineBytes {
                     line.append(byte)
                 }
             }
-            guard missing == 0 else { continue }
-            if let beginning = held {
-                out += renamed(beginning + bytes[start..<index])
+            guard missingValues == 0 else { continue }
+            if let beginning = heldReply {
+                out += replacingAddresses(beginning + bytes[start..<index])
                 start = index
-                held = nil
+                heldReply = nil
             }
-            found(answer)
+            onReply(answer)
         }
-        if held == nil || isLost {
-            out += held ?? []
-            held = nil
+        if heldReply == nil || isLost {
+            out += heldReply ?? []
+            heldReply = nil
             out.append(contentsOf: bytes[start...])
         } else {
-            held?.append(contentsOf: bytes[start...])
+            heldReply?.append(contentsOf: bytes[start...])
         }
     }
 
+    /// Starts a reply. An error's code stays empty until its line is complete.
     private mutating func begin(_ type: UInt8) {
-        missing = 1
+        missingValues = 1
         switch type {
         case UInt8(ascii: ">"): answer = .push
         case UInt8(ascii: "-"): answer = .error("")
@@ -95,31 +99,34 @@ struct ReplyScanner {
         // Clamp the claimed length: no server sends more.
         let number = Int(String(decoding: text.dropFirst(), as: UTF8.self)).map { min($0, 1 << 40) }
         switch text.first {
+        // Values of a single line.
         case UInt8(ascii: "+"), UInt8(ascii: ":"), UInt8(ascii: "_"), UInt8(ascii: "#"), UInt8(ascii: ","),
             UInt8(ascii: "("):
-            missing -= 1
+            missingValues -= 1
         case UInt8(ascii: "-"):
-            missing -= 1
+            missingValues -= 1
             let code = String(decoding: text.dropFirst().prefix { $0 != UInt8(ascii: " ") }, as: UTF8.self)
             if answer == .error("") { answer = .error(code) }
+        // Strings with a length, which is negative for null. CR LF follows their bytes.
         case UInt8(ascii: "$"), UInt8(ascii: "!"), UInt8(ascii: "="):
             guard let number else { return isLost = true }
-            if number < 0 { missing -= 1 } else { rest = number + 2 }
+            if number < 0 { missingValues -= 1 } else { missingBytes = number + 2 }
+        // An array, set or push is replaced in the count by its elements, and a map by its keys and values.
         case UInt8(ascii: "*"), UInt8(ascii: "~"), UInt8(ascii: ">"):
             guard let number else { return isLost = true }
-            missing += max(0, number) - 1
+            missingValues += max(0, number) - 1
         case UInt8(ascii: "%"):
             guard let number else { return isLost = true }
-            missing += 2 * number - 1
+            missingValues += 2 * number - 1
         case UInt8(ascii: "|"):
             // Attributes of the value that follows.
             guard let number else { return isLost = true }
-            missing += 2 * number
+            missingValues += 2 * number
         default: isLost = true
         }
     }
 
-    private func renamed(_ text: [UInt8]) -> [UInt8] {
+    private func replacingAddresses(_ text: [UInt8]) -> [UInt8] {
         var text = text
         var index = 0
         while let found = text[index...].firstIndex(of: names.old[0]) {

@@ -36,18 +36,21 @@ package struct RequestLedger: Sendable {
         parts = Array(repeating: Part(), count: Int((shards.max() ?? -1) + 1))
     }
 
-    /// Marks the time of the fault. Later pauses may be caused by it, except for keys that are no longer requested.
+    /// Marks the time of the fault. If the application had already stopped using a shard, its last answer is forgotten,
+    /// so that the idle time is not blamed on the fault.
     package mutating func markFault(at time: UInt64) {
         guard fault == nil else { return }
         fault = time
         for index in parts.indices {
-            let timeout = max(RequestLedger.minTimeout, 2 * parts[index].usualPause)
-            if let last = parts[index].lastAnswer, last + timeout < time { parts[index].lastAnswer = nil }
+            let idleTime = max(RequestLedger.minIdleTime, 2 * parts[index].usualPause)
+            if let last = parts[index].lastAnswer, last + idleTime < time { parts[index].lastAnswer = nil }
         }
     }
 
-    private static let minTimeout: UInt64 = 3_000_000_000
+    /// A shard counts as unused after this time without an answer, or after twice its usual pause if that is longer.
+    private static let minIdleTime: UInt64 = 3_000_000_000
 
+    /// Counts a reply. `code` is the error code, if the reply is an error.
     mutating func answer(_ slot: Int?, _ code: String?, at time: UInt64) {
         switch code {
         // The client retries on another server.
@@ -59,8 +62,8 @@ package struct RequestLedger: Sendable {
         }
     }
 
-    mutating func fail(_ slot: Int?, _ what: String) {
-        change(slot) { $0.failures[what, default: 0] += 1 }
+    mutating func fail(_ slot: Int?, _ reason: String) {
+        change(slot) { $0.failures[reason, default: 0] += 1 }
     }
 
     private mutating func change(_ slot: Int?, _ change: (inout Part) -> Void) {
@@ -77,7 +80,7 @@ package struct RequestLedger: Sendable {
         var ledger = self
         for index in parts.indices {
             guard let last = parts[index].lastAnswer, fault != nil else { continue }
-            ledger.parts[index].extend(Pause(begin: last, end: max(last, time)))
+            ledger.parts[index].keepIfLongest(Pause(begin: last, end: max(last, time)))
         }
         return ledger
     }
@@ -88,12 +91,12 @@ extension RequestLedger.Part {
         answered += 1
         if let lastAnswer, time > lastAnswer {
             let pause = RequestLedger.Pause(begin: lastAnswer, end: time)
-            if let fault, time > fault { extend(pause) } else { usualPause = max(usualPause, pause.length) }
+            if let fault, time > fault { keepIfLongest(pause) } else { usualPause = max(usualPause, pause.length) }
         }
         lastAnswer = max(lastAnswer ?? 0, time)
     }
 
-    fileprivate mutating func extend(_ other: RequestLedger.Pause) {
+    fileprivate mutating func keepIfLongest(_ other: RequestLedger.Pause) {
         if other.length > pause?.length ?? 0 { pause = other }
     }
 }

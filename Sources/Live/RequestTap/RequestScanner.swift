@@ -1,5 +1,5 @@
-/// Scans what a client sends, and finds each command's name and the slot of its key: arrays of bulk strings, or lines.
-/// It holds nothing back and leaves validation to the server.
+/// Scans what a client sends, and finds each command's name and the slot of its key. A command is an array of bulk
+/// strings, or an inline command on one line. Validation is left to the server.
 struct RequestScanner {
     struct Request: Equatable {
         /// The slot of its first key; nil if it has no key.
@@ -19,10 +19,11 @@ struct RequestScanner {
     /// The relevant part of the current line.
     private var line: [UInt8] = []
     /// Arguments still missing from the current command, and the index of the next.
-    private var missing = 0
+    private var missingArguments = 0
     private var position = 0
     /// Bytes still missing from the current argument, including its line end.
-    private var rest = 0
+    private var missingBytes = 0
+    /// Whether the current argument is collected in `argument`. Irrelevant ones are skipped.
     private var isKept = false
     private var argument: [UInt8] = []
     private var name = ""
@@ -32,56 +33,58 @@ struct RequestScanner {
     private var request = Request()
 
     /// Longer keys get no slot here, and longer lines are truncated.
-    private static let longest = 1 << 16
+    private static let maxKeptBytes = 1 << 16
     /// No server accepts a longer argument, whatever length a program claims.
     private static let maxBytes = 1 << 40
 
     init(_ keys: CommandKeys) { self.keys = keys }
 
-    mutating func read(_ bytes: UnsafeRawBufferPointer, _ found: (Request) -> Void) {
+    mutating func read(_ bytes: UnsafeRawBufferPointer, _ onRequest: (Request) -> Void) {
         var index = 0
         while index < bytes.count {
-            if rest > 0 {
-                let end = index + min(rest, bytes.count - index)
+            if missingBytes > 0 {
+                let end = index + min(missingBytes, bytes.count - index)
                 if isKept { argument.append(contentsOf: bytes[index..<end]) }
-                rest -= end - index
+                missingBytes -= end - index
                 index = end
-                if rest == 0 { endArgument(found) }
+                if missingBytes == 0 { endArgument(onRequest) }
             } else {
                 let byte = bytes[index]
                 index += 1
                 if byte == UInt8(ascii: "\n") {
-                    endLine(found)
-                } else if line.count < RequestScanner.longest {
+                    endLine(onRequest)
+                } else if line.count < RequestScanner.maxKeptBytes {
                     line.append(byte)
                 }
             }
         }
     }
 
-    private mutating func endLine(_ found: (Request) -> Void) {
+    /// Handles an argument's header (`$3`), a command's header (`*2`) or an inline command.
+    private mutating func endLine(_ onRequest: (Request) -> Void) {
         if line.last == UInt8(ascii: "\r") { line.removeLast() }
         let text = line
         line.removeAll(keepingCapacity: true)
         let number = Int(String(decoding: text.dropFirst(), as: UTF8.self))
-        if missing > 0 {
-            rest = min(max(0, number ?? 0), RequestScanner.maxBytes) + 2
-            isKept = rest < RequestScanner.longest && concerns(position)
+        if missingArguments > 0 {
+            missingBytes = min(max(0, number ?? 0), RequestScanner.maxBytes) + 2
+            isKept = missingBytes < RequestScanner.maxKeptBytes && isRelevant(position)
         } else if text.first == UInt8(ascii: "*") {
-            missing = max(0, number ?? 0)
+            missingArguments = max(0, number ?? 0)
             position = 0
             request = Request()
         } else if !text.isEmpty {
             request = Request()
             let arguments = text.split(whereSeparator: { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") })
-            for (position, word) in arguments.enumerated() where position == 0 || concerns(position) {
+            for (position, word) in arguments.enumerated() where position == 0 || isRelevant(position) {
                 take(word, position)
             }
-            if !arguments.isEmpty { found(request) }
+            if !arguments.isEmpty { onRequest(request) }
         }
     }
 
-    private func concerns(_ position: Int) -> Bool {
+    /// Whether the word at this position is needed to classify the command or to find its key.
+    private func isRelevant(_ position: Int) -> Bool {
         if position == 0 || position == 1 && name == "client" { return true }
         return switch keyPosition {
         case .at(let key): position == key
@@ -91,13 +94,13 @@ struct RequestScanner {
         }
     }
 
-    private mutating func endArgument(_ found: (Request) -> Void) {
+    private mutating func endArgument(_ onRequest: (Request) -> Void) {
         if isKept { take(argument.dropLast(2), position) }
-        argument.removeAll(keepingCapacity: argument.count < RequestScanner.longest)
+        argument.removeAll(keepingCapacity: argument.count < RequestScanner.maxKeptBytes)
         isKept = false
         position += 1
-        missing -= 1
-        if missing == 0 { found(request) }
+        missingArguments -= 1
+        if missingArguments == 0 { onRequest(request) }
     }
 
     private mutating func take(_ word: ArraySlice<UInt8>, _ position: Int) {
@@ -121,10 +124,12 @@ struct RequestScanner {
         case .counted: request.slot = KeySlot.slot(of: word)
         case .afterStreams where isAfterStreams: request.slot = KeySlot.slot(of: word)
         case .afterStreams: isAfterStreams = lowercase(word) == "streams"
+        // CLIENT REPLY can turn replies off.
         case nil: if lowercase(word) == "reply" { request.kind = .endsPairing }
         }
     }
 
+    /// A command name or keyword in lower case; empty if the word has more than 16 bytes.
     private func lowercase(_ word: ArraySlice<UInt8>) -> String {
         word.count > 16 ? "" : String(decoding: word, as: UTF8.self).lowercased()
     }

@@ -50,7 +50,7 @@ package final class RequestTap: Sendable {
     }
 }
 
-/// Use only on its queue.
+/// The tap's listeners, connections and ledger. Use only on its queue.
 private final class Core {
     var ledger: RequestLedger
     private let queue: EventQueue
@@ -60,8 +60,8 @@ private final class Core {
     private let keys: CommandKeys
     private var listeners: [String: TapListener] = [:]
     private var connections: [Int: TapConnection] = [:]
-    private var made = 0
-    private var isOver = false
+    private var connectionCount = 0
+    private var isClosed = false
 
     init(
         _ queue: EventQueue, port: Int, _ prefix: (server: String, tap: String), _ names: ReplyScanner.Names,
@@ -76,18 +76,18 @@ private final class Core {
     }
 
     func startProxy(for server: String) {
-        guard listeners[server] == nil, server.hasPrefix(prefix.server), !isOver else { return }
+        guard listeners[server] == nil, server.hasPrefix(prefix.server), !isClosed else { return }
         let tap = RequestTap.standIn(for: server, prefix)
-        let gate = TapListener(
+        let listener = TapListener(
             queue, tap: LocalAddress(host: tap, port: port), server: LocalAddress(host: server, port: port)
         ) { [unowned self] client, server in connect(client, server) }
-        listeners[server] = gate
-        gate.watch()
+        listeners[server] = listener
+        listener.watch()
     }
 
     private func connect(_ client: CInt, _ server: CInt) {
-        made += 1
-        let number = made
+        connectionCount += 1
+        let number = connectionCount
         connections[number] = TapConnection(client: client, server: server, queue, keys, names) {
             [unowned self] event in
             handle(event, from: number)
@@ -95,18 +95,18 @@ private final class Core {
     }
 
     private func handle(_ event: TapConnection.Event, from connection: Int) {
-        guard !isOver else { return }
+        guard !isClosed else { return }
         let time = UInt64(Instant.now.nanoseconds)
         switch event {
         case .answered(let request, let code): ledger.answer(request.slot, code, at: time)
-        case .failed(let request, let what): ledger.fail(request.slot, what)
+        case .failed(let request, let reason): ledger.fail(request.slot, reason)
         case .over: connections[connection] = nil
         }
     }
 
     func close() {
-        isOver = true
-        for gate in listeners.values { gate.close() }
+        isClosed = true
+        for listener in listeners.values { listener.close() }
         for connection in connections.values { connection.end("") }
         connections = [:]
         listeners = [:]

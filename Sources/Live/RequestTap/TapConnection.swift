@@ -8,11 +8,11 @@ final class TapConnection {
     private var requests: RequestScanner
     private var replies: ReplyScanner
     /// Recent requests, oldest first. Those from the index `answered` on still wait for their replies.
-    private var open: [RequestScanner.Request] = []
+    private var sentRequests: [RequestScanner.Request] = []
     private var answered = 0
     /// Each request gets one reply. That ends with a command such as SUBSCRIBE, and so does the counting.
     private var isPaired = true
-    private var isOver = false
+    private var isClosed = false
     private let report: (Event) -> Void
 
     enum Event {
@@ -42,7 +42,7 @@ final class TapConnection {
     private func send(_ bytes: UnsafeRawBufferPointer) {
         if isPaired {
             requests.read(bytes) { request in
-                if request.kind == .endsPairing { isPaired = false } else if isPaired { open.append(request) }
+                if request.kind == .endsPairing { isPaired = false } else if isPaired { sentRequests.append(request) }
             }
         }
         server?.send(Array(bytes))
@@ -52,30 +52,32 @@ final class TapConnection {
         var out: [UInt8] = []
         out.reserveCapacity(bytes.count)
         replies.read(
-            bytes, isAboutServers: { answered < open.count && open[answered].kind == .aboutServers }, into: &out
+            bytes, isAboutServers: { answered < sentRequests.count && sentRequests[answered].kind == .aboutServers },
+            into: &out
         ) { answer in
-            guard answer != .push, answered < open.count else { return }
+            guard answer != .push, answered < sentRequests.count else { return }
             if case .error(let code) = answer {
-                report(.answered(open[answered], code: code))
+                report(.answered(sentRequests[answered], code: code))
             } else {
-                report(.answered(open[answered], code: nil))
+                report(.answered(sentRequests[answered], code: nil))
             }
             answered += 1
         }
-        if answered > 64, answered * 2 > open.count {
-            open.removeFirst(answered)
+        // Drop the answered requests in batches, because each removal shifts the array.
+        if answered > 64, answered * 2 > sentRequests.count {
+            sentRequests.removeFirst(answered)
             answered = 0
         }
         client?.send(out)
     }
 
     /// Closes the other side after one side has closed. The client still gets what the server has sent.
-    func end(_ what: String) {
-        guard !isOver else { return }
-        isOver = true
+    func end(_ reason: String) {
+        guard !isClosed else { return }
+        isClosed = true
         client?.finish()
         server?.close()
-        for request in open[answered...] { report(.failed(request, what)) }
+        for request in sentRequests[answered...] { report(.failed(request, reason)) }
         report(.over)
     }
 }

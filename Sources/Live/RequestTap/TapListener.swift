@@ -5,7 +5,7 @@ import RedisClient
 /// The tap's listener for one server. It accepts connections while the server does, and refuses them while the server's
 /// port is closed. Use only on its queue.
 ///
-/// The gate keeps its own connection to detect the server's exit, and then retries until the port is open again.
+/// It keeps its own connection to detect the server's exit, and then retries until the port is open again.
 final class TapListener {
     private let queue: EventQueue
     private let tap: LocalAddress
@@ -14,7 +14,7 @@ final class TapListener {
     private var listener: (any DispatchSourceRead)?
     private var serverConnection: RelayedSocket?
     private var timer: QueueTimer?
-    private var isOver = false
+    private var isClosed = false
 
     /// The retry interval while the server is down.
     private static let interval = Duration.milliseconds(5)
@@ -31,22 +31,22 @@ final class TapListener {
 
     /// Tries to connect to the server until it is up.
     func watch() {
-        guard !isOver else { return }
+        guard !isClosed else { return }
         if let socket = server.connect(), LocalAddress.isConnected(socket) {
             serverConnection = RelayedSocket(
-                socket, on: queue, onBytes: { _ in }, onEnd: { [unowned self] in lose() })
-            return open()
+                socket, on: queue, onBytes: { _ in }, onEnd: { [unowned self] in serverDidExit() })
+            return startListening()
         }
         let bound = Bound(self, to: queue)
         timer = queue.execute(at: .now + TapListener.interval) { bound.value.watch() }
     }
 
-    private func open() {
-        guard listener == nil, serverConnection != nil, !isOver else { return }
+    private func startListening() {
+        guard listener == nil, serverConnection != nil, !isClosed else { return }
         guard let socket = tap.listen() else {
             // The previous socket has not been closed yet.
             let bound = Bound(self, to: queue)
-            timer = queue.execute(at: .now + TapListener.interval) { bound.value.open() }
+            timer = queue.execute(at: .now + TapListener.interval) { bound.value.startListening() }
             return
         }
         let source = queue.whenReadable(socket)
@@ -70,7 +70,7 @@ final class TapListener {
         }
     }
 
-    private func lose() {
+    private func serverDidExit() {
         serverConnection = nil
         listener?.cancel()
         listener = nil
@@ -78,7 +78,7 @@ final class TapListener {
     }
 
     func close() {
-        isOver = true
+        isClosed = true
         timer?.cancel()
         serverConnection?.close()
         listener?.cancel()

@@ -31,14 +31,15 @@ package struct ApplicationOutcome: Sendable, Equatable {
     /// The command ended by itself before the trial did.
     package var hasEnded: Bool
 
-    /// - Parameter masters: the server behind each part of the ledger.
+    /// - Parameter masters: the index of each shard's master, in the order of `ledger.parts`.
     init(_ ledger: RequestLedger, masters: [Int], end: UInt64, hasEnded: Bool) {
         let closed = ledger.closed(at: end)
         let all = closed.parts + [closed.others]
         answered = all.reduce(0) { $0 + $1.answered }
         let reasons = all.reduce(into: [String: Int]()) { $0.merge($1.failures, uniquingKeysWith: +) }
-        failures = reasons.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
-            Failure(reason: $0.key, count: $0.value)
+        failures = reasons.map { Failure(reason: $0.key, count: $0.value) }.sorted { first, second in
+            if first.count != second.count { return first.count > second.count }
+            return first.reason < second.reason
         }
         // An application that has exited has no pauses.
         pauses = zip(masters, closed.parts).compactMap { master, part in
@@ -46,7 +47,11 @@ package struct ApplicationOutcome: Sendable, Equatable {
             return Pause(
                 master: master, begin: Int64(pause.begin) - Int64(fault), length: Int64(pause.length),
                 isOpen: pause.end == end, usual: Int64(part.usualPause))
-        }.sorted { ($1.length, $0.master) < ($0.length, $1.master) }
+        }
+        pauses.sort { first, second in
+            if first.length != second.length { return first.length > second.length }
+            return first.master < second.master
+        }
         self.hasEnded = hasEnded
     }
 }

@@ -3,20 +3,21 @@ import OperatingSystem
 import RedisClient
 import RequestTap
 
-/// An application running against one cluster, observed on its connections.
+/// The user's application, running against a lab's cluster. It connects through a `RequestTap`, a proxy that counts the
+/// answered and failed requests of each shard in its ledger.
 ///
-/// `close` must be called. If this process exits without it, the directory's keeper kills the program.
+/// `close` must be called. If this process exits without it, the cleanup process of `LabDirectory` kills the program.
 final class ApplicationRun: Sendable {
     private let tap: RequestTap
     private let process: ChildProcess
-    /// The master of each part of the ledger.
+    /// The server index of each shard's master, in the order of the ledger's `parts`.
     private let masters: [Int]
     private let output: String
 
-    /// How long the program may take to send its first request, and how long it is observed before the fault to measure
-    /// its usual pauses.
-    private static let waitLimit = Duration.seconds(60)
-    private static let lead = Duration.seconds(3)
+    /// How long the program may take to send its first request.
+    private static let firstRequestTimeout = Duration.seconds(60)
+    /// How long it is observed before the fault, to measure its usual pauses.
+    private static let baselinePeriod = Duration.seconds(3)
     /// The time it gets to exit after SIGTERM.
     private static let grace = Duration.seconds(5)
 
@@ -58,20 +59,21 @@ final class ApplicationRun: Sendable {
     }
 
     private func awaitFirstRequest() async throws {
-        var waitLimit = RetryLimit(ApplicationRun.waitLimit)
+        var waitLimit = RetryLimit(ApplicationRun.firstRequestTimeout)
         while try await tap.ledger.parts.allSatisfy({ $0.answered == 0 }) {
             if process.reap() { throw failure("it exited before the cluster answered it") }
             if waitLimit.isOver() { throw failure("it did not request any key within 60 s") }
             try await Task.sleep(for: .milliseconds(50))
         }
-        try await Task.sleep(for: ApplicationRun.lead)
+        try await Task.sleep(for: ApplicationRun.baselinePeriod)
         if process.reap() { throw failure("it exited before the fault") }
     }
 
     private func failure(_ why: String) -> LabError {
-        let last = LogTail.lastLines(of: output, 3)
+        let lastOutput = LogTail.lastLines(of: output, 3)
+        let detail = lastOutput.isEmpty ? "" : "; its last output was \"\(lastOutput)\" (see \(output))"
         return .ofApplication(
-            why + (last.isEmpty ? "" : "; its last output was \"\(last)\" (see \(output))"),
+            why + detail,
             instead: "make it send requests continuously to REDIS_URL, REDIS_HOST and REDIS_PORT, or REDIS_NODES")
     }
 
@@ -86,9 +88,9 @@ final class ApplicationRun: Sendable {
     /// Waits up to `limit` until every shard answers again, and returns the outcome.
     func outcome(within limit: Duration) async throws -> ApplicationOutcome {
         var waitLimit = RetryLimit(limit)
-        let asked = Moment.now.monotonic
+        let waitStart = Moment.now.monotonic
         var hasEnded = process.reap()
-        while !hasEnded, try await !tap.ledger.isServed(since: asked), !waitLimit.isOver() {
+        while !hasEnded, try await !tap.ledger.isServed(since: waitStart), !waitLimit.isOver() {
             try await Task.sleep(for: .milliseconds(50))
             hasEnded = process.reap()
         }
@@ -98,7 +100,8 @@ final class ApplicationRun: Sendable {
 
     /// Stops the program and its children, with SIGTERM first.
     func close() async {
-        // The keeper cleans up children of a program that has exited: its pid may have been reused.
+        // Never signal a program that has exited, because its pid may have been reused. `LabDirectory` ends its
+        // children.
         if !process.reap() {
             process.send(SIGTERM)
             var waitLimit = RetryLimit(ApplicationRun.grace)
@@ -118,6 +121,7 @@ extension LabCluster {
         guard let prefix = tapPrefix else { throw LabError.applicationOnTwoHosts }
         let roles = try await currentRoles()
         let masters = roles.indices.filter { roles[$0].isMaster && roles[$0].ownsSlots }
+        // The shard of each slot, or -1 if no master owns it.
         var shards = [Int16](repeating: -1, count: KeySlot.count)
         for (part, master) in masters.enumerated() {
             for slot in roles[master].slots.joined() { shards[slot] = Int16(part) }

@@ -26,11 +26,13 @@ package struct LabApplication: Sendable {
         /// Environment variables such as `REDIS_HOST`.
         var variables: [String] { values.map { "REDIS_\($0.name.uppercased())=\($0.value)" } }
 
+        /// The argument with its placeholders, such as `{host}`, replaced.
         func filled(_ word: String) -> String {
             values.reduce(word) { $0.replacing("{\($1.name)}", with: $1.value) }
         }
 
-        /// The cluster's address overrides the user's environment: a program uses the first of two duplicates.
+        /// The user's variables plus the cluster's. The user's entries of the same names are removed, because a program
+        /// would use the first of two duplicates.
         func environment(_ variables: [String]) -> [String] {
             let names = values.map { "REDIS_\($0.name.uppercased())=" }
             return variables.filter { variable in !names.contains(where: variable.hasPrefix) } + self.variables

@@ -30,11 +30,13 @@ extension LabCluster {
 
     /// The slot ranges of clusterManagerNodesByHost: 0-5460, 5461-10922 and 10923-16383 for three masters.
     private func slotRange(ofMaster master: Int) -> ClosedRange<Int> {
-        let share = Double(SlotLayout.slotCount) / Double(shape.masters)
-        func end(_ index: Int) -> Int {
-            index == shape.masters - 1 ? SlotLayout.slotCount - 1 : Int((share * Double(index + 1) - 1).rounded())
+        let slotsPerMaster = Double(SlotLayout.slotCount) / Double(shape.masters)
+        func lastSlot(of index: Int) -> Int {
+            if index == shape.masters - 1 { return SlotLayout.slotCount - 1 }
+            return Int((slotsPerMaster * Double(index + 1) - 1).rounded())
         }
-        return (master == 0 ? 0 : end(master - 1) + 1)...end(master)
+        let firstSlot = master == 0 ? 0 : lastSlot(of: master - 1) + 1
+        return firstSlot...lastSlot(of: master)
     }
 
     /// Retries if the replica does not know its master yet.

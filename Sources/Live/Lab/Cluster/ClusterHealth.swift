@@ -10,7 +10,7 @@ extension LabCluster {
     /// The first health problem, or nil. Healthy means: every node ok, none flagged PFAIL, all links up, agreement on
     /// roles, every replica in sync, and no server loading or rewriting.
     private func healthProblem() async throws -> String? {
-        var opinion: [Role]?
+        var agreedRoles: [Role]?
         for index in servers.indices {
             let address = servers[index].address
             guard try await text(index, "CLUSTER", "INFO").contains("cluster_state:ok") else {
@@ -19,12 +19,14 @@ extension LabCluster {
             let view = try await view(of: index)
             if let why = healthProblem(of: view) { return "\(address): \(why)" }
             let roles = roles(in: view)
-            if let opinion, opinion != roles { return "\(address) disagrees about roles with \(servers[0].address)" }
-            opinion = roles
+            if let agreedRoles, agreedRoles != roles {
+                return "\(address) disagrees about roles with \(servers[0].address)"
+            }
+            agreedRoles = roles
             if let why = try await pendingWork(of: index) { return "\(address): \(why)" }
         }
-        return opinion?.contains { $0.isMaster && !$0.hasReplicas && shape.isReplicated } == true
-            ? "a master has no replica" : nil
+        let hasLoneMaster = agreedRoles?.contains { $0.isMaster && !$0.hasReplicas } == true
+        return hasLoneMaster && shape.isReplicated ? "a master has no replica" : nil
     }
 
     private func healthProblem(of view: ClusterView) -> String? {

@@ -8,7 +8,7 @@ package import SystemModel
 
 /// A real cluster run by the lab: its servers, their addresses and the commands sent to them.
 ///
-/// `close` must be called. If this process exits without it, the directory's keeper takes everything down.
+/// `close` must be called. If this process exits without it, `LabDirectory` still ends the servers.
 package actor LabCluster {
     package let binary: ServerBinary
     package let conf: RedisConf
@@ -18,6 +18,7 @@ package actor LabCluster {
     private var site: LabSite
     private let storage: SlowStorageSettings?
     private var directives: ServerDirectives
+    /// Whether the server binary knows `bind-source-addr`.
     private var bindsSource = false
     private var connections: [RedisConnection?]
     /// How long each server waits before its first start, ns.
@@ -40,6 +41,7 @@ package actor LabCluster {
         self.storage = storage
         conf = model.conf
         shape = model.shape
+        // A placeholder, until `start` has found out which directives the binary knows.
         directives = ServerDirectives(model.conf) { _ in false }
         connections = Array(repeating: nil, count: model.shape.nodes)
         startDelays = (0..<model.shape.nodes).map { _ in Int64(rng.uniform() * LabCluster.pingCycle) }
@@ -60,8 +62,9 @@ package actor LabCluster {
         return (site, servers)
     }
 
-    /// The ping cycle in ns: each server pings one other server on every tenth tick since its start. Servers that start
-    /// together would ping at the same moments for many minutes, unlike those of a long-running cluster.
+    /// The servers' starts are spread randomly over this time, in ns. Each server pings a random peer once a second,
+    /// counted from its start. Servers that started together would ping at the same moments, unlike those of a
+    /// long-running cluster.
     private static let pingCycle = 1e9
 
     package var port: Int { site.port }
@@ -110,11 +113,11 @@ package actor LabCluster {
     }
 
     func launch(_ index: Int) throws(LabError) {
-        var own = directives
-        own.place(
+        var serverDirectives = directives
+        serverDirectives.place(
             at: servers[index].address, port: site.port, directory: servers[index].directory,
             logLevel: binary.logLevel, bindsSource: bindsSource)
-        servers[index].process = try spawn(index, own)
+        servers[index].process = try spawn(index, serverDirectives)
         servers[index].isFrozen = false
     }
 
@@ -160,7 +163,7 @@ package actor LabCluster {
         await directory.close()
     }
 
-    // MARK: Questions
+    // MARK: Commands
 
     /// Sends a command and returns the reply. Connects if needed, and reconnects once if the connection was lost.
     func ask(_ index: Int, _ command: [String]) async throws -> RESPValue {

@@ -54,7 +54,8 @@ enum LabSite: Sendable {
         }
     }
 
-    /// The address prefix of the servers and the matching prefix of a tap; nil if there is none.
+    /// The address prefix of the servers, and that of the proxies through which an application reaches them
+    /// (`RequestTap`). Nil for two hosts, which have no such proxies.
     var tapPrefix: (server: String, tap: String)? {
         switch self {
         case .loopback(let range): (range.prefix + ".", range.twin + ".")

@@ -2,12 +2,13 @@
 struct RetryLimit {
     private let end: ContinuousClock.Instant
     private var attempts = 0
+    private static let minimumAttempts = 20
 
     init(_ time: Duration) { end = .now + time }
 
     /// Call after each failed attempt.
     mutating func isOver() -> Bool {
         attempts += 1
-        return attempts >= 20 && ContinuousClock.now > end
+        return attempts >= Self.minimumAttempts && ContinuousClock.now > end
     }
 }

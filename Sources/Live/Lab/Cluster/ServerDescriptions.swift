@@ -9,10 +9,12 @@ extension LabCluster {
         return servers.map { server in
             guard views[server.index] != nil, let name = server.name else { return "silent" }
             // A forgotten or reset node is not a member for the others, whatever its own view says.
-            let others = views.filter { $0.key != server.index }.sorted { $0.key < $1.key }.map(\.value)
-            let members = others.filter { $0[name] != nil }
-            guard let witness = members.first, members.count * 2 > others.count else { return "outside the cluster" }
-            return roles(in: witness)[server.index].displayName
+            let otherViews = views.filter { $0.key != server.index }.sorted { $0.key < $1.key }.map(\.value)
+            let viewsListingServer = otherViews.filter { $0[name] != nil }
+            guard let peerView = viewsListingServer.first, viewsListingServer.count * 2 > otherViews.count else {
+                return "outside the cluster"
+            }
+            return roles(in: peerView)[server.index].displayName
         }
     }
 }
@@ -21,6 +23,10 @@ extension LabCluster.Role {
     fileprivate var displayName: String {
         guard isMaster else { return master.map { "a replica of process \($0)" } ?? "a replica" }
         let count = slots.reduce(0) { $0 + $1.count }
-        return count == 0 ? "a master without slots" : "a master of \(count) slot\(count == 1 ? "" : "s")"
+        switch count {
+        case 0: return "a master without slots"
+        case 1: return "a master of 1 slot"
+        default: return "a master of \(count) slots"
+        }
     }
 }

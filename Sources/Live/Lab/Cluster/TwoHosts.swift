@@ -11,11 +11,16 @@ import SystemModel
 struct TwoHosts: Sendable {
     let port = 6379
     private let names: [String]
+    /// The host of each server, as an index into `names`.
     private let placement: [Int]
+    /// A random suffix that keeps the interface names of concurrent labs apart.
     private let tag: String
+    /// The first three octets of a random /24 network.
     private let network: String
+    /// The path of `ip`.
     private let program: String
-    private var given = 9
+    /// The last octet of the newest address. Servers start at .10; the bridge has .1.
+    private var lastOctet = 9
 
     init(
         _ deployment: ProcessDeployment, _ directory: LabDirectory, _ rng: inout RandomStream
@@ -48,23 +53,24 @@ struct TwoHosts: Sendable {
     }
 
     private var bridge: String { "rlab\(tag)" }
-    private func space(_ host: Int) -> String { "rlab\(tag)\(host)" }
+    private func namespace(_ host: Int) -> String { "rlab\(tag)\(host)" }
     private func bridgePort(_ host: Int) -> String { "rlab\(tag)p\(host)" }
 
     private func build(_ directory: LabDirectory) throws(LabError) {
-        for host in 0...1 { directory.runOnCleanup("\(program) netns delete \(space(host))") }
+        for host in 0...1 { directory.runOnCleanup("\(program) netns delete \(namespace(host))") }
         directory.runOnCleanup("\(program) link delete \(bridge)")
         try ip("link", "add", bridge, "type", "bridge", "forward_delay", "0")
         try ip("address", "add", "\(network).1/24", "dev", bridge)
         try ip("link", "set", bridge, "up")
         for host in 0...1 {
-            try ip("netns", "add", space(host))
-            try ip("link", "add", bridgePort(host), "type", "veth", "peer", "name", "eth0", "netns", space(host))
+            try ip("netns", "add", namespace(host))
+            try ip("link", "add", bridgePort(host), "type", "veth", "peer", "name", "eth0", "netns", namespace(host))
             try ip("link", "set", bridgePort(host), "master", bridge, "up")
-            try ip("-n", space(host), "link", "set", "lo", "up")
-            try ip("-n", space(host), "link", "set", "eth0", "up")
+            try ip("-n", namespace(host), "link", "set", "lo", "up")
+            try ip("-n", namespace(host), "link", "set", "eth0", "up")
         }
-        // Isolated ports reach everything except each other, so a single command can cut the link.
+        // Traffic is blocked only between two isolated ports. Host 1's port is always isolated, so a single command on
+        // host 0's port cuts the link.
         try isolate(1, true)
     }
 
@@ -77,16 +83,16 @@ struct TwoHosts: Sendable {
     }
 
     mutating func newAddress(of process: Int) throws(LabError) -> String {
-        given += 1
-        guard given < 255 else {
+        lastOctet += 1
+        guard lastOctet < 255 else {
             throw LabError("no address is left", "a lab has 245", instead: "run shorter scenarios")
         }
-        let address = "\(network).\(given)"
-        try ip("-n", space(placement[process]), "address", "add", "\(address)/24", "dev", "eth0")
+        let address = "\(network).\(lastOctet)"
+        try ip("-n", namespace(placement[process]), "address", "add", "\(address)/24", "dev", "eth0")
         return address
     }
 
-    func prefix(of process: Int) -> [String] { [program, "netns", "exec", space(placement[process])] }
+    func prefix(of process: Int) -> [String] { [program, "netns", "exec", namespace(placement[process])] }
 
     var hosts: [(name: String, processes: [Int])] {
         names.indices.map { host in (names[host], placement.indices.filter { placement[$0] == host }) }

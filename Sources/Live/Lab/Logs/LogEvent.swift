@@ -60,15 +60,19 @@ extension LogEvent {
         else { return nil }
         let days = daysSinceEpoch(year: year, month: Int64(month) + 1, day: day)
         let seconds = ((days * 24 + hour) * 60 + minute) * 60 + second
-        return (seconds * 1000 + millisecond) * 1000 + 500
+        let halfMillisecond: Int64 = 500
+        return (seconds * 1000 + millisecond) * 1000 + halfMillisecond
     }
 
     /// Days since 1 January 1970 in the Gregorian calendar. Years are counted from March, so that leap days come last.
     private static func daysSinceEpoch(year: Int64, month: Int64, day: Int64) -> Int64 {
         let shifted = month > 2 ? year : year - 1
         let monthFromMarch = (month + 9) % 12
+        // From March on, every five months have 153 days.
         let dayOfYear = (153 * monthFromMarch + 2) / 5 + day - 1
-        return 365 * shifted + shifted / 4 - shifted / 100 + shifted / 400 + dayOfYear - 719_468
+        let leapDays = shifted / 4 - shifted / 100 + shifted / 400
+        let daysFromYearZeroToEpoch: Int64 = 719_468
+        return 365 * shifted + leapDays + dayOfYear - daysFromYearZeroToEpoch
     }
 }
 
@@ -84,6 +88,7 @@ extension LogEvent.Kind {
         if text.hasPrefix("Marking node "), text.contains(" as failing") { return name(in: text).map { .failed($0) } }
         if text.hasPrefix("FAIL message received from ") { return name(in: text, last: true).map { .failReceived($0) } }
         if text.hasPrefix("Clear FAIL state for node ") { return name(in: text).map { .cleared($0) } }
+        // The first letter is left out, so that it matches in upper and lower case.
         if text.contains("econfiguring myself as a replica of ") { return name(in: text).map { .follows($0) } }
         return nil
     }

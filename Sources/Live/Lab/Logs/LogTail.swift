@@ -4,7 +4,7 @@ import Glibc
 struct LogTail {
     let path: String
     private var offset: off_t = 0
-    private var rest: [UInt8] = []
+    private var unparsed: [UInt8] = []
 
     init(path: String) { self.path = path }
 
@@ -12,7 +12,7 @@ struct LogTail {
     mutating func skipToEnd() {
         var status = stat()
         if stat(path, &status) == 0 { offset = status.st_size }
-        rest.removeAll()
+        unparsed.removeAll()
     }
 
     /// The events of the lines completed since the last call; empty if the file does not exist yet.
@@ -25,26 +25,28 @@ struct LogTail {
             let count = pread(file, &chunk, chunk.count, offset)
             guard count > 0 else { break }
             offset += off_t(count)
-            rest += chunk[..<count]
+            unparsed += chunk[..<count]
         }
-        guard let end = rest.lastIndex(of: UInt8(ascii: "\n")) else { return [] }
+        guard let end = unparsed.lastIndex(of: UInt8(ascii: "\n")) else { return [] }
         var events: [LogEvent] = []
-        for line in rest[..<end].split(separator: UInt8(ascii: "\n")) where LogTail.mayBeRelevant(line) {
+        for line in unparsed[..<end].split(separator: UInt8(ascii: "\n")) where LogTail.mayBeRelevant(line) {
             if let event = LogEvent(line: Substring(decoding: line, as: UTF8.self)) { events.append(event) }
         }
-        rest.removeSubrange(...end)
+        unparsed.removeSubrange(...end)
         return events
     }
 
-    /// A quick filter for debug-level logs, which have a line for every packet and every gossip entry. At that level
-    /// only lines with asterisks matter. The level is the sixth word.
+    /// A quick filter for debug-level logs, which have a line for every packet and every gossip entry. The sixth word
+    /// of a line is its level, which is `.` for debug. The only debug messages that matter begin with asterisks, such
+    /// as `*** NODE ... possibly failing`.
     private static func mayBeRelevant(_ line: ArraySlice<UInt8>) -> Bool {
         var blanks = 0
         for position in line.indices.dropLast(2) where line[position] == UInt8(ascii: " ") {
             blanks += 1
             guard blanks == 5 else { continue }
-            return line[position + 1] != UInt8(ascii: ".")
-                || line.dropFirst(position + 3 - line.startIndex).first == UInt8(ascii: "*")
+            let isDebug = line[position + 1] == UInt8(ascii: ".")
+            let message = line.dropFirst(position + 3 - line.startIndex)
+            return !isDebug || message.first == UInt8(ascii: "*")
         }
         return false
     }

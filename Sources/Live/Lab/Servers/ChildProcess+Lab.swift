@@ -39,13 +39,13 @@ extension ChildProcess {
     func inheritPriority() {
         let which = __priority_which_t(PRIO_PROCESS.rawValue)
         // The main thread's value, which `nice` has set.
-        let own = getpriority(which, id_t(getpid()))
-        setpriority(which, id_t(pid), own)
+        let niceValue = getpriority(which, id_t(getpid()))
+        setpriority(which, id_t(pid), niceValue)
         let file = open("/proc/\(pid)/autogroup", O_WRONLY | O_CLOEXEC)
         guard file >= 0 else { return }
         defer { close(file) }
-        let text = Array("\(own)".utf8)
-        if own != 0 { _ = text.withUnsafeBytes { write(file, $0.baseAddress, $0.count) } }
+        let text = Array("\(niceValue)".utf8)
+        if niceValue != 0 { _ = text.withUnsafeBytes { write(file, $0.baseAddress, $0.count) } }
     }
 
     /// The start time in kernel ticks since boot. Together with the pid it identifies one process.
@@ -55,7 +55,7 @@ extension ChildProcess {
         defer { close(file) }
         var bytes = [UInt8](repeating: 0, count: 1024)
         let text = String(decoding: bytes[..<max(0, read(file, &bytes, bytes.count))], as: UTF8.self)
-        // The name in parentheses may contain anything. The 22nd field is the 20th after it.
+        // The start time is field 22. Field 2, the name in parentheses, may contain spaces, so count from its end.
         let fields = text.split(separator: ")").last?.split(separator: " ") ?? []
         return fields.count > 19 ? UInt64(fields[19]) : nil
     }

@@ -6,7 +6,7 @@ import Synchronization
 ///
 /// A keeper (a shell in its own session) waits for EOF on a pipe whose other end only this process holds. EOF comes
 /// when the lab closes the pipe, exits or is killed. The keeper then kills every process of this server binary whose
-/// working directory is below the directory, and every process with the lab's mark. It runs the registered cleanup
+/// working directory is below the directory, and every process that has `mark` set. It runs the registered cleanup
 /// commands and removes the directory. This is the only cleanup path, so the worst-case path is the one that always
 /// runs.
 package final class LabDirectory: Sendable {
@@ -71,12 +71,12 @@ package final class LabDirectory: Sendable {
     /// An environment entry for programs that must not outlive the lab; their children inherit it.
     var mark: String { "REHEARSE_LAB=\(path)" }
 
-    /// Registers the process's session for cleanup: a program that overwrites its environment with its title loses the
-    /// mark. The session is only killed if its leader is still the same process.
+    /// Has the keeper kill the process's group too, because a program that sets its process title overwrites its
+    /// environment, including `mark`. The start time is compared first, in case the pid has been reused.
     func killOnCleanup(_ process: ChildProcess) {
         guard let start = process.startTime else { return }
-        let now = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
-        runOnCleanup("[ \"$(\(now))\" = \(start) ] && kill -9 -- -\(process.pid)")
+        let readStartTime = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
+        runOnCleanup("[ \"$(\(readStartTime))\" = \(start) ] && kill -9 -- -\(process.pid)")
     }
 
     /// A shell command to run at the end, after the servers are gone.

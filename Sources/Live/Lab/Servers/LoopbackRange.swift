@@ -8,10 +8,11 @@ import Randomness
 struct LoopbackRange: Sendable {
     let prefix: String
     let port: Int
-    private var given = 0
+    private var usedCount = 0
 
     /// Both the port and the bus port above it stay below Linux's range for outgoing connections (32768).
     private static let ports = 10_000..<22_000
+    private static let busPortOffset = 10_000
 
     /// Draws ranges until one is free for `count` addresses.
     init(count: Int, _ rng: inout RandomStream) throws(LabError) {
@@ -19,7 +20,9 @@ struct LoopbackRange: Sendable {
             let prefix = "127.\(16 + rng.below(224)).\(1 + rng.below(254))"
             let port = LoopbackRange.ports.lowerBound + rng.below(LoopbackRange.ports.count)
             let addresses = (1...count).map { "\(prefix).\($0)" }
-            if addresses.allSatisfy({ LoopbackRange.isFree($0, port) && LoopbackRange.isFree($0, port + 10_000) }) {
+            if addresses.allSatisfy({
+                LoopbackRange.isFree($0, port) && LoopbackRange.isFree($0, port + Self.busPortOffset)
+            }) {
                 self.prefix = prefix
                 self.port = port
                 return
@@ -35,11 +38,12 @@ struct LoopbackRange: Sendable {
 
     /// The next unused address.
     mutating func next() -> String? {
-        given += 1
-        return given <= LoopbackRange.most ? "\(prefix).\(given)" : nil
+        usedCount += 1
+        return usedCount <= LoopbackRange.most ? "\(prefix).\(usedCount)" : nil
     }
 
-    /// Another range whose addresses have the same text length as these.
+    /// The prefix of a neighbouring range, for the proxies of `RequestTap`. They rewrite addresses in replies in place,
+    /// so both prefixes must be equally long. Flipping a number's lowest bit never changes its digit count.
     var twin: String {
         let numbers = prefix.split(separator: ".").compactMap { Int($0) }
         return "\(numbers[0]).\(numbers[1]).\(numbers[2] ^ 1)"

@@ -6,12 +6,12 @@ struct ServerDirectives {
     private(set) var lines: [(name: String, value: String)] = []
 
     /// Directives set per server, and `save`, for which the model only knows whether it is enabled.
-    private static let own = ["cluster-enabled", "port", "dir", "save"]
+    private static let notCopied = ["cluster-enabled", "port", "dir", "save"]
 
     /// The model's directives that the server knows, according to CONFIG GET. The lab uses its own port and directory
     /// instead of the model's.
     init(_ conf: RedisConf, knownTo isKnown: (String) -> Bool) {
-        lines = conf.texts.filter { !Self.own.contains($0.name) && isKnown($0.name) }
+        lines = conf.texts.filter { !Self.notCopied.contains($0.name) && isKnown($0.name) }
         if !conf.savePoints { lines.append(("save", "")) }
     }
 

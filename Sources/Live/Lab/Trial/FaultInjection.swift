@@ -2,7 +2,7 @@ import Glibc
 import OperatingSystem
 import SystemModel
 
-/// Fault injection. Each function returns the time taken right before its system call.
+/// Fault injection. Each function that injects a fault returns the moment just before its system call.
 extension LabCluster {
     func signal(_ processes: [Int], _ number: Int32) -> Moment {
         let pids = processes.compactMap { servers[$0].process?.pid }
@@ -17,7 +17,8 @@ extension LabCluster {
 
     /// Sends CLUSTER FAILOVER to each server. A refusal is a valid reply, not a lab error.
     func failOver(_ processes: [Int], _ mode: FailoverMode) async -> Moment {
-        let arguments = ["CLUSTER", "FAILOVER"] + (mode == .plain ? [] : [mode.rawValue.uppercased()])
+        var arguments = ["CLUSTER", "FAILOVER"]
+        if mode != .plain { arguments.append(mode.rawValue.uppercased()) }
         return await send(processes.map { ($0, arguments) })
     }
 

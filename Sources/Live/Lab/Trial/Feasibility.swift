@@ -19,6 +19,7 @@ enum Feasibility {
                 "cluster creation can't be a step", "a lab's cluster is created before its trial",
                 instead: "use a scenario that begins with a fault")
         default:
+            // Of the remaining actions, only cluster commands such as CLUSTER FAILOVER can be injected.
             guard action.kind == .order else { throw refusal(action.facts.noun) }
         }
     }

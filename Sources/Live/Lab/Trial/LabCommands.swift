@@ -14,11 +14,12 @@ extension LabCluster {
         let time = Moment.now
         var next = 0
         while next < commands.count {
+            // Consecutive commands for the same server are pipelined.
             let process = commands[next].process
             let end = commands[next...].firstIndex { $0.process != process } ?? commands.count
-            let together = min(end, next + LabCluster.batchSize)
-            _ = try? await sendCommands(process, commands[next..<together].map(\.words))
-            next = together
+            let batchEnd = min(end, next + LabCluster.batchSize)
+            _ = try? await sendCommands(process, commands[next..<batchEnd].map(\.words))
+            next = batchEnd
         }
         return time
     }
@@ -39,7 +40,8 @@ extension LabCluster {
             })
     }
 
-    /// A master with slots gets a key first, since real ones have some.
+    /// Sends CLUSTER RESET. A master with slots is given a key first, so that it refuses the reset as a master with
+    /// data does.
     func reset(_ targets: [Int], isHard: Bool, _ roles: [Role]) async -> Moment {
         for process in targets where roles[process].isMaster && roles[process].ownsSlots {
             await writeOwnKey(to: process)
@@ -64,15 +66,15 @@ extension LabCluster {
         var commands: [Command] = []
         for (index, amount) in ReshardTable.amounts(wanted, of: slots.map(\.count)) {
             let source = owners[index]
-            guard let former = self.name(source) else { continue }
+            guard let sourceName = self.name(source) else { continue }
             let others = roles.indices.filter { $0 != target && $0 != source && roles[$0].isMaster }
             let moved = slots[index].prefix(amount).map(String.init)
-            func broadcast(_ process: Int, _ arguments: String...) {
+            func addSetSlotCommands(_ process: Int, _ arguments: String...) {
                 commands += moved.map { (process, ["CLUSTER", "SETSLOT", $0] + arguments) }
             }
-            broadcast(target, "IMPORTING", former.text)
-            broadcast(source, "MIGRATING", name.text)
-            for process in [target, source] + others { broadcast(process, "NODE", name.text) }
+            addSetSlotCommands(target, "IMPORTING", sourceName.text)
+            addSetSlotCommands(source, "MIGRATING", name.text)
+            for process in [target, source] + others { addSetSlotCommands(process, "NODE", name.text) }
         }
         return await send(commands)
     }

@@ -26,7 +26,7 @@ package struct TrialProgress: Sendable {
     /// The servers hit by the fault, in order.
     package private(set) var victims: [Int] = []
     private var victimNames: Set<NodeName> = []
-    /// The nodes that the stages refer to. If a master is among the victims, replica failures are ignored.
+    /// The victims whose PFAIL and FAIL count as milestones: the masters, or the replicas if no master was hit.
     private var trackedNodes: Set<NodeName> = []
     private var victimMasters: Set<Int> = []
     private var returned: Set<Int> = []
@@ -35,7 +35,9 @@ package struct TrialProgress: Sendable {
     /// Instants in µs after the fault.
     private var lastEvent: Int64 = 0
     private var lastElection: Int64?
+    /// The time of the fault, in Unix µs.
     private var fault: Int64
+    /// In µs.
     private let nodeTimeout: Int64
 
     /// - Parameters:
@@ -49,6 +51,7 @@ package struct TrialProgress: Sendable {
     /// Sets the exact time of the fault, in Unix µs, once it is known.
     package mutating func setFault(_ time: Int64) { fault = time }
 
+    /// Adds a server to the victims.
     package mutating func hit(_ process: Int, _ name: NodeName?, isMaster: Bool) {
         guard !victims.contains(process) else { return }
         victims.append(process)
@@ -64,11 +67,11 @@ package struct TrialProgress: Sendable {
 
     package mutating func read(_ event: LogEvent, of process: Int) {
         let after = event.time - fault
-        // The middle of the fault's own millisecond may be before the fault.
+        // Logs have a resolution of 1 ms, so an effect of the fault may be dated up to 1 ms before it.
         guard after > -1000 else { return }
         let time = max(0, after)
         lastEvent = max(lastEvent, time)
-        count(event.kind, time)
+        countElections(event.kind, time)
         if victims.contains(process) {
             readVictim(event.kind, process, time)
         } else {
@@ -76,7 +79,7 @@ package struct TrialProgress: Sendable {
         }
     }
 
-    private mutating func count(_ kind: LogEvent.Kind, _ time: Int64) {
+    private mutating func countElections(_ kind: LogEvent.Kind, _ time: Int64) {
         switch kind {
         case .electionWon, .takenOver: milestones.promotions += 1
         case .electionStarted:
@@ -89,7 +92,7 @@ package struct TrialProgress: Sendable {
 
     private mutating func readVictim(_ kind: LogEvent.Kind, _ process: Int, _ time: Int64) {
         switch kind {
-        case .follows where victimMasters.contains(process): reach(.demoted, time)
+        case .follows where victimMasters.contains(process): recordEarliest(.demoted, time)
         case .synchronised where returned.contains(process):
             synchronised.insert(process)
             milestones[.resynchronised] = time
@@ -100,38 +103,39 @@ package struct TrialProgress: Sendable {
     private mutating func readSurvivor(_ kind: LogEvent.Kind, _ process: Int, _ time: Int64) {
         switch kind {
         case .suspected(let name) where trackedNodes.contains(name):
-            reach(.firstSuspected, time)
-            reachLast(.lastSuspected, time)
-        case .failed(let name) where trackedNodes.contains(name) || !victimNames.contains(name): reach(.failed, time)
+            recordEarliest(.firstSuspected, time)
+            recordLatest(.lastSuspected, time)
+        case .failed(let name) where trackedNodes.contains(name) || !victimNames.contains(name):
+            recordEarliest(.failed, time)
         case .stateFail:
-            reach(.stateDown, time)
+            recordEarliest(.stateDown, time)
             downNodes.insert(process)
             // A brief recovery does not count.
             milestones[.healed] = nil
         case .stateOk:
             downNodes.remove(process)
-            if downNodes.isEmpty { reachLast(.healed, time) }
-        case .electionScheduled: reach(.electionScheduled, time)
-        case .electionStarted: reach(.electionStarted, time)
-        case .electionWon, .takenOver: reach(.promoted, time)
+            if downNodes.isEmpty { recordLatest(.healed, time) }
+        case .electionScheduled: recordEarliest(.electionScheduled, time)
+        case .electionStarted: recordEarliest(.electionStarted, time)
+        case .electionWon, .takenOver: recordEarliest(.promoted, time)
         default: break
         }
     }
 
-    private mutating func reach(_ milestone: Milestone, _ time: Int64) {
+    private mutating func recordEarliest(_ milestone: Milestone, _ time: Int64) {
         milestones[milestone] = min(time, milestones[milestone] ?? .max)
     }
 
-    private mutating func reachLast(_ milestone: Milestone, _ time: Int64) {
+    private mutating func recordLatest(_ milestone: Milestone, _ time: Int64) {
         milestones[milestone] = max(time, milestones[milestone] ?? 0)
     }
 
     // MARK: The end
 
     /// The required quiet time, µs: by then gossip has reached every node.
-    private static let quiet: Int64 = 2_000_000
+    private static let minimumQuietTime: Int64 = 2_000_000
     /// The wait beyond two node timeouts before concluding that nothing more will happen, µs.
-    private static let quietPeriod: Int64 = 10_000_000
+    private static let settlingMargin: Int64 = 10_000_000
 
     /// True if no more events are expected at `now`, given the time of the last step. Both are in µs after the fault.
     ///
@@ -139,12 +143,13 @@ package struct TrialProgress: Sendable {
     /// sync; or two node timeouts and 10 s have passed, in which every PFAIL becomes FAIL or is cleared. An election
     /// that was started but not won may be repeated after four node timeouts.
     package func isSettled(at now: Int64, lastStep: Int64) -> Bool {
-        guard now - max(lastEvent, lastStep) >= TrialProgress.quiet else { return false }
+        guard now - max(lastEvent, lastStep) >= TrialProgress.minimumQuietTime else { return false }
         let isReplaced = milestones.promotions > 0 && milestones.promotions >= victimMasters.count
         if isReplaced, downNodes.isEmpty, returned.isSubset(of: synchronised) { return true }
-        if let lastElection, milestones.elections > milestones.promotions || milestones.elections == 0 {
-            if now - lastElection < 4 * nodeTimeout + TrialProgress.quietPeriod / 2 { return false }
+        let isElectionPending = milestones.elections > milestones.promotions || milestones.elections == 0
+        if let lastElection, isElectionPending {
+            if now - lastElection < 4 * nodeTimeout + TrialProgress.settlingMargin / 2 { return false }
         }
-        return now - lastStep >= 2 * nodeTimeout + TrialProgress.quietPeriod
+        return now - lastStep >= 2 * nodeTimeout + TrialProgress.settlingMargin
     }
 }

@@ -15,15 +15,17 @@ package actor Trial {
     private var progress: TrialProgress
     private var tails: [LogTail] = []
     private var roles: [LabCluster.Role] = []
+    /// The servers that each step has hit, by step index.
     private var pastTargets: [[Int]] = []
-    /// The other servers involved in the latest step and in steps that have not ended yet.
+    /// The other servers that a step names, such as the master to replicate, by step index.
     private var partners: [Int: [Int]] = [:]
     /// The slots that earlier targets had when they were hit.
     private var pastTargetSlots: [[ClosedRange<Int>]] = []
     /// Servers that were asked to shut down, and that restart this many ns after they have exited.
-    private var returning: [(process: Int, delay: Int64, newAddress: Bool)] = []
+    private var awaitingExit: [(process: Int, delay: Int64, newAddress: Bool)] = []
     private var actions: [TrialEvent] = []
     private var start = ContinuousClock.now
+    /// The time of the first step, in Unix µs; 0 until then.
     private var fault: Int64 = 0
 
     /// The interval for reading the logs. Log lines carry their own timestamps.
@@ -56,15 +58,15 @@ package actor Trial {
         while true {
             try Task.checkCancellation()
             while let (entry, due) = schedule.take(dueAt: elapsed) {
-                let done = actions.count
+                let firstNewAction = actions.count
                 try await execute(entry)
-                try checkTiming(of: actions[done...], due)
+                try checkTiming(of: actions[firstNewAction...], due)
                 lastDone = elapsed
             }
             await restartExited()
             readLogs()
             let now = elapsed
-            let isDone = schedule.isEmpty && returning.isEmpty
+            let isDone = schedule.isEmpty && awaitingExit.isEmpty
             if isDone, progress.isSettled(at: now / 1000, lastStep: lastDone / 1000) { break }
             if fault != 0, now >= scenario.horizon { break }
             let wake = min(now + Trial.logInterval.nanoseconds, schedule.next ?? .max, scenario.horizon)
@@ -107,7 +109,7 @@ package actor Trial {
             try await noteAction(.thaw, processes, time)
         case .start(let process, let newAddress):
             guard await cluster.hasEnded(process) else {
-                returning.append((process, 0, newAddress))
+                awaitingExit.append((process, 0, newAddress))
                 return
             }
             let time = Moment.now
@@ -129,72 +131,82 @@ package actor Trial {
 
     private func inject(_ index: Int) async throws {
         let step = scenario.timeline[index]
-        let present = try await cluster.targets(pastTargets: pastTargets, slots: pastTargetSlots)
-        roles = present.roles
-        let currentTargets = step.action.targets.flatMap { present.resolve($0, &rng) }
-        let targets = currentTargets.indices.filter { !currentTargets[..<$0].contains(currentTargets[$0]) }.map {
-            currentTargets[$0]
-        }
-        partners[index] = step.action.partner.map { present.resolve($0, &rng) } ?? []
+        let candidates = try await cluster.targets(pastTargets: pastTargets, slots: pastTargetSlots)
+        roles = candidates.roles
+        var seen = Set<Int>()
+        let targets = step.action.targets.flatMap { candidates.resolve($0, &rng) }.filter { seen.insert($0).inserted }
+        partners[index] = step.action.partner.map { candidates.resolve($0, &rng) } ?? []
         while pastTargets.count <= index {
             pastTargets.append([])
             pastTargetSlots.append([])
         }
         pastTargets[index] = targets
-        pastTargetSlots[index] = targets.flatMap { present.roles[$0].slots }
+        pastTargetSlots[index] = targets.flatMap { candidates.roles[$0].slots }
         if fault == 0 { begin() }
         switch step.action {
         case .kill(_, let restart, let newAddress):
-            await hit(targets)
+            await markVictims(targets)
             try await sendSignal(.kill, targets, SIGKILL)
-            if let restart {
-                for p in targets { schedule.add(.start(p, newAddress: newAddress), at: step.at + restart) }
-            }
+            if let restart { scheduleStart(of: targets, newAddress: newAddress, at: step.at + restart) }
         case .outOfMemory(_, _, _, let restart):
-            await hit(targets)
+            await markVictims(targets)
             try await sendSignal(.kill, targets, SIGKILL)
-            if let restart { for p in targets { schedule.add(.start(p, newAddress: false), at: step.at + restart) } }
+            if let restart { scheduleStart(of: targets, newAddress: false, at: step.at + restart) }
         case .terminate(_, let restart, let newAddress):
-            await hit(targets)
+            await markVictims(targets)
             try await sendSignal(.terminate, targets, SIGTERM)
-            if let restart { returning += targets.map { ($0, restart, newAddress) } }
+            if let restart { awaitingExit += targets.map { ($0, restart, newAddress) } }
         case .freeze(_, let duration):
-            await hit(targets)
+            await markVictims(targets)
             try await sendSignal(.freeze, targets, SIGSTOP)
             if let duration { schedule.add(.thaw(targets), at: step.at + duration) }
         case .loseVolume(_, let restart):
-            await hit(targets)
+            await markVictims(targets)
             try await sendSignal(.loseVolume, targets, SIGKILL)
             for process in targets { await loseFiles(process) }
-            for p in targets { schedule.add(.start(p, newAddress: false), at: step.at + (restart ?? 0)) }
+            scheduleStart(of: targets, newAddress: false, at: step.at + (restart ?? 0))
         case .failover(_, let mode):
             let time = await cluster.failOver(targets, mode)
-            align(time)
+            setFaultTimeIfFirst(time)
             try await noteAction(.failover, targets, time, mode: mode)
         case .cutNode(_, let duration), .partition(_, let duration):
-            if case .cutNode = step.action { await hit(targets) }
+            if case .cutNode = step.action { await markVictims(targets) }
             try await cluster.setLink(isCut: true)
             let time = Moment.now
-            align(time)
+            setFaultTimeIfFirst(time)
             try await noteAction(.cut, targets, time)
             if let duration { schedule.add(.heal, at: step.at + duration) }
         case .replicate, .forget, .reset, .meet, .moveSlots:
-            try await order(step, index, targets, partners[index] ?? [])
+            try await sendClusterCommand(step, index, targets, partners[index] ?? [])
         // `Feasibility` has rejected all other actions.
         default: break
         }
     }
 
-    private func order(_ step: Scenario.Step, _ index: Int, _ targets: [Int], _ partners: [Int]) async throws {
-        let (name, time): (RecordedAction, Moment)
+    private func scheduleStart(of targets: [Int], newAddress: Bool, at time: Int64) {
+        for process in targets { schedule.add(.start(process, newAddress: newAddress), at: time) }
+    }
+
+    private func sendClusterCommand(_ step: Scenario.Step, _ index: Int, _ targets: [Int], _ partners: [Int])
+        async throws
+    {
+        let name: RecordedAction
+        let time: Moment
         switch step.action {
-        case .replicate: (name, time) = (.replicate, await cluster.replicate(targets, of: partners.first))
+        case .replicate:
+            name = .replicate
+            time = await cluster.replicate(targets, of: partners.first)
         case .forget:
-            (name, time) = (.forget, await cluster.forget(targets, by: partners))
-            // Gossip may re-add forgotten nodes once the ban expires.
+            name = .forget
+            time = await cluster.forget(targets, by: partners)
+            // Gossip may re-add forgotten nodes once the ban expires, so observe until 5 s after that.
             schedule.add(.watch, at: step.at + (cluster.conf.forgettingSeconds + 5) * 1_000_000_000)
-        case .reset(_, let isHard): (name, time) = (.reset, await cluster.reset(targets, isHard: isHard, roles))
-        case .meet: (name, time) = (.meet, await cluster.meet(targets, with: partners.first))
+        case .reset(_, let isHard):
+            name = .reset
+            time = await cluster.reset(targets, isHard: isHard, roles)
+        case .meet:
+            name = .meet
+            time = await cluster.meet(targets, with: partners.first)
         case .moveSlots(_, _, let count, let duration):
             name = .moveSlots
             if duration == 0 {
@@ -205,18 +217,18 @@ package actor Trial {
             }
         default: return
         }
-        align(time)
+        setFaultTimeIfFirst(time)
         guard name == .forget else { return try await noteAction(name, targets, time, with: partners) }
         for gone in targets { try await noteAction(name, [gone], time, with: partners.filter { $0 != gone }) }
     }
 
     private func sendSignal(_ action: RecordedAction, _ targets: [Int], _ number: Int32) async throws {
         let time = await cluster.signal(targets, number)
-        align(time)
+        setFaultTimeIfFirst(time)
         try await noteAction(action, targets, time)
     }
 
-    private func hit(_ targets: [Int]) async {
+    private func markVictims(_ targets: [Int]) async {
         for process in targets {
             progress.hit(
                 process, await cluster.name(process), isMaster: roles[process].isMaster && roles[process].ownsSlots)
@@ -231,7 +243,7 @@ package actor Trial {
     }
 
     /// The time of the first step is the time of the fault.
-    private func align(_ time: Moment) {
+    private func setFaultTimeIfFirst(_ time: Moment) {
         guard actions.isEmpty else { return }
         start += .microseconds(time.wall - fault)
         fault = time.wall
@@ -244,9 +256,9 @@ package actor Trial {
     }
 
     private func restartExited() async {
-        for entry in returning where await cluster.hasEnded(entry.process) {
+        for entry in awaitingExit where await cluster.hasEnded(entry.process) {
             schedule.add(.start(entry.process, newAddress: entry.newAddress), at: elapsed + entry.delay)
-            returning.removeAll { $0.process == entry.process }
+            awaitingExit.removeAll { $0.process == entry.process }
         }
         await cluster.reap()
     }

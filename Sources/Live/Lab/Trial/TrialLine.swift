@@ -41,7 +41,7 @@ package struct TrialLine: Sendable {
         line.put("promotions", Int64(outcome.milestones.promotions))
         line.put("elections", Int64(outcome.milestones.elections))
         for milestone in Milestone.allCases
-        where binary.logsEveryPFail || !TrialLine.suspicions.contains(milestone) {
+        where binary.logsEveryPFail || !TrialLine.pfailMilestones.contains(milestone) {
             if let time = outcome.milestones[milestone] { line.put(milestone.name, thousandths: time) }
         }
         line.put("end", thousandths: outcome.end)
@@ -65,14 +65,14 @@ package struct TrialLine: Sendable {
         line.put("applicationEnded", application.hasEnded)
     }
 
-    private static let suspicions: Set = [Milestone.firstSuspected, .lastSuspected]
+    private static let pfailMilestones: Set = [Milestone.firstSuspected, .lastSuspected]
 
-    /// `kill 2 at 0.000`
+    /// An action with its servers and its time in ms after the fault: `kill 2 at 0.000`.
     private func step(_ action: TrialEvent) -> String {
         let processes = action.processes.map(String.init).joined(separator: " ")
-        let after = action.moment.wall - outcome.fault
-        let digits = String(after % 1000)
-        return "\(action.action.rawValue) \(processes) at \(after / 1000)."
-            + String(repeating: "0", count: max(0, 3 - digits.count)) + digits
+        let microseconds = action.moment.wall - outcome.fault
+        let fraction = String(microseconds % 1000)
+        let padding = String(repeating: "0", count: max(0, 3 - fraction.count))
+        return "\(action.action.rawValue) \(processes) at \(microseconds / 1000).\(padding)\(fraction)"
     }
 }

@@ -18,8 +18,10 @@ package struct TrialEvent: Sendable, Equatable {
     /// `kill process 2`
     package var displayName: String {
         guard !processes.isEmpty else { return action.rawValue }
-        return "\(action.rawValue) process\(processes.count == 1 ? "" : "es") "
-            + processes.map(String.init).joined(separator: ", ") + (mode == .plain ? "" : " (\(mode.rawValue))")
+        let noun = processes.count == 1 ? "process" : "processes"
+        let list = processes.map(String.init).joined(separator: ", ")
+        let modeSuffix = mode == .plain ? "" : " (\(mode.rawValue))"
+        return "\(action.rawValue) \(noun) \(list)\(modeSuffix)"
     }
 }
 

@@ -4,6 +4,7 @@ import Glibc
 ///
 /// Numbering continues from the existing trials, so a lab can be repeated to add more.
 actor TrialWriter {
+    /// The number of the first new trial.
     nonisolated let first: Int
     private nonisolated let directory: String
     private nonisolated let scenario: String
@@ -33,6 +34,7 @@ actor TrialWriter {
     private static func makeDirectory(_ path: String) -> Bool {
         var status = stat()
         if stat(path, &status) == 0 {
+            // The caller reports errno if the path is not a directory.
             errno = ENOTDIR
             return status.st_mode & S_IFMT == S_IFDIR
         }
@@ -50,7 +52,7 @@ actor TrialWriter {
     nonisolated func path(of number: Int) -> String { TrialWriter.path(directory, scenario, number) }
 
     /// The file for the output of a trial's application.
-    nonisolated func outputPath(of number: Int) -> String { String(path(of: number).dropLast(5)) + "log" }
+    nonisolated func outputPath(of number: Int) -> String { String(path(of: number).dropLast("jsonl".count)) + "log" }
 
     /// The file name relative to the directory.
     nonisolated func name(of number: Int) -> String { String(path(of: number).dropFirst(directory.count + 1)) }
