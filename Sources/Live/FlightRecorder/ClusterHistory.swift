@@ -33,10 +33,10 @@ package struct ClusterHistory: Sendable {
     package private(set) var liveState = LiveClusterState()
     package private(set) var now: Int64 = 0
     /// The total length of ended outages by shard, µs, for shards that have been writable.
-    private var ended: [Int: Int64] = [:]
-    private var open: [Int: Outage] = [:]
+    private var endedDowntime: [Int: Int64] = [:]
+    private var ongoing: [Int: Outage] = [:]
     /// Shards that have been writable at some time.
-    private var served = Set<Int>()
+    private var everWritable = Set<Int>()
     /// Outages since creation or the last `dropEndedEvents`.
     package private(set) var outages: [Outage] = []
     package private(set) var failovers: [Failover] = []
@@ -56,12 +56,13 @@ package struct ClusterHistory: Sendable {
         liveState.add(entry)
         guard entry.affectsWrites else { return }
         if liveState.isBlind {
-            // These apparent outages were the recorder's own loss of contact.
-            open = open.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindDetectionDelay }
+            // No server answers. Outages that began just before were only the recorder's own loss of contact, so drop
+            // them.
+            ongoing = ongoing.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindDetectionDelay }
         } else {
-            count(entry)
+            updateOutages(entry)
         }
-        compare(before)
+        detectFailovers(before)
     }
 
     /// Half the interval in which the entry's change happened. A view after a silence gives no information about that.
@@ -75,35 +76,36 @@ package struct ClusterHistory: Sendable {
     /// A quiet server is polled for INFO at least every 2 s. A longer interval is a gap in the observation. In µs.
     private static let widestMargin: Int64 = 1_000_000
 
-    private mutating func count(_ entry: Recording.Entry) {
+    private mutating func updateOutages(_ entry: Recording.Entry) {
         let margin = ClusterHistory.margin(of: entry)
         for shard in liveState.shards {
             if shard.isDown {
                 var outage =
-                    open[shard.number] ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
+                    ongoing[shard.number] ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
                 if case .refused(let error) = shard.writes { outage.error = outage.error ?? error }
-                open[shard.number] = outage
+                ongoing[shard.number] = outage
                 continue
             }
             // Until every node has been polled once, a shard may only seem to have no master.
-            let isKnown = !served.insert(shard.number).inserted
-            guard var outage = open.removeValue(forKey: shard.number), outage.isConfirmed(at: entry.time),
-                isKnown || outage.length(at: entry.time) >= ClusterHistory.blindDetectionDelay
+            let wasWritableBefore = !everWritable.insert(shard.number).inserted
+            guard var outage = ongoing.removeValue(forKey: shard.number), outage.isConfirmed(at: entry.time),
+                wasWritableBefore || outage.length(at: entry.time) >= ClusterHistory.blindDetectionDelay
             else { continue }
             outage.to = entry.time
-            ended[shard.number, default: 0] += outage.length(at: entry.time)
+            endedDowntime[shard.number, default: 0] += outage.length(at: entry.time)
             outages.append(outage)
         }
     }
 
-    private mutating func compare(_ before: [LiveClusterState.Shard]) {
+    /// Records a failover for each shard that has the same slots as `before`, but another master.
+    private mutating func detectFailovers(_ before: [LiveClusterState.Shard]) {
         guard before.count == liveState.shards.count else { return }
         for (old, new) in zip(before, liveState.shards) where old.master != new.master && old.slots == new.slots {
-            let isLost = liveState.servers.values.contains { server in
+            let isFlaggedFailing = liveState.servers.values.contains { server in
                 server.answers && server.view?[old.master]?.flags.has(.failing) == true
             }
             let isSilent = liveState.servers[old.master].map { $0.silence != nil } ?? true
-            let isOrdered = !isLost && !isSilent
+            let isOrdered = !isFlaggedFailing && !isSilent
             if isOrdered { manualFailovers += 1 } else { elections += 1 }
             failovers.append(
                 Failover(at: now, shard: new.number, from: old.master, to: new.master, isOrdered: isOrdered))
@@ -113,14 +115,15 @@ package struct ClusterHistory: Sendable {
     /// The write downtime of each shard so far in µs, starting with the first shard.
     package func timeWithoutWrites(at time: Int64) -> [(shard: Int, microseconds: Int64)] {
         liveState.shards.map { shard in
-            let lasting = open[shard.number].map { $0.isConfirmed(at: time) ? $0.length(at: time) : 0 } ?? 0
-            return (shard.number, ended[shard.number, default: 0] + lasting)
+            var downtime = endedDowntime[shard.number, default: 0]
+            if let outage = ongoing[shard.number], outage.isConfirmed(at: time) { downtime += outage.length(at: time) }
+            return (shard.number, downtime)
         }
     }
 
     /// All outages, including ongoing ones.
     package var allOutages: [Outage] {
-        outages + open.sorted { $0.key < $1.key }.map(\.value)
+        outages + ongoing.sorted { $0.key < $1.key }.map(\.value)
     }
 
     /// Drops the events that have ended and were reported.

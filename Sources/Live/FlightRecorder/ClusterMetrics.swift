@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-/// The table of metrics from which both text formats are generated.
+/// The table of metrics that `rehearse watch` exports to Prometheus.
 package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
     private static let largeClusterSize = 100
@@ -21,6 +21,12 @@ package enum ClusterMetrics {
     }
 
     private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
+
+    /// One sample without labels, or none if the value is unknown.
+    private static func sample(_ value: Double?) -> [Metric.Sample] {
+        guard let value else { return [] }
+        return [Metric.Sample([], value)]
+    }
 
     /// These series distinguish a recorder that sees nothing from a healthy cluster.
     private static func visibility(_ liveState: LiveClusterState, _ status: RecorderStatus) -> [Metric] {
@@ -46,6 +52,7 @@ package enum ClusterMetrics {
             liveState.views > 0 ? [Metric.Sample([], Double(liveState.views))] : [])
         guard status.wantsServers || liveState.servers.count < largeClusterSize else { return [views] }
         let masters = Set(liveState.shards.map(\.master))
+        // The first label is the server's address.
         let rows = liveState.servers.keys.map { (labels: labels(of: $0, liveState, status), id: $0) }
             .sorted { ($0.labels[0].value, $0.id) < ($1.labels[0].value, $1.id) }
         // While one node replaces another, two IDs at one address would give a duplicate series.
@@ -94,9 +101,10 @@ package enum ClusterMetrics {
                 }),
             Metric(
                 "rehearse_failovers", kind: .counter, "Replicas that became masters, by election or manual failover.",
-                [("election", history.elections), ("ordered", history.manualFailovers)].map {
-                    Metric.Sample([Metric.Label("reason", $0.0)], Double($0.1))
-                }),
+                [
+                    Metric.Sample([Metric.Label("reason", "election")], Double(history.elections)),
+                    Metric.Sample([Metric.Label("reason", "ordered")], Double(history.manualFailovers)),
+                ]),
         ]
     }
 
@@ -128,11 +136,11 @@ package enum ClusterMetrics {
             Metric(
                 "rehearse_failover_forecast_low_seconds", unit: "seconds",
                 "Forecast downtime when a master dies, 5th percentile.",
-                forecast.failover.map { [Metric.Sample([], $0.low)] } ?? []),
+                sample(forecast.failover?.low)),
             Metric(
                 "rehearse_failover_forecast_high_seconds", unit: "seconds",
                 "Forecast downtime when a master dies, 95th percentile.",
-                forecast.failover.map { [Metric.Sample([], $0.high)] } ?? []),
+                sample(forecast.failover?.high)),
             Metric(
                 "rehearse_forecast_timestamp_seconds", unit: "seconds", "When the forecasts were last made.",
                 [Metric.Sample([], forecast.madeAt)]),
@@ -160,7 +168,6 @@ package enum ClusterMetrics {
     }
 
     private static func process(_ status: RecorderStatus) -> [Metric] {
-        func sample(_ value: Double?) -> [Metric.Sample] { value.map { [Metric.Sample([], $0)] } ?? [] }
         return [
             Metric(
                 "process_cpu_seconds", kind: .counter, unit: "seconds", "User and system time of the recorder.",

@@ -46,13 +46,14 @@ package struct EventCounter: Sendable {
     private var placement: [NodeName: String] = [:]
     /// Servers whose stop has been counted, and that are not back yet.
     private var stillAway = Set<NodeName>()
+    /// The servers in `stillAway` that have answered again since the last `advance`.
     private var returning = Set<NodeName>()
     private var lastChange: Int64 = 0
     private var lastTick: Int64?
 
-    /// Times in µs.
-    private static let gap: Int64 = 600_000_000
-    /// A pod that keeps crashing would never leave a gap.
+    /// An episode ends after this time without a stop or restart. All durations are in µs.
+    private static let episodeGap: Int64 = 600_000_000
+    /// An episode ends after this time at the latest, because a pod that keeps crashing would never leave a gap.
     private static let longestEpisode: Int64 = 6 * 3_600_000_000
     /// A shorter silence is a pause of the server or the network.
     private static let shortestFailure: Int64 = 60_000_000
@@ -61,8 +62,8 @@ package struct EventCounter: Sendable {
 
     package mutating func add(_ entry: Recording.Entry) {
         switch entry {
-        case .server(let server): see(server)
-        case .silence(let silence) where !silence.isRefusal: hear(silence)
+        case .server(let server): handleServer(server)
+        case .silence(let silence) where !silence.isRefusal: handleSilence(silence)
         case .silence, .view, .change, .status, .note: break
         }
     }
@@ -83,7 +84,7 @@ package struct EventCounter: Sendable {
         tally.time += elapsed
         tally.workerTime += elapsed * Int64(Set(servers.values.map(Self.worker)).count)
         tally.serverTime += elapsed * Int64(servers.count)
-        if now - lastChange > Self.gap || now - (episode.first?.since ?? now) > Self.longestEpisode {
+        if now - lastChange > Self.episodeGap || now - (episode.first?.since ?? now) > Self.longestEpisode {
             endEpisode(at: now)
         }
     }
@@ -111,7 +112,8 @@ package struct EventCounter: Sendable {
         lastChange = time
     }
 
-    private mutating func see(_ server: ObservedServer) {
+    /// Detects a restart from a new run ID, and a planned stop from a terminating pod.
+    private mutating func handleServer(_ server: ObservedServer) {
         defer { servers[server.id] = server }
         guard let before = servers[server.id] else { return }
         if stillAway.contains(server.id) {
@@ -123,6 +125,8 @@ package struct EventCounter: Sendable {
             }
             guard let index = episode.lastIndex(where: { $0.server == server.id }) else { return }
             let length = server.at - episode[index].since
+            // A new address means a new pod. That was planned, unless the server had been silent for as long as after a
+            // worker failure.
             let wasReplaced =
                 server.address != before.address
                 && (episode[index].stopKind == .exited || length < Self.shortestFailure)
@@ -135,7 +139,7 @@ package struct EventCounter: Sendable {
         }
     }
 
-    private mutating func hear(_ silence: ObservedSilence) {
+    private mutating func handleSilence(_ silence: ObservedSilence) {
         guard let server = servers[silence.observer] else { return }
         guard !stillAway.contains(server.id) else {
             if silence.kind == .answers { returning.insert(server.id) }
@@ -145,6 +149,7 @@ package struct EventCounter: Sendable {
         switch (silence.kind, openStop(of: server.id)) {
         case (.refused, nil): beginStop(of: server, at: time, .exited)
         case (.timeout, nil): beginStop(of: server, at: time, .vanished)
+        // First the port closed and then the host went silent, as in an orderly shutdown.
         case (.timeout, let index?) where episode[index].stopKind == .exited: episode[index].stopKind = .planned
         case (.answers, let index?) where episode[index].stopKind != .planned: episode[index].until = time
         default: break
@@ -158,29 +163,34 @@ package struct EventCounter: Sendable {
             $0.stopKind == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure
         }
         tally.workerFailures += Set(failures.map(\.worker)).count
-        let orderly = episode.filter { $0.stopKind != .vanished }
+        let cleanStops = episode.filter { $0.stopKind != .vanished }
         stillAway.formUnion(episode.filter { $0.until == nil }.map(\.server))
         episode = []
-        guard !isRollingRestart(orderly) else { return tally.rollingRestarts += 1 }
-        tally.serverCrashes += orderly.count { $0.stopKind == .exited && ($0.hasRestarted || $0.until == nil) }
+        if isRollingRestart(cleanStops) {
+            tally.rollingRestarts += 1
+            return
+        }
+        tally.serverCrashes += cleanStops.count { $0.stopKind == .exited && ($0.hasRestarted || $0.until == nil) }
         // A worker is drained if all the servers that it had at first were stopped on it.
-        let planned = orderly.filter { $0.stopKind == .planned }
+        let planned = cleanStops.filter { $0.stopKind == .planned }
         tally.drains += Set(planned.map(\.worker)).count { worker in
-            placement.allSatisfy { server, first in
-                first != worker || planned.contains { $0.server == server && $0.worker == worker }
+            let originalServers = placement.filter { $0.value == worker }.keys
+            return originalServers.allSatisfy { server in
+                planned.contains { $0.server == server && $0.worker == worker }
             }
         }
     }
 
-    /// Every server stops once. A StatefulSet goes from the highest ordinal down, and bare servers keep their host up.
+    /// Whether every server stopped exactly once, in the manner of a rolling restart. Pods must stop from the highest
+    /// ordinal of their StatefulSet down. Servers without pods must exit while their host stays up.
     private func isRollingRestart(_ stops: [Stop]) -> Bool {
         guard stops.count > 1, stops.count == placement.count, Set(stops.map(\.server)).count == stops.count else {
             return false
         }
-        let pods = stops.compactMap { $0.pod?.wholeMatch(of: /(.*)-([0-9]+)/) }
+        let pods = stops.compactMap { $0.pod?.wholeMatch(of: /(?<statefulSet>.*)-(?<ordinal>[0-9]+)/) }
         guard pods.count == stops.count else { return stops.allSatisfy { $0.stopKind == .exited } }
-        return Dictionary(grouping: pods) { $0.output.1 }.values.allSatisfy { set in
-            let ordinals = set.compactMap { Int($0.output.2) }
+        return Dictionary(grouping: pods) { $0.output.statefulSet }.values.allSatisfy { set in
+            let ordinals = set.compactMap { Int($0.output.ordinal) }
             return ordinals == ordinals.sorted(by: >)
         }
     }

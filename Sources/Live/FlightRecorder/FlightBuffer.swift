@@ -11,6 +11,7 @@ package struct FlightBuffer: Sendable {
         var whole: [Recording.Entry]
         /// The changes since then.
         var changes: [Recording.Entry] = []
+        /// The estimated size in bytes.
         var weight: Int
     }
 
@@ -19,6 +20,7 @@ package struct FlightBuffer: Sendable {
     /// The maximum size in bytes, estimated.
     let maxBytes: Int
     private(set) var parts: [Part] = []
+    /// The estimated size of all parts, in bytes.
     package private(set) var weight = 0
 
     package init(longest: Int64, maxBytes: Int) {
@@ -53,6 +55,7 @@ package struct FlightBuffer: Sendable {
     /// Drops the oldest parts first, but never the current one.
     private mutating func trim() {
         let now = parts.last?.start ?? 0
+        // The oldest part ends where the second begins.
         while parts.count > 1, now - parts[1].start > longest || weight > maxBytes {
             weight -= parts.removeFirst().weight
         }
@@ -60,8 +63,8 @@ package struct FlightBuffer: Sendable {
 
     /// All entries from the newest part that is at least `lead` µs older than `time`, or else from the oldest part.
     func since(_ time: Int64, lead: Int64) -> (start: Int64, entries: [Recording.Entry])? {
-        let ripe = parts.lastIndex { $0.start <= time - lead }
-        guard let first = ripe ?? parts.indices.first else { return nil }
+        let newestOldEnough = parts.lastIndex { $0.start <= time - lead }
+        guard let first = newestOldEnough ?? parts.indices.first else { return nil }
         // The full views of later parts are redundant: the preceding changes already contain them.
         return (parts[first].start, parts[first].whole + parts[first...].flatMap(\.changes))
     }

@@ -13,9 +13,10 @@ package struct FlightRecorder: Sendable {
     }
 
     package struct Limits: Sendable {
-        /// The limits of the in-memory buffer. It only has to hold the lead.
+        /// The maximum age (µs) and size of the in-memory buffer. It only has to cover `lead`.
         package var memory = (longest: Int64(60_000_000), maxBytes: 64 << 20)
-        /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
+        /// A recording begins at least this long before the incident's first sign, in µs. A replay needs that time to
+        /// learn when the servers ping each other.
         package var lead: Int64 = 30_000_000
         /// The quiet time after the last change that ends an incident, in µs. A replay looks no further than this.
         package var quietPeriod: Int64 = 120_000_000
@@ -45,8 +46,8 @@ package struct FlightRecorder: Sendable {
     package private(set) var memory: FlightBuffer
     private var incident: Incident?
     /// A closed connection. It is not yet known whether the server died or only the connection.
-    private var closedConnection: (server: NodeName, words: String, time: Int64)?
-    private var hasBegun = false
+    private var closedConnection: (server: NodeName, description: String, time: Int64)?
+    private var hasSnapshot = false
 
     package init(limits: Limits = Limits()) {
         self.limits = limits
@@ -60,7 +61,7 @@ package struct FlightRecorder: Sendable {
     /// This is also where a long incident is split, so that each part can be replayed.
     package mutating func takeSnapshot(_ entries: [Recording.Entry]) -> [Write] {
         memory.begin(entries)
-        hasBegun = true
+        hasSnapshot = true
         let now = history.now
         guard var current = incident, !entries.isEmpty else { return [] }
         if current.lastChange > current.lastSnapshot { current.activity += now - current.lastSnapshot }
@@ -68,39 +69,45 @@ package struct FlightRecorder: Sendable {
         incident = current
         let isPause = isHealthy && now - current.lastChange >= Self.shortestPause
         let isLong = now - current.began >= limits.splitAfter
-        guard isLong && isPause || current.activity >= limits.longestActivity else { return [] }
+        let isTooActive = current.activity >= limits.longestActivity
+        guard (isLong && isPause) || isTooActive else { return [] }
         memory.forgetEarlierParts()
-        return finish() + (isPause ? [] : [begin("the incident continues", at: now)])
+        var writes = finish()
+        if !isPause { writes.append(begin("the incident continues", at: now)) }
+        return writes
     }
 
-    /// In µs.
+    /// A healthy cluster must be unchanged for this long before a recording is split, in µs.
     private static let shortestPause: Int64 = 5_000_000
 
     private var isHealthy: Bool { !history.liveState.shards.contains(where: \.isDown) }
 
+    /// Takes new observations. They extend the current recording, or start one if they show an incident.
     package mutating func take(_ entries: [Recording.Entry]) -> [Write] {
-        var trigger: (words: String, time: Int64)?
+        var trigger: (description: String, time: Int64)?
         for entry in entries {
             // Until every node has been seen once, all entries look new.
-            if hasBegun, trigger == nil, incident == nil { trigger = self.trigger(entry) }
+            if hasSnapshot, trigger == nil, incident == nil { trigger = self.trigger(entry) }
             let earlier = entry.observer.flatMap { history.liveState.servers[$0]?.view }
             if entry.isUnusualActivity(since: earlier) { incident?.lastChange = entry.time }
             history.add(entry)
             memory.add(entry)
         }
         history.dropEndedEvents()
-        if let incident { return [.append(entries.map { $0.counted(from: incident.start) })] }
-        return trigger.map { [begin($0.words, at: $0.time)] } ?? []
+        if let incident { return [.append(entries.map { $0.relative(to: incident.start) })] }
+        return trigger.map { [begin($0.description, at: $0.time)] } ?? []
     }
 
-    private mutating func trigger(_ entry: Recording.Entry) -> (words: String, time: Int64)? {
+    /// The first sign of an incident, if this entry is or confirms one. A closed connection counts only if the server
+    /// does not answer again at once.
+    private mutating func trigger(_ entry: Recording.Entry) -> (description: String, time: Int64)? {
         if let closedConnection {
             if case .silence(let silence) = entry, silence.observer == closedConnection.server,
                 silence.kind == .answers || silence.isRefusal
             {
                 self.closedConnection = nil
             } else if entry.time - closedConnection.time >= ClusterHistory.shortest {
-                return (closedConnection.words, closedConnection.time)
+                return (closedConnection.description, closedConnection.time)
             }
         }
         guard let phrase = IncidentTrigger.of(entry, history.liveState) else { return nil }
@@ -118,17 +125,18 @@ package struct FlightRecorder: Sendable {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
         closedConnection = nil
         incident = Incident(began: time, lastChange: time, start: start, lastSnapshot: time)
-        return .begin(start: start, trigger: phrase, entries.map { $0.counted(from: start) })
+        return .begin(start: start, trigger: phrase, entries.map { $0.relative(to: start) })
     }
 
     /// Checks whether an incident is over.
     package mutating func observe(at now: Int64) -> [Write] {
         guard let incident else {
             guard let closedConnection, now - closedConnection.time >= ClusterHistory.shortest else { return [] }
-            return [begin(closedConnection.words, at: closedConnection.time)]
+            return [begin(closedConnection.description, at: closedConnection.time)]
         }
         let isQuiet = now - incident.lastChange >= limits.quietPeriod
-        guard isQuiet && isHealthy || now - incident.began >= limits.longest else { return [] }
+        let isTooLong = now - incident.began >= limits.longest
+        guard (isQuiet && isHealthy) || isTooLong else { return [] }
         return finish()
     }
 
@@ -142,7 +150,7 @@ package struct FlightRecorder: Sendable {
 
 extension Recording.Entry {
     /// The entry with times relative to `start`; no poll is dated earlier.
-    fileprivate func counted(from start: Int64) -> Recording.Entry {
+    fileprivate func relative(to start: Int64) -> Recording.Entry {
         switch shifted(by: -start) {
         case .view(var view):
             view.interval.startAtZero()

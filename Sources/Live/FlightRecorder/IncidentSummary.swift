@@ -30,7 +30,10 @@ package struct IncidentSummary: Sendable, Equatable {
             totals[outage.shard] = total
             if outage.to == nil { isOver = false }
         }
-        outages = totals.values.sorted { ($1.length, $0.shard) < ($0.length, $1.shard) }
+        outages = totals.values.sorted { first, second in
+            if first.length != second.length { return first.length > second.length }
+            return first.shard < second.shard
+        }
         failovers = history.elections + history.manualFailovers
     }
 
@@ -40,22 +43,22 @@ package struct IncidentSummary: Sendable, Equatable {
     package func sentence(forecast: (low: Double, high: Double)?, agrees: Bool = false) -> String {
         guard let worst = outages.first else { return "no shard was seen to refuse writes" }
         func seconds(_ microseconds: Int64) -> String { IncidentSummary.tenths(Double(microseconds) / 1e6) }
-        // A fault that begins while polling is slow is dated only to within a second.
-        let length =
-            worst.margin > 100_000
-            ? "\(seconds(worst.length - worst.margin)) to \(seconds(worst.length + worst.margin))"
-            : seconds(worst.length)
-        var text = "shard \(worst.shard): \(length) s without writes" + (isOver ? "" : " so far")
+        let shortest = worst.length - worst.margin
+        let longest = worst.length + worst.margin
+        // A fault that begins while polling is slow is dated only roughly. Give a range if the margin exceeds 0.1 s.
+        let isImprecise = worst.margin > 100_000
+        let length = isImprecise ? "\(seconds(shortest)) to \(seconds(longest))" : seconds(worst.length)
+        var text = "shard \(worst.shard): \(length) s without writes"
+        if !isOver { text += " so far" }
         if let error = worst.error { text += " (\(error.rawValue))" }
         if let forecast {
             // With several faults in one incident, the first promotion says nothing about the total downtime.
-            let overlaps =
-                Double(worst.length - worst.margin) / 1e6 <= forecast.high
-                && Double(worst.length + worst.margin) / 1e6 >= forecast.low
-            text +=
-                agrees && !overlaps
-                ? "; the servers' transitions were compared with the forecast, but this total was not"
-                : ", forecast \(Self.tenths(forecast.low)) to \(Self.tenths(forecast.high)) s"
+            let overlaps = Double(shortest) / 1e6 <= forecast.high && Double(longest) / 1e6 >= forecast.low
+            if agrees, !overlaps {
+                text += "; the servers' transitions were compared with the forecast, but this total was not"
+            } else {
+                text += ", forecast \(Self.tenths(forecast.low)) to \(Self.tenths(forecast.high)) s"
+            }
         }
         guard outages.count > 1 else { return text }
         let others = outages.count == 2 ? "another shard" : "\(outages.count - 1) other shards"

@@ -4,35 +4,35 @@ import RedisCluster
 /// The first sign of an incident: an event that does not occur in a healthy cluster.
 enum IncidentTrigger {
     /// A returning server catches up on the cluster for this long, µs. Those changes are not a new incident.
-    private static let returning: Int64 = 30_000_000
+    private static let catchUpTime: Int64 = 30_000_000
 
     /// Describes the sign, or returns nil if the entry is not one.
     ///
     /// - Parameter liveState: the cluster's state before the entry.
     static func of(_ entry: Recording.Entry, _ liveState: LiveClusterState) -> String? {
-        guard let observer = entry.observer, let known = liveState.servers[observer] else { return nil }
+        guard let observer = entry.observer, let previous = liveState.servers[observer] else { return nil }
         let name = liveState.name(of: observer)
         let isSilence = if case .silence = entry { true } else { false }
-        guard isSilence || entry.time - known.returned > returning else { return nil }
+        guard isSilence || entry.time - previous.returned > catchUpTime else { return nil }
         switch entry {
         // A refused login is the recorder's problem, not the cluster's.
         case .silence(let silence) where silence.isRefusal: return nil
-        case .silence(let silence): return known.answers ? phrase(silence.kind).map { "\(name) \($0)" } : nil
+        case .silence(let silence):
+            guard previous.answers, let symptom = phrase(silence.kind) else { return nil }
+            return "\(name) \(symptom)"
         case .change(let change):
             for line in change.lines {
-                guard let earlier = known.view?[line.id] else { continue }
-                let new = line.flags.subtracting(earlier.flags)
-                if new.has(.failing) {
-                    return "\(name) \(new.has(.fail) ? "counts" : "suspects") \(liveState.name(of: line.id))"
-                        + (new.has(.fail) ? " as failed" : "")
-                }
-                if new.has(.master), !line.slots.isEmpty { return "\(liveState.name(of: line.id)) takes over" }
+                guard let earlier = previous.view?[line.id] else { continue }
+                let addedFlags = line.flags.subtracting(earlier.flags)
+                if addedFlags.has(.fail) { return "\(name) counts \(liveState.name(of: line.id)) as failed" }
+                if addedFlags.has(.pfail) { return "\(name) suspects \(liveState.name(of: line.id))" }
+                if addedFlags.has(.master), !line.slots.isEmpty { return "\(liveState.name(of: line.id)) takes over" }
             }
             return nil
         case .status(let status):
-            for field in status.fields where known.fields[field.name] != nil {
+            for field in status.fields where previous.fields[field.name] != nil {
                 if field.name == "cluster_state", field.value == "fail" { return "\(name) refuses requests" }
-                if field.name == WriteError.field, known.ownLine?.slots.isEmpty == false,
+                if field.name == WriteError.field, previous.ownLine?.slots.isEmpty == false,
                     let error = WriteError(rawValue: field.value), error != .accepted
                 {
                     return "\(name) refuses writes with \(error.rawValue)"
@@ -41,7 +41,7 @@ enum IncidentTrigger {
             }
             return nil
         case .server(let server):
-            let isNew = server.podPhase == "Terminating" && known.found?.podPhase != "Terminating"
+            let isNew = server.podPhase == "Terminating" && previous.found?.podPhase != "Terminating"
             return isNew ? "\(name) is being deleted" : nil
         case .view, .note: return nil
         }

@@ -11,11 +11,11 @@ package struct KeyGrowth: Sendable, Equatable {
         }
     }
 
-    private static let day: Int64 = 86_400
+    private static let secondsPerDay: Int64 = 86_400
     /// Days per month, as in the models.
-    private static let month = 30.44
+    private static let daysPerMonth = 30.44
     /// The days of history to keep: older data says little about current growth.
-    private static let longest: Int64 = 30
+    private static let daysKept: Int64 = 30
 
     package private(set) var days: [Day] = []
 
@@ -35,14 +35,17 @@ package struct KeyGrowth: Sendable, Equatable {
 
     /// Keeps one entry per day.
     package mutating func add(_ new: Day) {
-        days.removeAll { $0.time > new.time || new.time - $0.time > KeyGrowth.longest * KeyGrowth.day }
-        if let last = days.last, new.time - last.time < KeyGrowth.day { return }
+        days.removeAll { $0.time > new.time || new.time - $0.time > KeyGrowth.daysKept * KeyGrowth.secondsPerDay }
+        if let last = days.last, new.time - last.time < KeyGrowth.secondsPerDay { return }
         days.append(new)
     }
 
     /// Keys added per month since the oldest day; nil within the first day, or if the count has not grown.
     package func perMonth(at time: Int64, keys: Double) -> Double? {
-        guard let first = days.first, time - first.time >= KeyGrowth.day, keys > first.keys else { return nil }
-        return (keys - first.keys) / (Double(time - first.time) / Double(KeyGrowth.day)) * KeyGrowth.month
+        guard let first = days.first, time - first.time >= KeyGrowth.secondsPerDay, keys > first.keys else {
+            return nil
+        }
+        return (keys - first.keys) / (Double(time - first.time) / Double(KeyGrowth.secondsPerDay))
+            * KeyGrowth.daysPerMonth
     }
 }

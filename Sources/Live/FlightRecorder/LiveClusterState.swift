@@ -5,6 +5,7 @@ package import RedisCluster
 package struct LiveClusterState: Sendable {
     /// One server, according to its own replies.
     package struct Server: Sendable {
+        /// The server's address, version, configuration and pod.
         package internal(set) var found: ObservedServer?
         package internal(set) var view: ClusterView?
         /// The latest fields of CLUSTER INFO, ROLE and INFO.
@@ -13,10 +14,11 @@ package struct LiveClusterState: Sendable {
         package internal(set) var silence: ObservedSilence.Kind?
         /// The server is up but rejects the recorder, so its state is unknown.
         var rejectsRecorder = false
-        /// When the server last resumed responding, in µs.
+        /// When the server last resumed responding, in µs; the distant past if it was never silent.
         var returned = Int64.min / 2
         /// When its current process was first seen, µs.
         var firstSeen: Int64 = 0
+        /// The line with the `myself` flag in its CLUSTER NODES.
         var ownLine: ClusterView.Node?
         var slotView: SlotView?
         /// The hash of `slotView`, used to count equal ones.
@@ -60,7 +62,7 @@ package struct LiveClusterState: Sendable {
     package private(set) var views = 0
     /// Incremented on every change that affects shards or survival.
     package private(set) var revision = 0
-    /// Up to two servers that hold the majority's view.
+    /// Up to two servers that hold the majority's view. The second one provides a peer's view of the first.
     private var majorityObservers: [NodeName] = []
 
     package init() {}
@@ -78,11 +80,11 @@ package struct LiveClusterState: Sendable {
             }
             servers[server.id]?.found = server
         case .view(let seen):
-            show(seen.view, by: seen.observer)
-            forget()
+            updateView(seen.view, by: seen.observer)
+            removeForgottenNodes()
         case .change(let change):
-            show((servers[change.observer]?.view ?? ClusterView()).applying(change), by: change.observer)
-            if !change.gone.isEmpty { forget() }
+            updateView((servers[change.observer]?.view ?? ClusterView()).applying(change), by: change.observer)
+            if !change.gone.isEmpty { removeForgottenNodes() }
         case .status(let status):
             guard !status.fields.isEmpty, servers[status.observer] != nil else { return }
             for field in status.fields { servers[status.observer]?.fields[field.name] = field.value }
@@ -95,13 +97,13 @@ package struct LiveClusterState: Sendable {
         case .note: return
         }
         revision += 1
-        judge()
+        updateShards()
     }
 
     /// The fields that show whether writes are accepted, and which replicas could take over.
     private static let writeFields: Set = ["cluster_state", "master_link_status", "loading", WriteError.field]
 
-    private mutating func show(_ view: ClusterView, by observer: NodeName) {
+    private mutating func updateView(_ view: ClusterView, by observer: NodeName) {
         var server = servers[observer] ?? Server()
         server.view = view
         server.ownLine = view[observer]
@@ -114,7 +116,7 @@ package struct LiveClusterState: Sendable {
     }
 
     /// Removes nodes that no answering server lists any more.
-    private mutating func forget() {
+    private mutating func removeForgottenNodes() {
         let gone = servers.keys.filter { id in
             servers[id]?.answers == false && !servers.values.contains { $0.answers && $0.view?[id] != nil }
         }
@@ -123,7 +125,8 @@ package struct LiveClusterState: Sendable {
 
     // MARK: Shards
 
-    private mutating func judge() {
+    /// Derives the shards from the view of slot ownership that most answering servers share.
+    private mutating func updateShards() {
         var votes: [Int: (holders: [NodeName], slotView: SlotView)] = [:]
         var replicas: [NodeName: Int] = [:]
         for (id, server) in servers where server.answers {
@@ -135,9 +138,11 @@ package struct LiveClusterState: Sendable {
         }
         views = votes.count
         // Without any view, the last one is kept and its shards accept no writes. On a tie the newer view wins.
-        let most = votes.values.max { ($0.holders.count, $0.slotView.epoch) < ($1.holders.count, $1.slotView.epoch) }
-        if let most { majorityObservers = Array(most.holders.sorted().prefix(2)) }
-        let claims = most?.slotView.claims ?? shards.map { SlotView.Claim(owner: $0.master, slots: $0.slots) }
+        let majority = votes.values.max {
+            ($0.holders.count, $0.slotView.epoch) < ($1.holders.count, $1.slotView.epoch)
+        }
+        if let majority { majorityObservers = Array(majority.holders.sorted().prefix(2)) }
+        let claims = majority?.slotView.claims ?? shards.map { SlotView.Claim(owner: $0.master, slots: $0.slots) }
         shards = claims.enumerated().map { index, claim in
             Shard(
                 number: index + 1, master: claim.owner, slots: claim.slots, writes: writes(to: claim),
@@ -148,20 +153,20 @@ package struct LiveClusterState: Sendable {
     private func writes(to claim: SlotView.Claim) -> Writes {
         let owner = servers[claim.owner]
         if let owner, owner.answers, owner.ownLine?.slots == claim.slots {
-            let own = Self.writes(to: owner)
-            if own != .unavailable { return own }
+            let ownerWrites = Self.writes(to: owner)
+            if ownerWrites != .unavailable { return ownerWrites }
         }
         // During a failover or a slot migration, the masters know before the majority does.
         let claimants = servers.values.filter { server in
-            guard server.answers, let own = server.ownLine, own.flags.has(.master) else { return false }
+            guard server.answers, let ownLine = server.ownLine, ownLine.flags.has(.master) else { return false }
             return Self.writes(to: server) != .unavailable
-                && own.slots.contains { range in claim.slots.contains { $0.overlaps(range) } }
+                && ownLine.slots.contains { range in claim.slots.contains { $0.overlaps(range) } }
         }
         if claim.isCovered(by: claimants.flatMap { $0.ownLine?.slots ?? [] }) {
             return claimants.map(Self.writes).first { $0 != .accepted } ?? .accepted
         }
-        let isUnseen = owner == nil || owner?.rejectsRecorder == true
-        return isUnseen && !isSuspected(claim.owner) ? .unknown : .unavailable
+        let isOwnerUnobserved = owner == nil || owner?.rejectsRecorder == true
+        return isOwnerUnobserved && !isSuspected(claim.owner) ? .unknown : .unavailable
     }
 
     private static func writes(to master: Server) -> Writes {
@@ -189,11 +194,13 @@ package struct LiveClusterState: Sendable {
     package var members: [ClusterView.Node] {
         guard let first = majorityObservers.first, let view = servers[first]?.view else { return [] }
         return view.nodes.filter { !$0.flags.has(.handshake) }.map { line in
-            line.id == first ? self.line(of: first) ?? line : line
+            guard line.id == first else { return line }
+            return self.peerLine(of: first) ?? line
         }
     }
 
-    private func line(of id: NodeName) -> ClusterView.Node? {
+    /// A node's line in the view of another server of the majority.
+    private func peerLine(of id: NodeName) -> ClusterView.Node? {
         majorityObservers.first { $0 != id }.flatMap { servers[$0]?.view?[id] }
     }
 
@@ -205,8 +212,8 @@ package struct LiveClusterState: Sendable {
 
     /// `host:port`, as the other servers list it. A seed's name may resolve to any server, so it is the last resort.
     package func address(of id: NodeName) -> String? {
-        let known = [line(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
-        guard let told = known.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }
-        return told.ip.contains(":") ? "[\(told.ip)]:\(told.port)" : "\(told.ip):\(told.port)"
+        let known = [peerLine(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
+        guard let address = known.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }
+        return address.ip.contains(":") ? "[\(address.ip)]:\(address.port)" : "\(address.ip):\(address.port)"
     }
 }

@@ -1,7 +1,8 @@
 import Survival
 import SystemModel
 
-/// Which losses of a worker or a zone the cluster survives, by the exact rule and in its currently observed state.
+/// Which losses of a worker or a zone the cluster survives in its currently observed state. This is decided by
+/// `ClusterState.verdict`, without a simulation.
 package struct LiveSurvival: Sendable, Equatable {
     /// The source of the servers' placement.
     package enum Placement: Sendable, Equatable {
@@ -33,19 +34,19 @@ package struct LiveSurvival: Sendable, Equatable {
     }
 
     private mutating func decide(_ state: ClusterState, isDown: Bool) {
-        var needs = Set<MissingEvidence>()
+        var missingEvidence = Set<MissingEvidence>()
         func loss(_ name: String, _ fault: Fault) -> LossSurvival? {
             switch isDown ? .fails(.downAlready) : state.verdict(of: fault) {
             case .survives: return LossSurvival(name: name, survival: 1)
             case .fails: return LossSurvival(name: name, survival: 0)
             case .undecided(let missing):
-                needs.formUnion(missing)
+                missingEvidence.formUnion(missing)
                 return nil
             }
         }
         workers = state.occupiedWorkers.compactMap { loss($0, .loseWorker($0)) }
         zones = state.zones.compactMap { loss($0.name, .loseDomain($0)) }
-        unknownReason = MissingEvidence.allCases.first(where: needs.contains).map(Self.reason)
+        unknownReason = MissingEvidence.allCases.first(where: missingEvidence.contains).map(Self.reason)
     }
 
     private static func reason(_ missing: MissingEvidence) -> String {
@@ -64,7 +65,8 @@ package struct LiveSurvival: Sendable, Equatable {
             return exact.map { LossSurvival(name: $0.name, survival: min($0.survival, ratios[$0.name] ?? 1)) }
         }
         var result = self
-        (result.workers, result.zones) = (lower(workers, forecast.workers), lower(zones, forecast.zones))
+        result.workers = lower(workers, forecast.workers)
+        result.zones = lower(zones, forecast.zones)
         return result
     }
 }

@@ -66,13 +66,15 @@ package enum MetricText: Sendable {
     private func text(of metric: Metric) -> String {
         let sampleName = metric.name + suffix(metric.kind)
         let name = self == .openMetrics ? metric.name : sampleName
-        var lines = ["# TYPE \(name) \(self == .plain && metric.kind == .info ? "gauge" : metric.kind.rawValue)"]
+        // The plain format has no info type.
+        let kind = self == .plain && metric.kind == .info ? .gauge : metric.kind
+        var lines = ["# TYPE \(name) \(kind.rawValue)"]
         if self == .openMetrics, let unit = metric.unit { lines.append("# UNIT \(name) \(unit)") }
         lines.append("# HELP \(name) \(escaped(metric.help, quotes: self == .openMetrics))")
         lines += metric.samples.map { sample in
             let labels = sample.labels.map { "\($0.name)=\"\(escaped($0.value, quotes: true))\"" }
-            return sampleName + (labels.isEmpty ? "" : "{\(labels.joined(separator: ","))}")
-                + " \(MetricText.number(sample.value))"
+            let labelSet = labels.isEmpty ? "" : "{\(labels.joined(separator: ","))}"
+            return "\(sampleName)\(labelSet) \(MetricText.number(sample.value))"
         }
         return lines.map { $0 + "\n" }.joined()
     }

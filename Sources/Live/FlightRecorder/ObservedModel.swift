@@ -17,26 +17,29 @@ struct ObservedModel {
     init(_ liveState: LiveClusterState, _ placement: LiveSurvival.Placement) throws(Unknown) {
         guard !liveState.isBlind, !liveState.shards.isEmpty else { throw Unknown(reason: "no server answers") }
         let masters = liveState.shards.map(\.master)
-        let shards = Dictionary(masters.enumerated().map { ($1, $0) }) { first, _ in first }
+        let shards = Dictionary(masters.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
         let replicas = try Self.replicas(of: liveState, shards)
         let ids = masters + replicas.map(\.id)
         self.liveState = liveState
         self.shards = shards
-        let first = ids.lazy.compactMap { liveState.servers[$0]?.found }.first
-        let engine = first.flatMap { ServerVersion(product: $0.product, version: $0.version) }.map(Engine.nearest)
+        // One server's version and settings stand for the cluster. The other servers record only their differences.
+        let reference = ids.lazy.compactMap { liveState.servers[$0]?.found }.first
+        let commonSettings = reference?.configuration ?? []
+        let version = reference.flatMap { ServerVersion(product: $0.product, version: $0.version) }
+        let engine = version.map(Engine.nearest) ?? .redis70
         model = SystemModel(
-            name: "live", engine: engine ?? .redis70, conf: (engine ?? .redis70).defaults,
+            name: "live", engine: engine, conf: engine.defaults,
             shape: ClusterShape(masters: masters.count, attachments: replicas.map(\.shard)),
             deployment: .processes(ProcessDeployment(hosts: [], placement: [], storage: .local)),
             environment: Environment())
-        for setting in first?.configuration ?? [] {
+        for setting in commonSettings {
             _ = RedisDirective.named(setting.name)?.take(&model.conf, setting.value)
         }
         model.initialState.unownedSlots = liveState.unassignedSlots
         model.evidence.roles = RoleKnowledge(.observed)
         try place(ids, placement)
         for (number, id) in ids.enumerated() {
-            model.servers[number] = record(of: id, isMaster: number < masters.count, common: first?.configuration ?? [])
+            model.servers[number] = record(of: id, isMaster: number < masters.count, common: commonSettings)
         }
     }
 
@@ -56,6 +59,8 @@ struct ObservedModel {
         return replicas
     }
 
+    /// A server's health, settings and slot imports. Each `Fact` has an origin: `.server` if it was observed, and
+    /// otherwise `.unknown`.
     private func record(of id: NodeName, isMaster: Bool, common: [ObservedServer.Setting]) -> ServerRecord {
         var record = ServerRecord()
         guard let server = liveState.servers[id], server.answers else {
@@ -83,11 +88,16 @@ struct ObservedModel {
         case nil: record.writeRefusal = Fact(nil, .unknown)
         }
         let imports = (server.ownLine?.moves ?? []).filter { $0.direction == .importingFrom }
-        let sources = imports.compactMap {
-            shards[$0.node] ?? liveState.servers[$0.node]?.ownLine?.master.flatMap { shards[$0] }
-        }
+        let sources = imports.compactMap { shard(of: $0.node) }
         record.importsFrom = Fact(Set(sources).sorted(), .server)
         return record
+    }
+
+    /// The shard that a node is the master or a replica of.
+    private func shard(of id: NodeName) -> Int? {
+        if let shard = shards[id] { return shard }
+        guard let master = liveState.servers[id]?.ownLine?.master else { return nil }
+        return shards[master]
     }
 
     // MARK: Placement
@@ -103,7 +113,7 @@ struct ObservedModel {
         }
         let names = Set(workers.compactMap(\.self)).sorted()
         guard !names.isEmpty else { throw Unknown(reason: "no server answers") }
-        let numbers = Dictionary(uniqueKeysWithValues: names.enumerated().map { ($1, $0) })
+        let numbers = Dictionary(uniqueKeysWithValues: names.enumerated().map { ($0.element, $0.offset) })
         // Only a master that is down has no worker, and then it does not matter.
         var deployment = ProcessDeployment(
             hosts: names, placement: workers.map { $0.flatMap { numbers[$0] } ?? 0 }, storage: .local)
@@ -132,7 +142,8 @@ struct ObservedModel {
         return ids.map { hosts[$0] }
     }
 
-    /// A server that has restarted since the pods were listed may be on another worker.
+    /// The worker of each server. Throws if a server has restarted since the pods were listed, because it may have
+    /// moved.
     private func workers(of ids: [NodeName], listedAt: Int64?) throws(Unknown) -> [String?] {
         guard let listedAt else { throw Unknown(reason: "kubectl has not listed the pods") }
         for id in ids {

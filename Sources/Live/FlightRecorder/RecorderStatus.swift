@@ -1,4 +1,4 @@
-/// The recorder's knowledge besides the cluster's own replies.
+/// The state of `rehearse watch` itself, and its latest results, for the metrics and the status page.
 package struct RecorderStatus: Sendable {
     package var version = ""
     package var revision = ""
@@ -8,7 +8,7 @@ package struct RecorderStatus: Sendable {
     package var recordingErrors = 0
     package var survival = LiveSurvival(unknownReason: "no server has answered yet")
     package var forecast: SimulatedForecast?
-    /// The `modelText` of the cluster as it is now.
+    /// A fingerprint of the cluster as it is now: `LiveClusterState.modelText`.
     package var cluster: String?
     /// The recorder has fallen so far behind that its picture of the cluster may be out of date.
     package var isBehind = false
@@ -29,16 +29,17 @@ package struct RecorderStatus: Sendable {
 
     /// The forecast, if it describes the cluster's current state.
     package var currentForecast: SimulatedForecast? {
-        forecast.flatMap { !isBehind && $0.cluster == cluster ? $0 : nil }
+        guard let forecast, !isBehind, forecast.cluster == cluster else { return nil }
+        return forecast
     }
 
     /// The survival of each loss, as metrics and the status page show it.
     package var shownSurvival: LiveSurvival {
-        if isBehind { return LiveSurvival(unknownReason: Self.behind) }
+        if isBehind { return LiveSurvival(unknownReason: Self.behindReason) }
         return currentForecast.map(survival.lowered) ?? survival
     }
 
-    private static let behind = "the recorder is short of CPU, or was stopped"
+    private static let behindReason = "the recorder is short of CPU, or was stopped"
 
     /// The shards, with unknown writes if the recorder can't see the cluster.
     package func shownShards(of liveState: LiveClusterState) -> [LiveClusterState.Shard] {
@@ -54,11 +55,15 @@ package struct RecorderStatus: Sendable {
     package func reasonNotReady(_ liveState: LiveClusterState) -> String? {
         var reasons: [String] = []
         if isBehind {
-            reasons.append(Self.behind)
+            reasons.append(Self.behindReason)
         } else if !liveState.servers.values.contains(where: \.answers) {
-            let isRejected = liveState.servers.values.contains(where: \.rejectsRecorder)
-            let detail = contactProblem ?? (isRejected ? "the servers reject the recorder" : nil)
-            reasons.append("no server answers" + (detail.map { ": \($0)" } ?? ""))
+            if let contactProblem {
+                reasons.append("no server answers: \(contactProblem)")
+            } else if liveState.servers.values.contains(where: \.rejectsRecorder) {
+                reasons.append("no server answers: the servers reject the recorder")
+            } else {
+                reasons.append("no server answers")
+            }
         } else if liveState.shards.isEmpty {
             reasons.append("no responding server knows a master with slots")
         }

@@ -27,11 +27,14 @@ package struct Retention: Sendable {
 
     /// - Parameter growing: the incident that is being written, which is never deleted.
     package func outdated(_ all: [StoredIncident], now: Int64, growing: String?) -> [StoredIncident] {
-        var bytes = all.reduce(0) { $0 + $1.bytes }
-        return all.sorted { ($0.time, $0.name) < ($1.time, $1.name) }.filter { kept in
-            guard kept.name != growing, now - kept.time > longest || bytes > largest else { return false }
-            bytes -= kept.bytes
-            return true
+        var remainingBytes = all.reduce(0) { $0 + $1.bytes }
+        var outdated: [StoredIncident] = []
+        let oldestFirst = all.sorted { ($0.time, $0.name) < ($1.time, $1.name) }
+        for incident in oldestFirst where incident.name != growing {
+            guard now - incident.time > longest || remainingBytes > largest else { continue }
+            remainingBytes -= incident.bytes
+            outdated.append(incident)
         }
+        return outdated
     }
 }

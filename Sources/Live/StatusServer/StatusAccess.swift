@@ -44,7 +44,8 @@ package struct StatusAccess: Sendable, Equatable {
 
     /// The files that can be reloaded.
     package var files: [String] {
-        tls.map { [$0.certificate, $0.key] + [$0.clientAuthority].compactMap(\.self) } ?? []
+        guard let tls else { return [] }
+        return [tls.certificate, tls.key, tls.clientAuthority].compactMap(\.self)
     }
 }
 
@@ -94,18 +95,21 @@ struct PasswordCheck {
 
     init(_ users: [String: String]) { self.users = users }
 
+    /// Whether a request with this header may proceed.
+    ///
     /// - Parameter header: the header's value, starting with `Basic`.
     mutating func lets(in header: String?) -> Bool {
         if users.isEmpty { return true }
         guard let header, header.hasPrefix("Basic ") else { return false }
-        let known = header.hashValue
-        if acceptedHeaders.contains(known) { return true }
-        guard let data = Data(base64Encoded: String(header.dropFirst(6))),
+        let cacheKey = header.hashValue
+        if acceptedHeaders.contains(cacheKey) { return true }
+        guard let data = Data(base64Encoded: String(header.dropFirst("Basic ".count))),
             let text = String(data: data, encoding: .utf8),
             let colon = text.firstIndex(of: ":"), let hash = users[String(text[..<colon])],
-            let found = crypt(String(text[text.index(after: colon)...]), hash), String(cString: found) == hash
+            let computedHash = crypt(String(text[text.index(after: colon)...]), hash),
+            String(cString: computedHash) == hash
         else { return false }
-        if acceptedHeaders.count < PasswordCheck.maxCached { acceptedHeaders.insert(known) }
+        if acceptedHeaders.count < PasswordCheck.maxCached { acceptedHeaders.insert(cacheKey) }
         return true
     }
 }

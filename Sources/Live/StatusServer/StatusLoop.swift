@@ -10,7 +10,7 @@ final class StatusLoop {
     private let answer: (StatusRequest) -> StatusResponse
     private var listeners: [OpaquePointer] = []
     /// The access settings for new connections and later requests. Any thread may set them.
-    private let renewed: SharedAccess
+    private let sharedAccess: SharedAccess
     private var context: ServerContext?
     private var passwords = PasswordCheck([:])
     private(set) var addresses: [StatusServer.Address] = []
@@ -31,8 +31,8 @@ final class StatusLoop {
         self.base = base
         self.http = http
         self.answer = answer
-        renewed = access
-        takeAccess()
+        sharedAccess = access
+        applyNewAccess()
         evhttp_set_timeout(http, StatusLoop.timeout)
         evhttp_set_max_headers_size(http, StatusLoop.longestHeaders)
         evhttp_set_max_body_size(http, 0)
@@ -49,7 +49,7 @@ final class StatusLoop {
             { base, loop in
                 loop.flatMap { Unmanaged<StatusLoop>.fromOpaque($0).takeUnretainedValue().stream(base) }
             }, Unmanaged.passUnretained(self).toOpaque())
-        // Closing the other end stops the loop.
+        // `stop` is the read end of a pipe. Closing its write end stops the loop.
         event_base_once(
             base, stop, Int16(EV_READ),
             { _, _, base in
@@ -72,7 +72,7 @@ final class StatusLoop {
         }
         let listener = evhttp_bound_socket_get_listener(socket)
         evconnlistener_set_error_cb(listener) { listener, _ in
-            if let listener { StatusLoop.rest(listener) }
+            if let listener { StatusLoop.suspendBriefly(listener) }
         }
         if let listener { listeners.append(listener) }
         addresses.append(
@@ -93,16 +93,16 @@ final class StatusLoop {
 
     // MARK: Access
 
-    private func takeAccess() {
-        guard let access = renewed.take() else { return }
+    private func applyNewAccess() {
+        guard let access = sharedAccess.take() else { return }
         context = access.context
         passwords = PasswordCheck(access.users)
     }
 
     /// The stream through which a new connection reads and writes.
     private func stream(_ base: OpaquePointer?) -> OpaquePointer? {
-        if isLowOnDescriptors { for listener in listeners { StatusLoop.rest(listener) } }
-        takeAccess()
+        if isLowOnDescriptors { for listener in listeners { StatusLoop.suspendBriefly(listener) } }
+        applyNewAccess()
         guard let context else { return bufferevent_socket_new(base, -1, CInt(BEV_OPT_CLOSE_ON_FREE.rawValue)) }
         guard let session = SSL_new(context.pointer) else { return nil }
         let buffer = bufferevent_openssl_socket_new(
@@ -113,7 +113,7 @@ final class StatusLoop {
     }
 
     /// The number of descriptors reserved for the rest of the program.
-    private static let reserve: CInt = 64
+    private static let reservedDescriptors: CInt = 64
 
     /// Whether descriptors are running out, judged by the lowest free one.
     private var isLowOnDescriptors: Bool {
@@ -121,10 +121,10 @@ final class StatusLoop {
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return false }
         let free = dup(STDERR_FILENO)
         if free >= 0 { close(free) }
-        return free < 0 || rlim_t(free + StatusLoop.reserve) > limit.rlim_cur
+        return free < 0 || rlim_t(free + StatusLoop.reservedDescriptors) > limit.rlim_cur
     }
 
-    private static func rest(_ listener: OpaquePointer) {
+    private static func suspendBriefly(_ listener: OpaquePointer) {
         evconnlistener_disable(listener)
         var pause = StatusLoop.pause
         event_base_once(
@@ -142,8 +142,8 @@ final class StatusLoop {
             .map { String(cString: $0) } ?? ""
         let headers = evhttp_request_get_input_headers(request)
         func header(_ name: String) -> String? { evhttp_find_header(headers, name).map { String(cString: $0) } }
-        takeAccess()
-        guard StatusLoop.open.contains(path) || passwords.lets(in: header("Authorization")) else {
+        applyNewAccess()
+        guard StatusLoop.publicPaths.contains(path) || passwords.lets(in: header("Authorization")) else {
             evhttp_add_header(evhttp_request_get_output_headers(request), "WWW-Authenticate", "Basic")
             send(StatusResponse(status: 401, "a user and a password are needed"), to: request)
             return
@@ -152,7 +152,7 @@ final class StatusLoop {
     }
 
     /// Health checks need no password, and reveal nothing else.
-    private static let open: Set = ["/healthz", "/readyz", "/-/healthy", "/-/ready"]
+    private static let publicPaths: Set = ["/healthz", "/readyz", "/-/healthy", "/-/ready"]
 
     private func send(_ answer: StatusResponse, to request: OpaquePointer) {
         let headers = evhttp_request_get_output_headers(request)

@@ -19,7 +19,7 @@ package final class StatusServer: Sendable {
 
     private let stopPipe: (read: CInt, write: CInt)
     private let isStopped = Atomic<Bool>(false)
-    private let ended: JoinableThread
+    private let loopThread: JoinableThread
     private let access: SharedAccess
     /// The listening addresses, with the assigned port wherever 0 was requested.
     package let addresses: [Address]
@@ -46,7 +46,7 @@ package final class StatusServer: Sendable {
             throw error
         }
         self.addresses = loop.addresses
-        ended = JoinableThread { loop.run() }
+        loopThread = JoinableThread { loop.run() }
     }
 
     /// Applies new certificates and users. Throws StatusServerError, and then nothing changes.
@@ -58,7 +58,7 @@ package final class StatusServer: Sendable {
     package func stop() {
         guard isStopped.compareExchange(expected: false, desired: true, ordering: .relaxed).exchanged else { return }
         close(stopPipe.write)
-        ended.wait()
+        loopThread.wait()
         close(stopPipe.read)
     }
 

@@ -32,7 +32,7 @@ final class BackgroundJob: Sendable {
     private let niceness: Int
     private let state = Mutex<(process: ChildProcess?, isStopped: Bool)>((nil, false))
 
-    /// Makes the job the OOM killer's first choice, then runs this program, even if its file has been replaced.
+    /// A shell script that makes the job the OOM killer's first choice, limits its CPU time, and runs its arguments.
     private func script(_ limits: Limits) -> String {
         """
         echo 1000 2>/dev/null >/proc/self/oom_score_adj; ulimit -t \(limits.cpu); exec nice -n \(niceness) "$@"
@@ -47,16 +47,17 @@ final class BackgroundJob: Sendable {
     ///   - output: the file for its result.
     ///   - mayKnowSecrets: whether the job inherits the password from the environment.
     func run(_ arguments: [String], output: String, limits: Limits, mayKnowSecrets: Bool = false) throws -> Result {
+        // /proc/PID/exe is this program, even if an upgrade has replaced its file.
         let command = ["/bin/sh", "-c", script(limits), "sh", "/proc/\(getpid())/exe"] + arguments
         var invocation = Invocation(command, .background)
         if !mayKnowSecrets {
             for name in WatchSettings.passwordVariables { invocation.setVariable(name, to: nil) }
         }
-        let answer = try OpenFile(output, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: 0o666)
+        let outputFile = try OpenFile(output, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: 0o666)
         let errors = try OpenFile.inMemory()
         let process = try state.withLock { state in
             guard !state.isStopped else { throw CancellationError() }
-            let process = try invocation.start(output: answer, errors: errors)
+            let process = try invocation.start(output: outputFile, errors: errors)
             state.process = process
             return process
         }

@@ -10,14 +10,13 @@ struct ForecastFolder {
 
     var overview: String { folder + "/overview.json" }
 
-    /// The state of the cluster that the overview describes.
+    /// A fingerprint (`LiveClusterState.modelText`) of the cluster state that the overview describes.
     var cluster: String? {
         get { try? String(contentsOfFile: folder + "/cluster.txt", encoding: .utf8) }
         nonmutating set { try? Data((newValue ?? "").utf8).write(to: URL(filePath: folder + "/cluster.txt")) }
     }
 
-    /// Seconds.
-    private static let month = 30.44 * 86_400
+    private static let secondsPerMonth = 30.44 * 86_400
 
     /// Nil if there is no overview yet, or only one of an earlier release that has no verdicts.
     func read() -> SimulatedForecast? {
@@ -26,21 +25,22 @@ struct ForecastFolder {
             let cluster = try? JSONValue(parsing: Array(data)[...]).decoded(as: OverviewResult.self).clusters.first,
             let workers = cluster.workers
         else { return nil }
-        var found = SimulatedForecast(madeAt: Double(file.st_mtim.tv_sec), cluster: self.cluster ?? "")
-        found.headline = cluster.headline
-        found.fixes = cluster.fixes.map(\.title)
+        var forecast = SimulatedForecast(madeAt: Double(file.st_mtim.tv_sec), cluster: self.cluster ?? "")
+        forecast.headline = cluster.headline
+        forecast.fixes = cluster.fixes.map(\.title)
         if let growth = cluster.growth {
-            let seconds = growth.months.map { $0 * Self.month } ?? .infinity
-            found.exhaustion = [
-                SimulatedForecast.Exhaustion(resource: growth.resource ?? "other", at: found.madeAt + seconds)
+            let seconds = growth.months.map { $0 * Self.secondsPerMonth } ?? .infinity
+            forecast.exhaustion = [
+                SimulatedForecast.Exhaustion(resource: growth.resource ?? "other", at: forecast.madeAt + seconds)
             ]
         }
-        found.workers = Self.losses(workers)
-        found.zones = Self.losses(cluster.zones ?? [])
+        forecast.workers = Self.losses(workers)
+        forecast.zones = Self.losses(cluster.zones ?? [])
         if let low = cluster.crashDowntime?.low, let high = cluster.crashDowntime?.high {
-            found.failover = (low / 1000, high / 1000)
+            // The overview has ms, and the forecast has seconds.
+            forecast.failover = (low / 1000, high / 1000)
         }
-        return found
+        return forecast
     }
 
     /// The losses that are not survived.

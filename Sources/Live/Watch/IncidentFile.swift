@@ -20,8 +20,10 @@ struct IncidentFile: ~Copyable {
         self.path = path
         descriptor = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o640)
         guard descriptor >= 0 else { throw Failure(path: path, reason: IncidentFile.reason) }
-        let bytes = lseek(descriptor, 0, SEEK_END) > 0 ? FileManager.default.contents(atPath: path) ?? Data() : Data()
-        length = Int64(bytes.lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 } ?? 0)
+        let isEmpty = lseek(descriptor, 0, SEEK_END) <= 0
+        let contents = isEmpty ? nil : FileManager.default.contents(atPath: path)
+        let lastNewline = contents?.lastIndex(of: UInt8(ascii: "\n"))
+        length = lastNewline.map { Int64($0 + 1) } ?? 0
         ftruncate(descriptor, off_t(length))
     }
 

@@ -13,6 +13,7 @@ package final class IncidentStore: Sendable {
     struct Status: Sendable {
         var bytes: Int64 = 0
         var errors = 0
+        /// The name of the incident that is being recorded.
         var growing: String?
     }
 
@@ -23,7 +24,7 @@ package final class IncidentStore: Sendable {
     private let isComplete: @Sendable (String) -> Void
     private let queue = DispatchQueue(label: "rehearse.incidents")
     private let status = Mutex(Status())
-    private let writing: WriterState
+    private let writer: WriterState
 
     /// Accessed only on the queue.
     private final class WriterState: @unchecked Sendable {
@@ -53,7 +54,7 @@ package final class IncidentStore: Sendable {
         self.retention = retention
         self.log = log
         self.isComplete = isComplete
-        writing = WriterState()
+        writer = WriterState()
     }
 
     var current: Status { status.withLock { $0 } }
@@ -74,7 +75,7 @@ package final class IncidentStore: Sendable {
     }
 
     /// The next recording continues this one.
-    func resume(_ name: String) { queue.async { [self] in writing.interrupted = name } }
+    func resume(_ name: String) { queue.async { [self] in writer.interrupted = name } }
 
     /// Returns when all requested writes are done.
     func flush() { queue.sync {} }
@@ -84,11 +85,11 @@ package final class IncidentStore: Sendable {
         case .begin(let start, let trigger, let entries):
             let startedAt = wallClock + start
             let date = Date(timeIntervalSince1970: Double(startedAt) / 1e6)
-            let name = writing.interrupted ?? "incident-" + IncidentStore.stamp(date)
-            writing.interrupted = nil
+            let name = writer.interrupted ?? "incident-" + IncidentStore.stamp(date)
+            writer.interrupted = nil
             log.say(.warn, "incident started", ("sign", trigger), ("recording", name))
             status.withLock { $0.growing = name }
-            writing.pending = Recording.Header(startedAt: startedAt, interval: interval).line
+            writer.pending = Recording.Header(startedAt: startedAt, interval: interval).line
             write(entries)
         case .append(let entries): write(entries)
         case .end:
@@ -96,47 +97,48 @@ package final class IncidentStore: Sendable {
             guard let name = current.growing else { return }
             log.say(.info, "incident ended", ("recording", name))
             status.withLock { $0.growing = nil }
-            if writing.pending.isEmpty {
+            if writer.pending.isEmpty {
                 isComplete("\(folder)/\(name).jsonl")
             } else {
-                writing.unwritten = writing.unwritten.suffix(IncidentStore.maxUnwritten) + [(name, writing.pending)]
+                writer.unwritten = writer.unwritten.suffix(IncidentStore.maxUnwritten) + [(name, writer.pending)]
             }
-            writing.file = nil
-            writing.pending = ""
-            clean()
+            writer.file = nil
+            writer.pending = ""
+            removeOldIncidents()
         }
     }
 
     private func write(_ entries: [Recording.Entry]) {
-        var text = writing.pending + entries.map(\.line).joined()
+        var text = writer.pending + entries.map(\.line).joined()
         guard !text.isEmpty, let name = current.growing else { return }
         do {
-            if writing.file == nil { writing.file = try IncidentFile(path: "\(folder)/\(name).jsonl") }
+            if writer.file == nil { writer.file = try IncidentFile(path: "\(folder)/\(name).jsonl") }
             do {
-                try writing.file?.append(text)
+                try writer.file?.append(text)
             } catch {
                 // Remove old incidents to make room for the current one.
-                guard clean(needs: Int64(text.utf8.count)) else { throw error }
-                try writing.file?.append(text)
+                guard removeOldIncidents(bytesNeeded: Int64(text.utf8.count)) else { throw error }
+                try writer.file?.append(text)
             }
             text = ""
-            writing.hasLoggedError = false
+            writer.hasLoggedError = false
         } catch {
             status.withLock { $0.errors += 1 }
-            if !writing.hasLoggedError {
+            if !writer.hasLoggedError {
                 log.say(.error, "an incident can't be written", ("reason", error.systemMessage))
             }
-            writing.hasLoggedError = true
+            writer.hasLoggedError = true
         }
-        // The start of an incident matters most.
-        if text.utf8.count <= IncidentStore.maxPendingBytes { writing.pending = text }
+        // Beyond the limit, drop the newest entries, because the start of an incident matters most.
+        if text.utf8.count <= IncidentStore.maxPendingBytes { writer.pending = text }
     }
 
+    /// The number of earlier unwritten incidents that stay in memory when another one is added.
     private static let maxUnwritten = 3
 
     /// Retries the pending writes, in case the disk has room again.
     private func flushPending() {
-        while let (name, text) = writing.unwritten.first {
+        while let (name, text) = writer.unwritten.first {
             do {
                 var file = try IncidentFile(path: "\(folder)/\(name).jsonl")
                 try file.append(text)
@@ -144,23 +146,23 @@ package final class IncidentStore: Sendable {
                 status.withLock { $0.errors += 1 }
                 return
             }
-            writing.unwritten.removeFirst()
+            writer.unwritten.removeFirst()
             isComplete("\(folder)/\(name).jsonl")
         }
     }
 
     // MARK: Retention
 
-    /// Returns whether anything was removed.
+    /// Applies the retention limits, and frees at least `bytesNeeded` if it can. Returns whether anything was removed.
     @discardableResult
-    private func clean(needs: Int64 = 0) -> Bool {
+    private func removeOldIncidents(bytesNeeded: Int64 = 0) -> Bool {
         var kept = IncidentStore.kept(in: folder)
         let bytes = kept.reduce(0) { $0 + $1.bytes }
         var rule = retention
-        if needs > 0 { rule.largest = min(rule.largest, bytes - needs) }
+        if bytesNeeded > 0 { rule.largest = min(rule.largest, bytes - bytesNeeded) }
         let old = rule.outdated(kept, now: Int64(Date().timeIntervalSince1970), growing: current.growing)
         for incident in old {
-            for ending in IncidentStore.endings { unlink("\(folder)/\(incident.name)\(ending)") }
+            for fileExtension in IncidentStore.fileExtensions { unlink("\(folder)/\(incident.name)\(fileExtension)") }
             log.say(.info, "old incident removed", ("recording", incident.name))
         }
         kept.removeAll { old.contains($0) }
@@ -172,19 +174,23 @@ package final class IncidentStore: Sendable {
     func cleanUp() {
         queue.async { [self] in
             flushPending()
-            clean()
+            removeOldIncidents()
         }
     }
 
-    private static let endings = [".jsonl", ".json", ".html", ".txt"]
+    /// An incident's files: the recording, the result of its replay, the report and the verdict.
+    private static let fileExtensions = [".jsonl", ".json", ".html", ".txt"]
 
+    /// The incidents in a folder, oldest first.
     static func kept(in folder: String) -> [Retention.StoredIncident] {
         var found: [String: Retention.StoredIncident] = [:]
         for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
-            guard name.hasPrefix("incident-"), let ending = endings.first(where: name.hasSuffix) else { continue }
+            guard name.hasPrefix("incident-"), let fileExtension = fileExtensions.first(where: name.hasSuffix) else {
+                continue
+            }
             var file = stat()
             guard stat("\(folder)/\(name)", &file) == 0 else { continue }
-            let stem = String(name.dropLast(ending.count))
+            let stem = String(name.dropLast(fileExtension.count))
             var kept = found[stem] ?? Retention.StoredIncident(name: stem, bytes: 0, time: 0)
             kept.bytes += Int64(file.st_size)
             kept.time = max(kept.time, Int64(file.st_mtim.tv_sec))

@@ -2,14 +2,14 @@ import LiveCluster
 import RedisClient
 import Synchronization
 
-/// The active recorder. It is replaced if no server answers for a long time: all servers may have moved, and names may
-/// resolve differently.
+/// Keeps a `LiveRecorder` running. It starts a new one if no server answers for a long time, because all servers may
+/// have moved, and the seeds' names may resolve differently by now.
 final class RecorderSupervisor: Sendable {
     private struct State {
         var recorder: LiveRecorder?
         var pods: [PodObservation] = []
         /// When kubectl was last called. Each call costs 0.1 s of CPU time.
-        var asked = Instant.distantPast
+        var podsListedAt = Instant.distantPast
     }
 
     private let seeds: [ServerAddress]
@@ -21,7 +21,7 @@ final class RecorderSupervisor: Sendable {
     private let log: WatchLog
     private let state = Mutex(State())
 
-    /// Seconds.
+    /// The recorder is replaced if no server has answered for this many seconds.
     private static let maxSilence = 60
 
     init(
@@ -40,13 +40,15 @@ final class RecorderSupervisor: Sendable {
 
     var recorder: LiveRecorder? { state.withLock { $0.recorder } }
 
-    /// - Parameter isQuiet: whether the cluster is quiet.
+    /// Whether kubectl should list the pods now: always during an incident or while no pod is known, and otherwise once
+    /// per `podInterval`. A true result starts the next interval.
     func wantsPods(isQuiet: Bool) -> Bool {
         state.withLock { state in
-            guard !isQuiet || state.pods.isEmpty || Instant.now - state.asked >= RecorderSupervisor.podInterval else {
+            guard !isQuiet || state.pods.isEmpty || Instant.now - state.podsListedAt >= RecorderSupervisor.podInterval
+            else {
                 return false
             }
-            state.asked = .now
+            state.podsListedAt = .now
             return true
         }
     }
@@ -72,7 +74,7 @@ final class RecorderSupervisor: Sendable {
             seeds: seeds + pods, options: options, connection: try connect(), observer: observer, from: origin)
         state.withLock { state in
             state.recorder = new
-            state.asked = .distantPast
+            state.podsListedAt = .distantPast
             new.show(state.pods)
         }
     }
@@ -83,18 +85,18 @@ final class RecorderSupervisor: Sendable {
     ///   - isHeard: whether any server answers.
     ///   - problem: called with the reason why no recorder can be started, and with nil once one has started.
     func keepRunning(isHeard: () -> Bool, problem: (String?) -> Void) async {
-        var last = ""
+        var lastProblem = ""
         while !Task.isCancelled {
             do {
                 try await start()
             } catch {
-                if "\(error)" != last { log.say(.error, "no server answers", ("reason", "\(error)")) }
-                last = "\(error)"
-                problem(last)
+                if "\(error)" != lastProblem { log.say(.error, "no server answers", ("reason", "\(error)")) }
+                lastProblem = "\(error)"
+                problem(lastProblem)
                 try? await Task.sleep(for: .seconds(2))
                 continue
             }
-            last = ""
+            lastProblem = ""
             problem(nil)
             log.say(.info, "watching", ("seeds", seeds.map(\.description).joined(separator: ",")))
             var silentSeconds = 0

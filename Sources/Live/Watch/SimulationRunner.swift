@@ -24,7 +24,7 @@ final class SimulationRunner: Sendable {
     }
 
     private let folder: String
-    private let answers: ForecastFolder
+    private let forecastFolder: ForecastFolder
     /// The connection options for `import`.
     private let access: [String]
     private let log: WatchLog
@@ -38,13 +38,13 @@ final class SimulationRunner: Sendable {
     ) {
         job = BackgroundJob(niceness: niceness)
         self.folder = folder
-        answers = ForecastFolder(folder: folder + "/forecast")
+        forecastFolder = ForecastFolder(folder: folder + "/forecast")
         self.access = access
         self.log = log
         self.origin = origin
         self.listener = listener
-        try? FileManager.default.createDirectory(atPath: answers.folder, withIntermediateDirectories: true)
-        let earlier = answers.read()
+        try? FileManager.default.createDirectory(atPath: forecastFolder.folder, withIntermediateDirectories: true)
+        let earlier = forecastFolder.read()
         let age = earlier.map { max(0, Date().timeIntervalSince1970 - $0.madeAt) } ?? 0
         schedule = Mutex(SimulationSchedule(known: earlier?.cluster, age: Int64(age * 1e6)))
         listener.imported(.success(WorkerZones.read(model: folder + "/model")))
@@ -79,7 +79,7 @@ final class SimulationRunner: Sendable {
         guard let next else { return }
         let addresses = addresses()
         Threads.detach { [self] in
-            let (cost, hasFailed) = answer(next, cluster ?? "", addresses)
+            let (cost, hasFailed) = perform(next, cluster ?? "", addresses)
             schedule.withLock { $0.end(at: now, cost: cost, hasFailed: hasFailed) }
         }
     }
@@ -89,43 +89,46 @@ final class SimulationRunner: Sendable {
     /// Makes a forecast at once, unless there is a current one, and waits for it.
     func ensureForecast(_ cluster: String, addresses: [String]) {
         schedule.withLock { $0.see(cluster, at: now) }
-        if schedule.withLock({ $0.needsForecast(at: now) }) { _ = answer(.forecast, cluster, addresses) }
+        if schedule.withLock({ $0.needsForecast(at: now) }) { _ = perform(.forecast, cluster, addresses) }
     }
 
-    private func answer(
-        _ question: SimulationSchedule.SimulationJob, _ cluster: String, _ addresses: [String]
+    private func perform(
+        _ simulation: SimulationSchedule.SimulationJob, _ cluster: String, _ addresses: [String]
     ) -> (cost: Int64, hasFailed: Bool) {
-        var spent = CPUUsage()
+        var usage = CPUUsage()
         do {
-            switch question {
-            case .forecast: try forecast(of: cluster, addresses, &spent)
-            case .verdict(let path): try judge(path, &spent)
+            switch simulation {
+            case .forecast: try forecast(of: cluster, addresses, &usage)
+            case .verdict(let path): try evaluateIncident(path, &usage)
             }
-            return (spent.cost, false)
+            return (usage.cost, false)
         } catch is CancellationError {
-            return (spent.cost, false)
+            return (usage.cost, false)
         } catch {
             log.say(.warn, "the simulation failed", ("reason", error.systemMessage))
-            return (spent.cost, true)
+            return (usage.cost, true)
         }
     }
 
-    // MARK: Questions
+    // MARK: Jobs
 
     private struct CPUUsage { var cost: Int64 = 0 }
 
+    /// A job has failed, or its output can't be used.
     struct Refusal: Error, CustomStringConvertible {
         var description: String
         var wasKilled = false
     }
 
+    /// Runs a `rehearse` command as a child process. Its output replaces the file `output` only if it exits with one of
+    /// the statuses in `accepting`.
     private func run(
-        _ arguments: [String], to output: String, _ spent: inout CPUUsage, accepting: Set<Int32> = [0],
+        _ arguments: [String], to output: String, _ usage: inout CPUUsage, accepting: Set<Int32> = [0],
         limits: BackgroundJob.Limits = .forecast, mayKnowSecrets: Bool = false
     ) throws {
         log.say(.debug, "running", ("command", arguments.joined(separator: " ")))
         let result = try job.run(arguments, output: output + ".new", limits: limits, mayKnowSecrets: mayKnowSecrets)
-        spent.cost += result.cost
+        usage.cost += result.cost
         guard accepting.contains(result.status) else {
             unlink(output + ".new")
             if result.wasKilled {
@@ -137,71 +140,72 @@ final class SimulationRunner: Sendable {
         guard rename(output + ".new", output) == 0 else { throw Refusal(description: "\(output): can't be written") }
     }
 
-    private static let asked = ["--output", "json", "--quiet", "--jobs", "1"]
+    private static let jsonOptions = ["--output", "json", "--quiet", "--jobs", "1"]
 
     private var model: String { folder + "/model" }
 
-    private func forecast(of cluster: String, _ addresses: [String], _ spent: inout CPUUsage) throws {
-        let phrase = answers.folder + "/import.txt"
+    /// Imports the live cluster as a model, and runs `rehearse overview` on it.
+    private func forecast(of cluster: String, _ addresses: [String], _ usage: inout CPUUsage) throws {
+        let discardedOutput = forecastFolder.folder + "/import.txt"
         do {
             try run(
-                ["import"] + addresses + ["-o", model, "--force"] + access, to: phrase, &spent, limits: .short,
+                ["import"] + addresses + ["-o", model, "--force"] + access, to: discardedOutput, &usage, limits: .short,
                 mayKnowSecrets: true)
         } catch  where !(error is CancellationError) {
             listener.imported(.failure(error as? Refusal ?? Refusal(description: error.systemMessage)))
             throw error
         }
-        unlink(phrase)
+        unlink(discardedOutput)
         listener.imported(.success(WorkerZones.read(model: model)))
         updateKeyGrowth()
-        try run(["overview", model] + Self.asked, to: answers.overview, &spent)
-        answers.cluster = cluster
-        guard var found = answers.read() else { throw Refusal(description: "the overview can't be read") }
-        found.cluster = cluster
-        log.say(.info, "forecast updated", ("answer", found.headline))
-        listener.forecast(found)
+        try run(["overview", model] + Self.jsonOptions, to: forecastFolder.overview, &usage)
+        forecastFolder.cluster = cluster
+        guard var newForecast = forecastFolder.read() else { throw Refusal(description: "the overview can't be read") }
+        newForecast.cluster = cluster
+        log.say(.info, "forecast updated", ("answer", newForecast.headline))
+        listener.forecast(newForecast)
     }
 
     /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
     /// reached.
     private func updateKeyGrowth() {
         let demand = model + "/demand.yaml"
-        let known = answers.folder + "/keys.txt"
+        let historyFile = forecastFolder.folder + "/keys.txt"
         guard let text = try? String(contentsOfFile: demand, encoding: .utf8),
             let match = text.firstMatch(of: /keys: \{value: ([0-9.]+)/), let keys = Double(match.1)
         else { return }
         let now = Int64(Date().timeIntervalSince1970)
-        var growth = KeyGrowth((try? String(contentsOfFile: known, encoding: .utf8)) ?? "")
+        var growth = KeyGrowth((try? String(contentsOfFile: historyFile, encoding: .utf8)) ?? "")
         if let rate = growth.perMonth(at: now, keys: keys) {
             var grown = text
             grown.replaceSubrange(match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
             try? Data(grown.utf8).write(to: URL(filePath: demand))
         }
         growth.add(KeyGrowth.Day(time: now, keys: keys))
-        try? Data(growth.text.utf8).write(to: URL(filePath: known))
+        try? Data(growth.text.utf8).write(to: URL(filePath: historyFile))
     }
 
-    private func judge(_ path: String, _ spent: inout CPUUsage) throws {
+    /// Compares a recording with the simulation by `rehearse replay`, and writes the verdict and a report next to it.
+    private func evaluateIncident(_ path: String, _ usage: inout CPUUsage) throws {
         let stem = String(path.dropLast(".jsonl".count))
         let name = String(stem.split(separator: "/").last ?? "")
-        let account = (try? RecordingReader.read(path: path)).map(IncidentSummary.init)
-        let base = FileManager.default.fileExists(atPath: model + "/environment.yaml") ? [model] : []
-        var verdict = Verdict(name: name, word: "undecided", sentence: account?.sentence(forecast: nil) ?? "")
+        let summary = (try? RecordingReader.read(path: path)).map(IncidentSummary.init)
+        let modelArgument = FileManager.default.fileExists(atPath: model + "/environment.yaml") ? [model] : []
+        var verdict = Verdict(name: name, word: "undecided", sentence: summary?.sentence(forecast: nil) ?? "")
         do {
-            // A disagreement (2) and too little data (3) are results too.
+            // The exit statuses for a disagreement (2) and for too little data (3) are results too.
             try run(
-                ["replay", path] + base + Self.asked, to: stem + ".json", &spent,
+                ["replay", path] + modelArgument + Self.jsonOptions, to: stem + ".json", &usage,
                 accepting: [0, 2, 3], limits: .short)
-            let answer = SavedResultFile(stem + ".json")
-            let words = ["agrees": "agrees", "disagrees": "disagrees"]
-            verdict.word = answer?["verdict"].text.flatMap { words[$0] } ?? "undecided"
+            let replay = SavedResultFile(stem + ".json")
+            if let word = replay?["verdict"].text, ["agrees", "disagrees"].contains(word) { verdict.word = word }
             verdict.sentence =
-                account?.sentence(forecast: Self.promotion(in: answer), agrees: verdict.word == "agrees") ?? ""
+                summary?.sentence(forecast: Self.predictedPromotion(in: replay), agrees: verdict.word == "agrees") ?? ""
             if verdict.word == "undecided" {
                 verdict.sentence +=
-                    "; " + (answer?["reasons"].list.first?.text ?? "there is too little data to compare")
+                    "; " + (replay?["reasons"].list.first?.text ?? "there is too little data to compare")
             }
-            try page(of: stem, &spent)
+            try writeReport(of: stem, &usage)
         } catch let refusal as Refusal {
             if refusal.wasKilled || verdict.word == "undecided" {
                 verdict.sentence += "; " + refusal.description.prefix { !$0.isNewline }
@@ -215,24 +219,25 @@ final class SimulationRunner: Sendable {
         listener.verdict(verdict)
     }
 
-    /// Seconds after the fault; nil if no replica was promoted.
-    private static func promotion(in answer: SavedResultFile?) -> (low: Double, high: Double)? {
-        let stages = answer?["recordings"].list.first?["stages"].list ?? []
+    /// The 5th and 95th percentiles of the forecast time to a replica's promotion, in seconds after the fault; nil if
+    /// the recording shows no promotion.
+    private static func predictedPromotion(in replay: SavedResultFile?) -> (low: Double, high: Double)? {
+        let stages = replay?["recordings"].list.first?["stages"].list ?? []
         guard let stage = stages.first(where: { $0["stage"].text == "promoted" }), stage["before"].number != nil,
             let low = stage["predicted"]["p5"].number, let high = stage["predicted"]["p95"].number
         else { return nil }
         return (low / 1000, high / 1000)
     }
 
-    /// Without gnuplot the page has no charts, but still has its story.
-    private func page(of stem: String, _ spent: inout CPUUsage) throws {
+    /// Writes an incident's HTML report. If that fails, usually for lack of gnuplot, it is written without charts.
+    private func writeReport(of stem: String, _ usage: inout CPUUsage) throws {
         let page = ["report", stem + ".json", "-o", stem + ".html"]
-        let phrase = answers.folder + "/report.txt"
-        defer { unlink(phrase) }
+        let discardedOutput = forecastFolder.folder + "/report.txt"
+        defer { unlink(discardedOutput) }
         do {
-            try run(page, to: phrase, &spent, limits: .short)
+            try run(page, to: discardedOutput, &usage, limits: .short)
         } catch is Refusal {
-            try run(page + ["--no-figures"], to: phrase, &spent, limits: .short)
+            try run(page + ["--no-figures"], to: discardedOutput, &usage, limits: .short)
         }
     }
 }

@@ -12,6 +12,7 @@ struct StatusPage {
     let status: RecorderStatus
     /// The newest first.
     let incidents: [SimulationRunner.Verdict]
+    /// The name of the incident that is being recorded.
     let growing: String?
 
     var text: String {
@@ -25,7 +26,7 @@ struct StatusPage {
         padding: .2rem 1.2rem .2rem 0; vertical-align: top; } .bad { color: #c62828; font-weight: 600; }
         </style></head><body>
         <h1>\(escaped(headline))</h1>
-        \(readiness)\(fatal)\(shards)\(losses)\(stories)
+        \(readiness)\(forecastSection)\(shards)\(lossSection)\(incidentSection)
         <p><a href="/metrics">metrics</a> <a href="/healthz">health</a> <a href="/readyz">readiness</a></p>
         </body></html>
 
@@ -56,35 +57,38 @@ struct StatusPage {
             + "</table>\n"
     }
 
-    private func bad(_ text: String) -> String { "<span class=\"bad\">\(escaped(text))</span>" }
+    private func warning(_ text: String) -> String { "<span class=\"bad\">\(escaped(text))</span>" }
+
+    private func warningParagraph(_ text: String) -> String { "<p>\(warning(text))</p>\n" }
 
     private func cell(_ writes: LiveClusterState.Writes) -> String {
         switch writes {
         case .accepted: "yes"
-        case .unavailable: bad("no")
-        case .refused(let error): bad("no: \(error.rawValue)")
-        case .unknown: bad("unknown")
+        case .unavailable: warning("no")
+        case .refused(let error): warning("no: \(error.rawValue)")
+        case .unknown: warning("unknown")
         }
     }
 
     private var readiness: String {
-        status.reasonNotReady(history.liveState).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
+        guard let reason = status.reasonNotReady(history.liveState) else { return "" }
+        return warningParagraph("The recorder is not ready: \(reason).")
     }
 
-    private var fatal: String {
+    private var forecastSection: String {
         guard let latest = status.forecast else { return "<p>There is no forecast yet.</p>\n" }
-        let made = WatchLog.time(Date(timeIntervalSince1970: latest.madeAt))
+        let madeAt = WatchLog.time(Date(timeIntervalSince1970: latest.madeAt))
         guard let forecast = status.currentForecast else {
-            return "<p>\(bad("The forecast of \(made) is out of date: the cluster has changed since."))</p>\n"
+            return warningParagraph("The forecast of \(madeAt) is out of date: the cluster has changed since.")
         }
         let fixes = forecast.fixes.map { "<li>\(escaped($0))</li>" }.joined()
         return "<p>Right now: \(escaped(forecast.headline)).</p>\n"
             + (fixes.isEmpty ? "" : "<p>Fixes:</p>\n<ol>\(fixes)</ol>\n")
-            + "<p><small>Simulated \(made).</small></p>\n"
+            + "<p><small>Simulated \(madeAt).</small></p>\n"
     }
 
     private var shards: String {
-        let away = Dictionary(history.timeWithoutWrites(at: now).map { ($0.shard, $0.microseconds) }) { first, _ in
+        let downtime = Dictionary(history.timeWithoutWrites(at: now).map { ($0.shard, $0.microseconds) }) { first, _ in
             first
         }
         return table(
@@ -93,15 +97,15 @@ struct StatusPage {
                 [
                     "\(shard.number)", escaped(history.liveState.name(of: shard.master)),
                     cell(shard.writes), "\(shard.replicasInSync)",
-                    Phrase.duration(Double(away[shard.number] ?? 0) * 1000),
+                    Phrase.duration(Double(downtime[shard.number] ?? 0) * 1000),
                 ]
             })
     }
 
-    private var losses: String {
+    private var lossSection: String {
         let survival = status.shownSurvival
         let unknownReason = survival.unknownReason.map {
-            "<p>\(bad("The outcome of some losses is unknown: \($0)."))</p>\n"
+            warningParagraph("The outcome of some losses is unknown: \($0).")
         }
         let rows = survival.workers.map { ("worker", $0) } + survival.zones.map { ("zone", $0) }
         return (unknownReason ?? "")
@@ -110,16 +114,16 @@ struct StatusPage {
                 rows.map { kind, loss in
                     switch loss.survival {
                     case 1: [kind, escaped(loss.name), "yes"]
-                    case 0: [kind, escaped(loss.name), bad("no")]
-                    default: [kind, escaped(loss.name), bad("in \(Phrase.percent(loss.survival)) of the runs")]
+                    case 0: [kind, escaped(loss.name), warning("no")]
+                    default: [kind, escaped(loss.name), warning("in \(Phrase.percent(loss.survival)) of the runs")]
                     }
                 })
     }
 
-    private var stories: String {
-        let lasting =
+    private var incidentSection: String {
+        let ongoingNotice =
             growing.map { "<p class=\"bad\">Incident in progress: \(escaped($0)) is being recorded.</p>\n" } ?? ""
-        return lasting
+        return ongoingNotice
             + table(
                 "Incidents", ["", "", "forecast"],
                 incidents.map { incident in

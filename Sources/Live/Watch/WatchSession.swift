@@ -13,9 +13,10 @@ package struct WatchSession: Sendable {
     private let connect: @Sendable () throws -> ConnectionOptions
     private let web: WebConfiguration?
     private let access: StatusAccess
-    private let renewal: RotatingFiles
+    private let credentialFiles: RotatingFiles
     private let textfile: Textfile?
-    private let isWanted = SignalFlag(SIGUSR1)
+    /// SIGUSR1 asks for a recording, even without an incident.
+    private let saveSignal = SignalFlag(SIGUSR1)
     private let addresses: [StatusServer.Address]
     private let pods: KubernetesPods?
     private let log: WatchLog
@@ -26,23 +27,23 @@ package struct WatchSession: Sendable {
     private let supervisor: RecorderSupervisor
 
     /// The polling interval while the cluster is quiet.
-    private static let rest = Duration.seconds(1)
+    private static let idleInterval = Duration.seconds(1)
     /// The interval between the points at which a recording can begin, in seconds.
     private static let snapshotInterval = 30
     /// Seconds until every server has answered once; before that, an incident can't be distinguished from startup.
-    private static let gathering = 5
+    private static let startupSeconds = 5
     /// An interrupted incident is continued if the recorder restarts within this many seconds.
     private static let maxResumeGap: Int64 = 600
 
     package init(_ settings: WatchSettings) throws {
         seeds = settings.seeds
         var options = RecordingOptions()
-        options.idleInterval = WatchSession.rest
+        options.idleInterval = WatchSession.idleInterval
         options.quietAfter = settings.quietAfter
         connect = settings.connect
         web = settings.webConfiguration.map { WebConfiguration(path: $0) }
         access = try web?.read() ?? StatusAccess()
-        renewal = RotatingFiles(
+        credentialFiles = RotatingFiles(
             settings.connectionFiles + access.files + [settings.webConfiguration].compactMap(\.self))
         textfile = settings.textfile.map { Textfile(path: $0, report: settings.log.write) }
         addresses = settings.addresses
@@ -55,12 +56,13 @@ package struct WatchSession: Sendable {
             folder: settings.folder,
             retention: settings.retention, log: log,
             isComplete: { relay.runner?.add(recording: $0) })
-        var facts = RecorderStatus()
-        facts.version = ResultHeader.currentVersion
-        facts.namespace = settings.namespace
-        facts.startSeconds = Date().timeIntervalSince1970
-        if pods != nil { facts.podProblem = "kubectl has not answered yet" }
-        let watchState = WatchState(store: store, status: facts, options: options, hasPods: pods != nil, origin: origin)
+        var status = RecorderStatus()
+        status.version = ResultHeader.currentVersion
+        status.namespace = settings.namespace
+        status.startSeconds = Date().timeIntervalSince1970
+        if pods != nil { status.podProblem = "kubectl has not answered yet" }
+        let watchState = WatchState(
+            store: store, status: status, options: options, hasPods: pods != nil, origin: origin)
         self.watchState = watchState
         runner = SimulationRunner(
             folder: settings.folder, access: settings.importArguments, niceness: settings.nice, log: log,
@@ -86,7 +88,7 @@ package struct WatchSession: Sendable {
         for verdict in SimulationRunner.judged(in: store.folder) { watchState.show(verdict, isNew: false) }
         store.cleanUp()
         listPods(isOnce: false)
-        async let contact: Void = supervisor.keepRunning(
+        async let supervision: Void = supervisor.keepRunning(
             isHeard: { watchState.history.liveState.servers.values.contains(where: \.answers) },
             problem: { problem in watchState.updateStatus { $0.contactProblem = problem } })
         var seconds = 0
@@ -99,12 +101,12 @@ package struct WatchSession: Sendable {
                 secondsInContact += 1
                 record(secondsInContact, isResuming: &isResuming)
             }
-            if seconds % WatchSession.renewalInterval == 0, renewal.isDue() { reload(server) }
+            if seconds % WatchSession.reloadInterval == 0, credentialFiles.isDue() { reload(server) }
             try? await Task.sleep(for: .seconds(1))
         }
         runner.stop()
         pods?.stop()
-        await contact
+        await supervision
         watchState.finish()
         saveCounts(isLast: true)
         log.say(.info, "ended")
@@ -121,12 +123,13 @@ package struct WatchSession: Sendable {
             pods: { [supervisor, watchState] pods in
                 supervisor.show(pods)
                 guard !pods.isEmpty else { return fail("no pod matches the selector") }
-                _ = reported.isNew("")
+                reported.clear()
                 watchState.notePods(problem: nil)
             }, problem: fail)
     }
 
-    private static let renewalInterval = 5
+    // The intervals of the periodic tasks, in seconds.
+    private static let reloadInterval = 5
     private static let textfileInterval = 15
     private static let countsInterval = 60
 
@@ -157,7 +160,7 @@ package struct WatchSession: Sendable {
             _ = textfile?.write(watchState.textfile(isOnce: true))
             throw error
         }
-        try? await Task.sleep(for: .seconds(WatchSession.gathering))
+        try? await Task.sleep(for: .seconds(WatchSession.startupSeconds))
         pods?.stop()
         await supervisor.stop()
         try Task.checkCancellation()
@@ -167,7 +170,7 @@ package struct WatchSession: Sendable {
         // Simulations may take minutes on a busy machine, so cancellation does not wait for them.
         await withTaskCancellationHandler {
             if let cluster = watchState.importableCluster {
-                runner.ensureForecast(cluster, addresses: contacts(liveState))
+                runner.ensureForecast(cluster, addresses: importAddresses(liveState))
             }
         } onCancel: { [runner] in
             runner.stop()
@@ -187,45 +190,46 @@ package struct WatchSession: Sendable {
         if seconds % WatchSession.snapshotInterval == 0 { store.cleanUp() }
         if seconds % WatchSession.countsInterval == 0 { saveCounts(isLast: false) }
         if seconds % WatchSession.textfileInterval == 0 { _ = textfile?.write(watchState.textfile(isOnce: false)) }
-        runner.observe(watchState.importableCluster) { contacts(watchState.history.liveState) }
+        runner.observe(watchState.importableCluster) { importAddresses(watchState.history.liveState) }
     }
 
     /// Called once a second while there is a recorder.
     ///
     /// - Parameter isResuming: whether an earlier recorder's recording must be continued.
     private func record(_ seconds: Int, isResuming: inout Bool) {
-        // Signs of an incident count from the first full view on, so their recording must be chosen before that.
-        if seconds == WatchSession.gathering { isResuming = resumeRecordings() }
-        if seconds == WatchSession.gathering || seconds % WatchSession.snapshotInterval == 0 {
+        // An incident can start a recording as soon as the first snapshot is taken. Decide before that whether an
+        // earlier recorder's file is continued.
+        if seconds == WatchSession.startupSeconds { isResuming = resumeRecordings() }
+        if seconds == WatchSession.startupSeconds || seconds % WatchSession.snapshotInterval == 0 {
             supervisor.recorder?.sendSnapshot()
         }
-        if seconds == WatchSession.gathering + 1 {
+        if seconds == WatchSession.startupSeconds + 1 {
             log.say(.info, "recording incidents")
             if isResuming { watchState.save("the recorder was started again") }
             if let shard = watchState.history.liveState.shards.first(where: \.isDown) {
                 watchState.save("shard \(shard.number) refuses writes")
             }
         }
-        if isWanted.take() { watchState.save("somebody asked for it") }
+        if saveSignal.take() { watchState.save("somebody asked for it") }
     }
 
     /// Queues the recordings that an earlier recorder did not evaluate. Returns whether the last is continued instead.
     private func resumeRecordings() -> Bool {
-        var left = IncidentStore.unevaluated(in: store.folder).filter { $0.name != store.current.growing }
+        var unevaluated = IncidentStore.unevaluated(in: store.folder).filter { $0.name != store.current.growing }
         var isResuming = false
-        if !watchState.isRecording, let last = left.last,
+        if !watchState.isRecording, let last = unevaluated.last,
             Int64(Date().timeIntervalSince1970) - last.time < WatchSession.maxResumeGap
         {
-            left.removeLast()
+            unevaluated.removeLast()
             isResuming = true
             store.resume(last.name)
         }
-        for incident in left { runner.add(recording: "\(store.folder)/\(incident.name).jsonl") }
+        for incident in unevaluated { runner.add(recording: "\(store.folder)/\(incident.name).jsonl") }
         return isResuming
     }
 
     /// Addresses from which to import a model: the given ones, and some that answer now.
-    private func contacts(_ liveState: LiveClusterState) -> [String] {
+    private func importAddresses(_ liveState: LiveClusterState) -> [String] {
         let answering = liveState.servers.keys.sorted().filter { liveState.servers[$0]?.answers == true }
             .prefix(3).compactMap { liveState.address(of: $0) }
         let given = seeds.map(\.description)
@@ -236,6 +240,8 @@ package struct WatchSession: Sendable {
 /// Keeps a problem that repeats every second out of the log.
 private final class ReportedProblem: Sendable {
     private let last = Mutex("")
+
+    func clear() { last.withLock { $0 = "" } }
 
     func isNew(_ problem: String) -> Bool {
         last.withLock { last in

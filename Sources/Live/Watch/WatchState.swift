@@ -19,17 +19,19 @@ final class WatchState: Sendable {
         var lastEntry: Instant
         /// False once `--once` has made its only observation.
         var isLive = true
+        /// The zone of each worker, from the last import.
         var zones: [String: String] = [:]
         /// In µs.
         var podsListedAt: Int64?
         /// The inputs of `status.survival`.
-        var judged: (revision: Int, placement: LiveSurvival.Placement)?
+        var survivalInputs: (revision: Int, placement: LiveSurvival.Placement)?
         /// The newest first.
         var incidents: [SimulationRunner.Verdict] = []
         /// The texts generated in the last second.
-        var texts: [MetricText: (made: Instant, bytes: [UInt8])] = [:]
+        var cachedMetrics: [MetricText: (made: Instant, bytes: [UInt8])] = [:]
 
-        /// While any server responds, an entry arrives every second.
+        /// The status, with `isBehind` set if the recorder has stalled for 10 s. The loop ticks every second, and while
+        /// any server responds, an entry arrives every second too.
         var currentStatus: RecorderStatus {
             let expectsEntries = flight.history.liveState.servers.values.contains(where: \.answers)
             let oldest = expectsEntries ? min(lastEntry, lastTick) : lastTick
@@ -110,17 +112,19 @@ final class WatchState: Sendable {
     /// Applies the survival rule again if anything has changed. Returns whether it did.
     @discardableResult
     func judgeSurvival() -> Bool {
-        let (liveState, placement, judged) = state.withLock { state in
+        let (liveState, placement, survivalInputs) = state.withLock { state in
             let pods = LiveSurvival.Placement.pods(listedAt: state.podsListedAt, zones: state.zones)
-            return (state.flight.history.liveState, hasPods ? pods : .addresses, state.judged)
+            return (state.flight.history.liveState, hasPods ? pods : .addresses, state.survivalInputs)
         }
-        guard judged?.revision != liveState.revision || judged?.placement != placement else { return false }
+        guard survivalInputs?.revision != liveState.revision || survivalInputs?.placement != placement else {
+            return false
+        }
         let survival = LiveSurvival(liveState, placement)
         let cluster = liveState.modelText
         state.withLock { state in
             state.status.survival = survival
             state.status.cluster = cluster
-            state.judged = (liveState.revision, placement)
+            state.survivalInputs = (liveState.revision, placement)
         }
         return true
     }
@@ -140,12 +144,12 @@ final class WatchState: Sendable {
     func tick() {
         let time = now
         perform { $0.observe(at: time) }
-        let kept = store.current
+        let storeStatus = store.current
         state.withLock { state in
             state.lastTick = .now
             state.counter.advance(to: time, state.flight.history.liveState)
-            state.status.recordingsBytes = kept.bytes
-            state.status.recordingErrors = kept.errors
+            state.status.recordingsBytes = storeStatus.bytes
+            state.status.recordingErrors = storeStatus.errors
         }
     }
 
@@ -182,29 +186,30 @@ final class WatchState: Sendable {
 
     // MARK: Requests
 
-    private static let longestSilence = Duration.seconds(30)
+    /// The liveness probe fails if the session's loop has not run for this long.
+    private static let maxTickGap = Duration.seconds(30)
 
-    func answer(_ question: StatusRequest) -> StatusResponse {
-        switch question.path {
+    func answer(_ request: StatusRequest) -> StatusResponse {
+        switch request.path {
         case "/metrics":
-            let text = MetricText(accepting: question.accept)
+            let text = MetricText(accepting: request.accept)
             return StatusResponse(contentType: text.contentType, body: metrics(text))
         case "/healthz", "/-/healthy":
             // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
             // incident.
-            let isAlive = state.withLock { Instant.now - $0.lastTick < WatchState.longestSilence }
+            let isAlive = state.withLock { Instant.now - $0.lastTick < WatchState.maxTickGap }
             return isAlive ? StatusResponse("ok") : StatusResponse(status: 503, "the recorder is stalled")
         case "/readyz", "/-/ready":
             let reason = state.withLock { $0.currentStatus.reasonNotReady($0.flight.history.liveState) }
             return reason.map { StatusResponse(status: 503, PrintableText.line(of: $0)) } ?? StatusResponse("ok")
         case "/": return StatusResponse(contentType: "text/html; charset=utf-8", body: Array(page.utf8))
-        case let path where path.hasPrefix(WatchState.stories):
-            return pages.page(String(path.dropFirst(WatchState.stories.count)))
+        case let path where path.hasPrefix(WatchState.incidentsPath):
+            return pages.page(String(path.dropFirst(WatchState.incidentsPath.count)))
         default: return .notFound
         }
     }
 
-    private static let stories = "/incidents/"
+    private static let incidentsPath = "/incidents/"
 
     private var page: String {
         let time = now
@@ -236,13 +241,13 @@ final class WatchState: Sendable {
     func metrics(_ text: MetricText) -> [UInt8] {
         let time = now
         return state.withLock { state in
-            if let known = state.texts[text], Instant.now - known.made < .seconds(1) {
+            if let known = state.cachedMetrics[text], Instant.now - known.made < .seconds(1) {
                 return known.bytes
             }
             var status = state.currentStatus
             status.measureProcess()
             let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, status)).utf8)
-            state.texts[text] = (.now, bytes)
+            state.cachedMetrics[text] = (.now, bytes)
             return bytes
         }
     }
@@ -255,9 +260,10 @@ extension RecorderStatus {
         getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage)
         func seconds(_ time: timeval) -> Double { Double(time.tv_sec) + Double(time.tv_usec) / 1e6 }
         cpuSeconds = seconds(usage.ru_utime) + seconds(usage.ru_stime)
-        let pages = (try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8))?.split(separator: " ")
-        residentBytes = pages.flatMap { $0.count > 1 ? Double($0[1]) : nil }.map {
-            $0 * Double(sysconf(Int32(_SC_PAGESIZE)))
-        }
+        // The second field of statm is the number of resident pages.
+        let statm = try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8)
+        let residentPages = statm?.split(separator: " ").dropFirst().first.flatMap { Double($0) }
+        let pageSize = Double(sysconf(Int32(_SC_PAGESIZE)))
+        residentBytes = residentPages.map { $0 * pageSize }
     }
 }
