@@ -17,7 +17,7 @@ indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleBy
     /// The fields of both lists. If both name a field, the second list wins.
     static func + (first: AllowList, second: AllowList) -> AllowList {
         guard case .fields(let one) = first, case .fields(let other) = second else { return second }
-        return .fields(one.merging(other) { $1 })
+        return .fields(one.merging(other) { _, newer in newer })
     }
 
     func filter(_ object: [String: Any]) -> [String: Any] {
@@ -80,7 +80,8 @@ extension JSONObject {
     /// All nested mappings, at any depth, that are the value of the given key.
     func all(_ key: String) -> [JSONObject] {
         flatMap { name, value -> [JSONObject] in
-            let children = value as? [JSONObject] ?? (value as? JSONObject).map { [$0] } ?? []
+            var children = value as? [JSONObject] ?? []
+            if let child = value as? JSONObject { children = [child] }
             return name == key ? children : children.flatMap { $0.all(key) }
         }
     }

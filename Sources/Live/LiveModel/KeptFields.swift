@@ -1,5 +1,8 @@
 /// The fields of Kubernetes objects that an import keeps. A field that the model starts to read must be added here.
 ///
+/// In an `AllowList`, a string names fields that are kept whole, a dictionary filters nested fields, and `+` joins two
+/// lists. The key `*` matches every other field that is a mapping.
+///
 /// Commands, variables and ConfigMap values are the only free text in these lists. `ServerTexts` cleans them.
 enum KeptFields {
     /// Nil for a kind that the model doesn't read.

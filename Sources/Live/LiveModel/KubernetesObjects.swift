@@ -53,7 +53,7 @@ package struct KubernetesObjects: @unchecked Sendable {
         var problems: [String] = []
         func add(_ kinds: [String], _ options: [String]) {
             do throws(Kubectl.Failure) { items += try list(kinds, options) } catch {
-                // One forbidden kind fails the whole request.
+                // One forbidden kind fails the whole request, so try each kind on its own.
                 guard kinds.count == 1 else { return kinds.forEach { add([$0], options) } }
                 problems.append("\(error); the model will not include \(kinds[0].prefix { $0 != "." })")
             }
@@ -84,8 +84,13 @@ package struct KubernetesObjects: @unchecked Sendable {
 
     /// The worker of each pod, by the pod's address.
     var workers: [String: String] {
-        let pairs = pods.flatMap { pod in pod.addresses.map { ($0, pod.object("spec").string("nodeName")) } }
-        return Dictionary(pairs.filter { !$0.1.isEmpty }) { first, _ in first }
+        var workers: [String: String] = [:]
+        for pod in pods {
+            let worker = pod.object("spec").string("nodeName")
+            guard !worker.isEmpty else { continue }
+            for address in pod.addresses where workers[address] == nil { workers[address] = worker }
+        }
+        return workers
     }
 
     /// The objects as a file of a model: a List, as `kubectl get -o json` prints it. Nil if no StatefulSet or

@@ -71,12 +71,12 @@ package struct LiveModel: Sendable {
         // The probes must have ended, or their connections would count as clients.
         let roundTrips = await trips
         let clients = await ClientLists.read(members, connection)
-        let asked = ServerReplies(
+        let replies = ServerReplies(
             contact: contact, servers: servers, trips: roundTrips, clients: clients,
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
             host: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
-        try model.write(asked, name)
+        try model.write(replies, name)
         return model
     }
 
@@ -94,65 +94,67 @@ package struct LiveModel: Sendable {
         var day: CivilDate
     }
 
-    private mutating func write(_ asked: ServerReplies, _ name: String) throws(ModelError) {
-        let (engine, version) = engine(of: asked)
-        var found = DiscoveredCluster(
-            name: name, engine: engine, view: asked.contact.view, observer: asked.contact.observer.description)
-        let members = Set(asked.contact.members.map(\.ip))
-        let objectsFile = asked.objects?.text(members: members, password: asked.password?.secret)
-        found.isOfPods = objectsFile != nil
-        if let objects = asked.objects, !found.isOfPods { found.hosts = hosts(objects, asked.contact) }
-        let demand = demand(asked, name)
+    /// Builds the model's files in memory: environment.yaml, demand.yaml, CLUSTER NODES, the servers' reports, and
+    /// either the Kubernetes objects or redis.conf.
+    private mutating func write(_ replies: ServerReplies, _ name: String) throws(ModelError) {
+        let (engine, version) = engine(of: replies)
+        var cluster = DiscoveredCluster(
+            name: name, engine: engine, view: replies.contact.view, observer: replies.contact.observer.description)
+        let members = Set(replies.contact.members.map(\.ip))
+        let objectsFile = replies.objects?.text(members: members, password: replies.password?.secret)
+        cluster.isOfPods = objectsFile != nil
+        if let objects = replies.objects, !cluster.isOfPods { cluster.hosts = hosts(objects, replies.contact) }
+        let demand = demand(replies, name)
         var settings = MeasuredSettings()
-        settings.add(asked.trips, from: asked.host, on: asked.day)
-        settings.addForks(asked.servers)
+        settings.add(replies.trips, from: replies.host, on: replies.day)
+        settings.addForks(replies.servers)
         if let demand {
-            let masters = asked.servers.filter(\.isMaster)
+            let masters = replies.servers.filter(\.isMaster)
             settings.addLoad(demand.writes, masters: masters.count, seconds: masters.first?.seconds ?? 0)
         }
-        found.environment = settings.environment
+        cluster.environment = settings.environment
         measured = settings.environment.provenance
         var heading = [
-            "The cluster of \(asked.contact.observer), as rehearse import found it on \(asked.day). \(version)",
+            "The cluster of \(replies.contact.observer), as rehearse import found it on \(replies.day). \(version)",
             "Settings that are missing here use estimates. To list them, run rehearse check --verbose.",
         ]
-        if let slow = asked.slow.text {
+        if let slow = replies.slow.text {
             let text = "LATENCY LATEST: \(slow); it records only slow events, so disk.sync remains an estimate"
             heading.append(text)
             remarks.append(text)
         }
-        let environment = try found.file(heading: heading)
+        let environment = try cluster.file(heading: heading)
         files.append(File(name: "environment.yaml", text: environment.text))
         remarks += environment.remarks
         if let demand { files.append(File(name: "demand.yaml", text: demand.text)) }
-        if let objects = asked.objects, let objectsFile {
+        if let objects = replies.objects, let objectsFile {
             files.append(File(name: KubernetesObjects.fileName, text: objectsFile))
-            write(objects, asked.contact)
-            writeReports(asked, differingFrom: nil)
+            write(objects, replies.contact)
+            writeReports(replies, differingFrom: nil)
         } else {
-            files.append(File(name: ModelFolder.listing, text: asked.contact.view.text))
-            writeReports(asked, differingFrom: writeConfiguration(asked, engine))
+            files.append(File(name: ModelFolder.listing, text: replies.contact.view.text))
+            writeReports(replies, differingFrom: writeConfiguration(replies, engine))
         }
     }
 
     /// Writes a report for each member, including those that did not respond.
     ///
     /// - Parameter common: the model's redis.conf. Reports leave out its values, so that editing it has an effect.
-    private mutating func writeReports(_ asked: ServerReplies, differingFrom common: MajorityConfiguration?) {
-        let reports = asked.contact.members.map { member in
+    private mutating func writeReports(_ replies: ServerReplies, differingFrom common: MajorityConfiguration?) {
+        let reports = replies.contact.members.map { member in
             var report = ServerReport()
             report.id = member.id
             report.address = member.address.description
-            guard let server = asked.servers.first(where: { $0.address == member.address }) else {
+            guard let server = replies.servers.first(where: { $0.address == member.address }) else {
                 report.error = "no answer to INFO"
                 return report
             }
-            guard server.ownLine?.id ?? member.id == member.id else {
+            if let answeringID = server.ownLine?.id, answeringID != member.id {
                 report.error = "another node answers at its address"
                 return report
             }
             report.node = server.ownLine
-            report.clients = asked.clients.byServer[member.id]
+            report.clients = replies.clients.byServer[member.id]
             // demand.yaml has the rates of the commands.
             report.setInfo(server.after.names.filter { !$0.hasPrefix("cmdstat_") }.map { ($0, server.after[$0] ?? "") })
             guard !server.configuration.isEmpty else { return report }
@@ -163,34 +165,34 @@ package struct LiveModel: Sendable {
             }
             return report
         }
-        let heading = "# Each server's answers to INFO, CONFIG GET, CLUSTER NODES and CLIENT LIST on \(asked.day).\n"
+        let heading = "# Each server's answers to INFO, CONFIG GET, CLUSTER NODES and CLIENT LIST on \(replies.day).\n"
         files.append(File(name: ModelFolder.reports, text: heading + reports.map(\.text).joined()))
     }
 
     /// The engine whose rules apply, and a sentence that describes the servers.
-    private mutating func engine(of asked: ServerReplies) -> (Engine, sentence: String) {
-        let told = asked.servers.map { ServerIdentity($0.after) }.map { "\($0.product) \($0.version)" }
-        let greeting = asked.contact.greeting
-        let greeted = [greeting.server, greeting.version].compactMap { $0 }.joined(separator: " ")
-        guard let phrase = told.first ?? (greeted.isEmpty ? nil : greeted),
-            let version = Self.version(phrase)
-        else {
+    private mutating func engine(of replies: ServerReplies) -> (Engine, sentence: String) {
+        let infoVersions = replies.servers.map { ServerIdentity($0.after) }.map { "\($0.product) \($0.version)" }
+        let greeting = replies.contact.greeting
+        let helloVersion = [greeting.server, greeting.version].compactMap { $0 }.joined(separator: " ")
+        let versionText = infoVersions.first ?? helloVersion
+        guard let version = Self.version(versionText) else {
             remarks.append("no server reports its version: the rules of \(Engine.redis70.rawValue) apply")
             return (.redis70, "Its servers did not report their version.")
         }
         let engine = Engine.nearest(to: version)
         if Engine(version) == nil {
-            remarks.append("\(phrase) is not modelled separately; the rules of \(engine.rawValue) apply")
+            remarks.append("\(versionText) is not modelled separately; the rules of \(engine.rawValue) apply")
         }
-        if let other = told.first(where: { $0 != phrase }) {
+        if let other = infoVersions.first(where: { $0 != versionText }) {
             remarks.append(
-                "the servers run different versions: \(phrase), \(other); using \(engine.rawValue) for all")
+                "the servers run different versions: \(versionText), \(other); using \(engine.rawValue) for all")
         }
-        return (engine, "Its servers are \(phrase) (\(told.isEmpty ? "HELLO" : "INFO server")).")
+        let source = infoVersions.isEmpty ? "HELLO" : "INFO server"
+        return (engine, "Its servers are \(versionText) (\(source)).")
     }
 
-    private static func version(_ phrase: String) -> ServerVersion? {
-        let parts = phrase.split(separator: " ").map(String.init)
+    private static func version(_ versionText: String) -> ServerVersion? {
+        let parts = versionText.split(separator: " ").map(String.init)
         return parts.count == 2 ? ServerVersion(product: parts[0], version: parts[1]) : nil
     }
 
@@ -208,7 +210,7 @@ package struct LiveModel: Sendable {
         return hosts
     }
 
-    /// Writes the pods' identities in the cluster.
+    /// Adds CLUSTER NODES next to the pods, and a remark for each server that has no pod.
     private mutating func write(_ objects: KubernetesObjects, _ contact: ClusterContact) {
         files.append(File(name: KubernetesObjects.listingName, text: contact.view.text))
         remarks += objects.problems
@@ -218,32 +220,34 @@ package struct LiveModel: Sendable {
         }
     }
 
-    /// Nil if there is nothing to write.
-    private mutating func writeConfiguration(_ asked: ServerReplies, _ engine: Engine) -> MajorityConfiguration? {
-        guard !asked.servers.isEmpty else { return nil }
-        let configuration = MajorityConfiguration(asked.servers, engine: engine)
+    /// Adds a redis.conf with the most common values, and returns them; nil if none is known.
+    private mutating func writeConfiguration(_ replies: ServerReplies, _ engine: Engine) -> MajorityConfiguration? {
+        guard !replies.servers.isEmpty else { return nil }
+        let configuration = MajorityConfiguration(replies.servers, engine: engine)
         remarks += configuration.remarks
         guard !configuration.lines.isEmpty else { return nil }
         var heading = [
-            "# \(configuration.source) of \(asked.servers.count) servers on \(asked.day): the most common values.",
+            "# \(configuration.source) of \(replies.servers.count) servers on \(replies.day): the most common values.",
             "# A server's own values are in \(ModelFolder.reports), and override these.",
         ]
-        if asked.password != nil { heading.append("# The servers require a password. It is not saved or needed here.") }
+        if replies.password != nil {
+            heading.append("# The servers require a password. It is not saved or needed here.")
+        }
         files.append(
             File(name: "redis.conf", text: (heading + configuration.lines).joined(separator: "\n") + "\n"))
         return configuration
     }
 
     /// The masters' data and load as demand.yaml, and their writes per second.
-    private mutating func demand(_ asked: ServerReplies, _ name: String) -> (text: String, writes: Double)? {
-        guard asked.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
+    private mutating func demand(_ replies: ServerReplies, _ name: String) -> (text: String, writes: Double)? {
+        guard replies.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
             return nil
         }
-        var demand = LiveDemand(ClusterReading(servers: asked.servers, problems: [])).replacing(base)
-        demand.asOf = asked.day
-        remarks += [demand.unexplainedClause].compactMap(\.self)
+        var demand = LiveDemand(ClusterReading(servers: replies.servers, problems: [])).replacing(base)
+        demand.asOf = replies.day
+        if let remark = demand.unexplainedClause { remarks.append(remark) }
         let heading = [
-            "The cluster's data and traffic on \(asked.day). Add the expected growth for rehearse capacity."
+            "The cluster's data and traffic on \(replies.day). Add the expected growth for rehearse capacity."
         ]
         return (StarterDemand.text(of: demand, unlike: base, name: name, heading: heading), demand.writes.value)
     }

@@ -23,18 +23,20 @@ struct MajorityConfiguration {
 
     init(_ servers: [ServerReading], engine: Engine) {
         self.engine = engine
-        let telling = servers.filter { !$0.configuration.isEmpty }
-        source = telling.isEmpty ? "INFO" : "CONFIG GET"
+        let serversWithConfig = servers.filter { !$0.configuration.isEmpty }
+        source = serversWithConfig.isEmpty ? "INFO" : "CONFIG GET"
         for directive in ServerReport.directives {
-            let values =
-                telling.isEmpty
-                ? servers.compactMap { Self.info(directive, $0) }
-                : telling.compactMap { server in
+            let values: [String]
+            if serversWithConfig.isEmpty {
+                values = servers.compactMap { Self.info(directive, $0) }
+            } else {
+                values = serversWithConfig.compactMap { server in
                     server.configuration[directive.name] ?? directive.alias.flatMap { server.configuration[$0] }
                 }
+            }
             if let value = values.commonest { add(directive, value) }
         }
-        if telling.isEmpty {
+        if serversWithConfig.isEmpty {
             remarks.append(
                 "CONFIG GET is refused: cluster-node-timeout and other settings that INFO omits are unknown; pass the "
                     + "servers' redis.conf after the model directory")
@@ -59,10 +61,10 @@ struct MajorityConfiguration {
         }
         common[directive.name] = value
         guard !words.isEmpty else { return lines.append("\(name) \"\"") }
-        // All versions accept one group of this size per line.
-        let size = ["save": 2, "client-output-buffer-limit": 4][name] ?? words.count
-        for start in stride(from: 0, to: words.count, by: size) {
-            lines.append(([name] + words[start..<min(start + size, words.count)]).joined(separator: " "))
+        // CONFIG GET joins several rules, as in `save 3600 1 300 100`. Only one rule per line works in every version.
+        let wordsPerLine = ["save": 2, "client-output-buffer-limit": 4][name] ?? words.count
+        for start in stride(from: 0, to: words.count, by: wordsPerLine) {
+            lines.append(([name] + words[start..<min(start + wordsPerLine, words.count)]).joined(separator: " "))
         }
     }
 }

@@ -11,7 +11,7 @@ struct MeasuredSettings {
 
     /// With less uptime, the fork count reflects only the server's first hours.
     private static let minUptime = 86_400.0
-    private static let month = 30 * 86_400.0
+    private static let secondsPerMonth = 30 * 86_400.0
 
     /// - Parameter day: the date of the measurement, for the sources.
     mutating func add(_ trips: RoundTrips, from worker: String, on day: CivilDate) {
@@ -24,20 +24,22 @@ struct MeasuredSettings {
             source(trips.betweenHosts))
     }
 
+    /// Sets how long a fork pauses a server, and how often servers fork.
     mutating func addForks(_ servers: [ServerReading]) {
         let pauses = servers.compactMap { $0.after.number("latest_fork_usec") }.filter { $0 > 0 }.map { $0 * 1000 }
         add(
             "disturbances.forkPause", \.disturbances.forkPause, pauses,
             "INFO: latest_fork_usec of \(pauses.count) server\(pauses.count == 1 ? "" : "s")")
-        let lives = servers.compactMap { server -> (forks: Double, seconds: Double)? in
+        let longRunning = servers.compactMap { server -> (forks: Double, seconds: Double)? in
             guard let forks = server.after.number("total_forks"),
                 let seconds = server.after.number("uptime_in_seconds"),
                 seconds >= Self.minUptime
             else { return nil }
             return (forks, seconds)
         }
-        guard !lives.isEmpty else { return }
-        let rate = lives.reduce(0) { $0 + $1.forks } / lives.reduce(0) { $0 + $1.seconds } * Self.month
+        guard !longRunning.isEmpty else { return }
+        let rate =
+            longRunning.reduce(0) { $0 + $1.forks } / longRunning.reduce(0) { $0 + $1.seconds } * Self.secondsPerMonth
         add(
             "disturbances.forkPausesPerMonth", \.disturbances.forkPausesPerMonth, rate,
             "INFO: total_forks over uptime_in_seconds")
@@ -72,14 +74,15 @@ struct MeasuredSettings {
         let sorted = samples.sorted().map(rounded)
         guard let first = sorted.first, let last = sorted.last else { return nil }
         if first == last { return .constant(first) }
-        let inner = [(0.1, 10), (0.5, 3), (0.9, 10), (0.99, 100)].filter { sorted.count >= $0.1 }.map(\.0)
-        let points = ([0] + inner + [1]).map { level in
+        let candidates: [(level: Double, minSamples: Int)] = [(0.1, 10), (0.5, 3), (0.9, 10), (0.99, 100)]
+        let innerLevels = candidates.filter { sorted.count >= $0.minSamples }.map(\.level)
+        let points = ([0] + innerLevels + [1]).map { level in
             Distribution.Quantile(p: level, value: sorted[Int((level * Double(sorted.count - 1)).rounded())])
         }
         return try? Distribution(.quantiles(points))
     }
 
-    /// Rounds to three digits.
+    /// Rounds to three significant digits, but no finer than whole numbers.
     private static func rounded(_ value: Double) -> Double {
         guard value > 0 else { return 0 }
         let unit = pow(10, floor(log10(value)) - 2)

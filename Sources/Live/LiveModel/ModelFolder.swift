@@ -14,13 +14,13 @@ package struct ModelFolder: Sendable {
     static let listing = "nodes.txt"
     static let reports = "servers.yaml"
 
-    private static let written = [
+    private static let writtenNames = [
         "environment.yaml", "redis.conf", "demand.yaml", listing, reports, KubernetesObjects.fileName,
         KubernetesObjects.listingName,
     ]
 
     /// The files that an import may replace. Earlier releases wrote one for each replica without a link.
-    private static let names = written + (1...50).map { "unsynced-\($0).txt" }
+    private static let replaceableNames = writtenNames + (1...50).map { "unsynced-\($0).txt" }
 
     private let path: String
     private let replaces: Bool
@@ -36,7 +36,7 @@ package struct ModelFolder: Sendable {
     /// The model's name.
     package var name: String { URL(filePath: path).standardizedFileURL.lastPathComponent }
 
-    private var present: [String] { (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] }
+    private var existingEntries: [String] { (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] }
 
     private func check() throws(Failure) {
         let kind = FileKind(at: path)
@@ -45,15 +45,16 @@ package struct ModelFolder: Sendable {
             throw Failure(description: "\(path): is a file; specify a directory for the model", isOccupied: true)
         }
         if let others = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(KubernetesObjects.folder)"),
-            others.isEmpty || others.contains(where: { !Self.names.contains("\(KubernetesObjects.folder)/\($0)") })
+            others.isEmpty
+                || others.contains(where: { !Self.replaceableNames.contains("\(KubernetesObjects.folder)/\($0)") })
         {
             throw Failure(
                 description: "\(path): contains a model with manifests; choose another directory", isOccupied: true)
         }
-        guard present.isEmpty || replaces else {
+        guard existingEntries.isEmpty || replaces else {
             throw Failure(
                 description:
-                    "\(path): not empty; --force replaces \(Self.written.joined(separator: ", ")) in it",
+                    "\(path): not empty; --force replaces \(Self.writtenNames.joined(separator: ", ")) in it",
                 isOccupied: true)
         }
     }
@@ -75,14 +76,14 @@ package struct ModelFolder: Sendable {
         } catch {
             throw Failure(description: "\(path): can't be written: \(error.systemMessage)")
         }
-        if present.isEmpty { return try move(staged, to: path) }
+        if existingEntries.isEmpty { return try move(staged, to: path) }
         // The user's other files are kept.
         if files.contains(where: { $0.name.hasPrefix(KubernetesObjects.folder + "/") }) {
             try? manager.createDirectory(
                 atPath: "\(path)/\(KubernetesObjects.folder)", withIntermediateDirectories: true)
         }
         for file in files { try move("\(staged)/\(file.name)", to: "\(path)/\(file.name)") }
-        for name in Self.names where !files.contains(where: { $0.name == name }) {
+        for name in Self.replaceableNames where !files.contains(where: { $0.name == name }) {
             try? manager.removeItem(atPath: "\(path)/\(name)")
         }
         // A manifests folder would make this a Kubernetes model. rmdir(2) removes it only if it is empty.

@@ -13,22 +13,29 @@ struct ObjectFilter {
         self.items = items
         let pods = items.filter { $0.kind == "Pod" }
         let workloads = items.filter { Self.workloadKinds.contains($0.kind) }
+        // A pod's owners, with a ReplicaSet replaced by its Deployment. A pod without owners is matched by selector.
         func controllers(of pod: JSONObject) -> [String] {
             guard !pod.owners.isEmpty else { return workloads.filter { Self.selects($0, pod) }.map(\.reference) }
             return pod.owners.map { owner in
                 workloads.first { $0.kind == "ReplicaSet" && $0.reference == owner }?.owners.first ?? owner
             }
         }
-        let owners = pods.map(controllers)
-        var own = Set(zip(pods, owners).filter { serverPods.contains($0.0.name) }.flatMap(\.1))
-        // A single-server workload has no pod while that pod is being replaced.
-        let shared = Self.sharedLabels(of: workloads.filter { own.contains($0.reference) })
-        let active = Set(owners.joined())
-        for workload in workloads where workload.kind != "ReplicaSet" && !active.contains(workload.reference) {
-            if Self.has(shared, workload.pod) { own.insert(workload.reference) }
+        let controlledPods = pods.map { (pod: $0, controllers: controllers(of: $0)) }
+        var serverWorkloads = Set(controlledPods.filter { serverPods.contains($0.pod.name) }.flatMap(\.controllers))
+        // A single-server workload has no pod while that pod is being replaced. It is recognised by the labels that the
+        // other servers' workloads share.
+        let sharedLabels = Self.sharedLabels(of: workloads.filter { serverWorkloads.contains($0.reference) })
+        let workloadsWithPods = Set(controlledPods.flatMap(\.controllers))
+        for workload in workloads where workload.kind != "ReplicaSet" {
+            guard !workloadsWithPods.contains(workload.reference) else { continue }
+            if Self.has(sharedLabels, workload.pod) { serverWorkloads.insert(workload.reference) }
         }
-        let ownPods = zip(pods, owners).filter { serverPods.contains($0.name) || $1.contains(where: own.contains) }
-        serverObjects = own.union(ownPods.map(\.0.reference) + items.filter { $0.kind == "CronJob" }.map(\.reference))
+        let podsOfServers = controlledPods.filter { pod, controllers in
+            serverPods.contains(pod.name) || controllers.contains(where: serverWorkloads.contains)
+        }
+        // The import lists no other CronJobs.
+        let failbackJobs = items.filter { $0.kind == "CronJob" }
+        serverObjects = serverWorkloads.union(podsOfServers.map(\.pod.reference) + failbackJobs.map(\.reference))
     }
 
     /// Whether a StatefulSet or a Deployment recreates the servers' pods.
@@ -44,7 +51,7 @@ struct ObjectFilter {
             if item.kind == "PersistentVolume", !claim.isEmpty, claim.string("namespace") != namespace { return nil }
             let isOfServers = serverObjects.contains(item.reference)
             let object = KeptFields.of(item.kind, isOfServers: isOfServers)?.filter(item)
-            return isOfServers ? object : object.map { addingRole(of: item, to: $0) }
+            return isOfServers ? object : object.map { addingControllerHints(of: item, to: $0) }
         }
         var texts = ServerTexts(kept, isOfServers: { serverObjects.contains($0.reference) }, password: password)
         return texts.cleaned()
@@ -53,8 +60,8 @@ struct ObjectFilter {
     // MARK: Ownership
 
     private static func has(_ labels: [String: String], _ object: JSONObject) -> Bool {
-        let own = object.object("metadata", "labels")
-        return !labels.isEmpty && labels.allSatisfy { own[$0.key] as? String == $0.value }
+        let objectLabels = object.object("metadata", "labels")
+        return !labels.isEmpty && labels.allSatisfy { objectLabels[$0.key] as? String == $0.value }
     }
 
     private static func selects(_ workload: JSONObject, _ pod: JSONObject) -> Bool {
@@ -70,35 +77,45 @@ struct ObjectFilter {
 
     /// Adds the two things that the model looks for in other workloads: an operator's image, and the cluster command
     /// that a container repeats.
-    private func addingRole(of item: JSONObject, to filtered: JSONObject) -> JSONObject {
+    private func addingControllerHints(of item: JSONObject, to filtered: JSONObject) -> JSONObject {
         guard ["Pod", "StatefulSet", "Deployment"].contains(item.kind) else { return filtered }
         let containers = item.pod.object("spec").objects("containers")
-        let roles = containers.map { role(of: $0, in: item) }
-        guard roles.contains(where: { !$0.isEmpty }) else { return filtered }
+        let containerHints = containers.map { controllerHints(of: $0, in: item) }
+        guard containerHints.contains(where: { !$0.isEmpty }) else { return filtered }
         var object = filtered
         var spec = filtered.object("spec")
         if item.kind == "Pod" {
-            spec["containers"] = zip(spec.objects("containers"), roles).map { $0.merging($1) { $1 } }
+            spec["containers"] = zip(spec.objects("containers"), containerHints).map { container, hints in
+                container.merging(hints) { _, new in new }
+            }
         } else {
-            let named = zip(containers, roles).map { $1.merging(["name": $0.string("name")]) { $1 } }
+            let named = zip(containers, containerHints).map { container, hints in
+                hints.merging(["name": container.string("name")]) { _, new in new }
+            }
             spec["template"] = ["spec": ["containers": named]]
         }
         object["spec"] = spec
         return object
     }
 
-    private func role(of container: JSONObject, in item: JSONObject) -> JSONObject {
-        var role: JSONObject = [:]
+    /// The fields that show that a container manages the cluster. Its real script may hold secrets, so a minimal loop
+    /// with the same CLUSTER subcommand stands in for it.
+    private func controllerHints(of container: JSONObject, in item: JSONObject) -> JSONObject {
+        var hints: JSONObject = [:]
         let image = container.string("image")
-        if image.split(separator: "/").last?.contains("-operator") == true { role["image"] = image }
-        guard item.kind != "Pod" else { return role }
+        if image.split(separator: "/").last?.contains("-operator") == true { hints["image"] = image }
+        guard item.kind != "Pod" else { return hints }
         let command = container.strings("command") + container.strings("args")
         let mounted = Set(item.pod.all("configMap").map { $0.string("name") })
         let files = items.filter { $0.kind == "ConfigMap" && mounted.contains($0.name) }.flatMap { $0.object("data") }
-        let scripts = files.filter { file in command.contains { $0.contains(file.key) } }.compactMap { $1 as? String }
-        if let order = ImportedText.repeatedClusterCommand(in: command + scripts) {
-            role["command"] = ["sh", "-c", "while \(ImportedText.placeholder); do redis-cli cluster \(order); done"]
+        let scripts = files.filter { file in command.contains { $0.contains(file.key) } }.compactMap {
+            $0.value as? String
         }
-        return role
+        if let subcommand = ImportedText.repeatedClusterCommand(in: command + scripts) {
+            hints["command"] = [
+                "sh", "-c", "while \(ImportedText.placeholder); do redis-cli cluster \(subcommand); done",
+            ]
+        }
+        return hints
     }
 }

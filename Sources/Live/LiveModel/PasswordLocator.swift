@@ -24,16 +24,19 @@ struct PasswordLocator {
             while ShellNames.isOfName(line[end]) || line[end] == "-" || line[end] == "." { end += 1 }
             if end > position { ranges += values(after: position..<end) }
             // The `n` of `\n` does not begin the next word.
-            position = end + (line[end] == "\\" && "nrt".unicodeScalars.contains(line[end + 1]) ? 2 : 1)
+            let isEscape = line[end] == "\\" && "nrt".unicodeScalars.contains(line[end + 1])
+            position = end + (isEscape ? 2 : 1)
         }
         return ranges.filter { !$0.isEmpty }.sorted { $0.lowerBound < $1.lowerBound }
     }
 
     private var callsClient: Bool { ["cli", "-benchmark"].contains(where: lowercased.contains) }
 
+    /// The passwords that a word introduces, if it is a directive, a login option or the name of a secret.
     private func values(after word: Range<Int>) -> [Range<Int>] {
         let name = line.text(word)
         let before = line[word.lowerBound - 1]
+        // `$NAME` reads a variable, and `^NAME` is a search pattern. Neither sets a value.
         guard before != "$", before != "^" else { return [] }
         if before == "{", line[word.lowerBound - 2] == "$" { return defaultValue(after: word) }
         if SecretNames.isDirective(String(name.drop { $0 == "-" })), line[word.upperBound] != "=" {
@@ -42,9 +45,13 @@ struct PasswordLocator {
         if !isComment, let values = loginValues(of: name, after: word) { return values }
         guard secretVariables.contains(name) || SecretNames.isSecret(name), let value = settingValue(after: word)
         else { return [] }
+        return isSecret(name, value: value) ? [value] : []
+    }
+
+    private func isSecret(_ name: String, value: Range<Int>) -> Bool {
+        if secretVariables.contains(name) { return true }
         let text = line.text(value)
-        let isSecret = SecretNames.isSecret(name, value: text) && !SecretNames.isBoolean(text)
-        return isSecret || secretVariables.contains(name) ? [value] : []
+        return SecretNames.isSecret(name, value: text) && !SecretNames.isBoolean(text)
     }
 
     /// The next argument, also in `"--requirepass" "VALUE"` and `["--requirepass", "VALUE"]`.
@@ -66,40 +73,53 @@ struct PasswordLocator {
         }
         let command = line.text(0..<word.lowerBound).lowercased().split { "|;&(".contains($0) }.last ?? ""
         let isSearch = command.split(separator: " ").contains { ["grep", "awk", "get"].contains($0) }
-        guard !isSearch, !isComment || line[word.lowerBound] == "-" || callsClient, let value = argument(after: word)
-        else { return nil }
-        return line.text(value) == "foobared" && command.contains("#") ? nil : value
+        let isProse = isComment && line[word.lowerBound] != "-" && !callsClient
+        guard !isSearch, !isProse, let value = argument(after: word) else { return nil }
+        // A script may edit the stock example, as in `sed 's/# requirepass foobared/.../'`.
+        let isStockExample = line.text(value) == "foobared" && command.contains("#")
+        return isStockExample ? nil : value
     }
 
     /// `redis-cli -a VALUE`, `AUTH [USER] VALUE`, `curl -u VALUE` and `Authorization: Bearer VALUE`.
     private func loginValues(of name: String, after word: Range<Int>) -> [Range<Int>]? {
+        if isCredentialOption(name, at: word.lowerBound) { return argument(after: word).map { [$0] } }
+        let isAuthCommand = name == "AUTH" || (name == "auth" && callsClient)
+        guard isAuthCommand, let first = argument(after: word) else { return nil }
+        guard let second = argument(after: first), !line.text(second).hasPrefix("2>") else { return [first] }
+        return [first, second]
+    }
+
+    /// Whether the argument after this word is a password or a token.
+    private func isCredentialOption(_ name: String, at position: Int) -> Bool {
         switch name {
-        case "-a" where callsClient && !line.isInTest(word.lowerBound) || line.isQuote(word.lowerBound - 1),
-            "-u" where lowercased.contains("curl ") && lowercased.contains(":"),
-            "--user" where lowercased.contains("curl "),
-            "Bearer" where lowercased.contains("authorization"), "Basic" where lowercased.contains("authorization"):
-            return argument(after: word).map { [$0] }
-        case "AUTH",
-            "auth" where callsClient:
-            guard let first = argument(after: word) else { return nil }
-            guard let second = argument(after: first), !line.text(second).hasPrefix("2>") else { return [first] }
-            return [first, second]
-        default: return nil
+        case "-a": (callsClient && !line.isInTest(position)) || line.isQuote(position - 1)
+        case "-u": lowercased.contains("curl ") && lowercased.contains(":")
+        case "--user": lowercased.contains("curl ")
+        case "Bearer", "Basic": lowercased.contains("authorization")
+        default: false
         }
     }
 
     /// `NAME=VALUE`, `--name VALUE`, `name: VALUE`, `"name": "VALUE"` and `name = VALUE`.
     private func settingValue(after word: Range<Int>) -> Range<Int>? {
         let end = word.upperBound
-        if line[end] == "=" { return line[end + 1] == "=" && line[end + 2] == " " ? nil : line.word(at: end + 1) }
+        if line[end] == "=" {
+            let isComparison = line[end + 1] == "=" && line[end + 2] == " "
+            return isComparison ? nil : line.word(at: end + 1)
+        }
         if line[word.lowerBound] == "-" { return argument(after: word) }
         let sign = line.skipBlanks(from: line.isQuote(end) ? end + 1 : end)
         let start = line.skipBlanks(from: sign + 1)
-        let isPair = line[sign] == ":" && (start > sign + 1 || sign > end) || line[sign] == "=" && sign > end
+        let hasGapAfterName = sign > end
+        let hasGapAfterSign = start > sign + 1
+        let isColonPair = line[sign] == ":" && (hasGapAfterSign || hasGapAfterName)
+        let isPair = isColonPair || (line[sign] == "=" && hasGapAfterName)
         guard word.lowerBound == firstWord else { return isPair ? line.word(at: start) : nil }
+        // If the name begins the line, as in YAML, an unquoted value extends to the end of the line.
         if isPair { return line.isQuote(start) ? line.word(at: start) : start..<max(start, line.count) }
-        let value = line.configurationValue(at: sign)
-        return sign > end && !isComment && line[sign] != "(" ? value : nil
+        // `name VALUE` in a configuration file, but not the definition of a function, `name ()`.
+        guard hasGapAfterName, !isComment, line[sign] != "(" else { return nil }
+        return line.configurationValue(at: sign)
     }
 
     /// `${NAME:-VALUE}`.
@@ -112,11 +132,10 @@ struct PasswordLocator {
             return []
         }
         let value = sign + 1..<close
-        let isSecret = SecretNames.isSecret(name, value: line.text(value)) && !SecretNames.isBoolean(line.text(value))
-        return isSecret || secretVariables.contains(name) ? [value] : []
+        return isSecret(name, value: value) ? [value] : []
     }
 
-    /// `user NAME on >VALUE`, and `#VALUE` for a hash.
+    /// The passwords in an ACL rule, such as `user NAME on >VALUE`. `#` adds a hash, and `<` and `!` remove them.
     private var aclPasswords: [Range<Int>] {
         guard lowercased.contains("user"), !isComment || lowercased.contains(" >"),
             let rule = lowercased.firstMatch(of: /setuser\s|^[\s#]*user\s|user\s+\S+\s(?=(.*\s)?(on|off)\b)/)
@@ -139,9 +158,9 @@ struct PasswordLocator {
     /// `redis://USER:VALUE@HOST` and `redis://VALUE@HOST`.
     private var urlPasswords: [Range<Int>] {
         guard lowercased.contains("://") else { return [] }
-        return (0..<line.count).filter { line[$0] == ":" && line[$0 + 1] == "/" && line[$0 + 2] == "/" }.compactMap {
-            scheme in
-            let url = (scheme + 3..<line.count).prefix { !line[$0].properties.isWhitespace }
+        let separators = (0..<line.count).filter { line[$0] == ":" && line[$0 + 1] == "/" && line[$0 + 2] == "/" }
+        return separators.compactMap { separator in
+            let url = (separator + 3..<line.count).prefix { !line[$0].properties.isWhitespace }
             guard let end = url.last(where: { line[$0] == "@" }) else { return nil }
             let colon = (url.lowerBound..<end).first { line[$0] == ":" }
             return (colon.map { $0 + 1 } ?? url.lowerBound)..<end

@@ -35,8 +35,9 @@ struct QuotedLine {
         return bracket.map { self[$0] == "[" && self[$0 + 1] == " " } ?? false
     }
 
-    /// The innermost quote that is open at a position. `$(` starts without one.
+    /// The innermost quote that is open at a position. Inside `$(...)`, the quotes around it don't count.
     func enclosingQuote(at end: Int) -> Unicode.Scalar? {
+        // A stack of the characters that would close the open quotes and substitutions.
         var open: [Unicode.Scalar] = []
         var position = 0
         while position < min(end, count) {
@@ -84,21 +85,24 @@ struct QuotedLine {
         if isQuote(start), let end = closing(of: start) { return start + 1..<end }
         var end = start
         while !self[end].properties.isWhitespace { end = endOfGroup(at: end, within: nil) ?? end + 1 }
-        // The last line of a text that a script quotes.
+        // If this is the last line of a quoted multi-line text in a script, the final quote is not part of the value.
         let closesText = end > start && isQuote(end - 1) && enclosingQuote(at: end) != nil
         return start..<(closesText ? end - 1 : end)
     }
 
-    /// An argument of a command, without its quotes.
+    /// An argument of a command, without its quotes. The line may be shell, JSON or a configuration file, so the end of
+    /// the argument is found by heuristics.
     func word(at position: Int) -> Range<Int> {
         var start = position
         var quote = enclosingQuote(at: position)
+        // The enclosing quote closes right here, as in `"requirepass "$PASSWORD`.
         if self[start] == quote {
             start = start + 1
             quote = nil
         }
         let delimiter = sedDelimiter(before: start)
-        // A password that no shell reads may contain operators. A variable or quotes show that a shell reads it.
+        // Characters such as `;` and `&` may be part of a literal password. They end the word only if it looks like
+        // shell syntax: it begins with `$`, or has a quoted part or an expansion.
         var endsAtOperator = quote == nil
         var end = start
         while !self[end].properties.isWhitespace, self[end] != quote, self[end] != delimiter {
@@ -106,9 +110,12 @@ struct QuotedLine {
             if let next = endOfGroup(at: end, within: quote) {
                 end = next
                 endsAtOperator = true
+                // The end of an element in JSON or YAML.
                 if ",}]".unicodeScalars.contains(self[end]) { break }
             } else if self[end] == "\\" {
-                if self[end + 1] == "\n" || quote != nil && "nr".unicodeScalars.contains(self[end + 1]) { break }
+                let continuesLine = self[end + 1] == "\n"
+                let isEscapedLineBreak = quote != nil && "nr".unicodeScalars.contains(self[end + 1])
+                if continuesLine || isEscapedLineBreak { break }
                 end += 2
             } else if isQuote(end), self[end + 1].properties.isWhitespace {
                 break
@@ -117,6 +124,7 @@ struct QuotedLine {
                 end += 1
             }
         }
+        // Trim what belongs to the surrounding command: semicolons, an unmatched parenthesis, and enclosing quotes.
         while end > start + 1, self[end - 1] == ";" { end -= 1 }
         if self[end - 1] == ")", !text(start..<end).contains("("), end > start + 1 { end -= 1 }
         if isQuote(start), closing(of: start) == end - 1 { return start + 1..<end - 1 }
@@ -128,6 +136,7 @@ struct QuotedLine {
         switch (self[start], self[start + 1]) {
         case ("$", "("), ("$", "{"): return closing(of: start + 1).map { $0 + 1 }
         case ("\\", "\"") where quote == "\"":
+            // Text between escaped quotes, inside a double-quoted string.
             return (start + 2..<max(count, start + 2)).first { self[$0] == "\\" && self[$0 + 1] == "\"" }.map { $0 + 2 }
         case ("\"", _), ("'", _), ("`", _), ("{", "{"): return closing(of: start).map { $0 + 1 }
         default: return nil

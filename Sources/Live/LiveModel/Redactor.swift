@@ -38,17 +38,19 @@ struct Redactor {
         return arguments.enumerated().map { index, word in
             let previous = index > 0 ? arguments[index - 1] : ""
             let isOption = previous.hasPrefix("-") && !previous.contains { $0 == "=" || $0 == " " }
-            if SecretNames.isDirective(previous) || isClient && previous == "-a" || index > loginStart ?? .max {
+            let isAuthArgument = loginStart.map { index > $0 } ?? false
+            if SecretNames.isDirective(previous) || (isClient && previous == "-a") || isAuthArgument {
                 return isLiteral(word) ? ImportedText.placeholder : redact(word)
             }
             if isOption, SecretNames.isSecret(previous, value: word) { return redact(value: word, of: "") }
+            // After the user's name in an ACL rule, these signs introduce a password or its hash.
             if index > ruleStart + 1, let sign = word.first, "><#!".contains(sign), isLiteral("\(word.dropFirst())") {
                 return "\(sign)\(ImportedText.placeholder)"
             }
-            guard let option = word.wholeMatch(of: /(?s)(-[\w.-]+)=(.*)/)?.output,
-                SecretNames.isSecret(String(option.1), value: String(option.2))
+            guard let option = word.wholeMatch(of: /(?s)(?<name>-[\w.-]+)=(?<value>.*)/)?.output,
+                SecretNames.isSecret(String(option.name), value: String(option.value))
             else { return redact(word) }
-            return "\(option.1)=\(redact(value: String(option.2), of: ""))"
+            return "\(option.name)=\(redact(value: String(option.value), of: ""))"
         }
     }
 
@@ -59,6 +61,7 @@ struct Redactor {
         if result.contains("PRIVATE KEY-----") {
             result.replace(/(?s)(PRIVATE KEY-----\s*).+?(\s*-----END)/) { "\($0.1)\(ImportedText.placeholder)\($0.2)" }
         }
+        // Longest first, in case one password contains another.
         for password in passwords.sorted(by: { ($0.count, $0) > ($1.count, $1) }) {
             result = result.replacing(password, with: ImportedText.placeholder)
         }
@@ -96,11 +99,15 @@ struct Redactor {
     private mutating func isLiteral(_ value: String) -> Bool {
         // The next option, several options, or a regular expression.
         if value.prefixMatch(of: /--[a-z][a-z-]*(\s|=|$)|-a\s|\.\*|\\?\(\.\*/) != nil { return false }
+        // A substitution that only prints a constant, such as `$(echo secret)`.
         if value.prefixMatch(of: /(\$\(|`) *(echo|printf) [^$]*$/) != nil { return true }
+        // Remove `${NAME}`, `$(NAME)`, `$(command)` and `$NAME`. Any text that remains at the end is literal.
         var names: [Substring] = []
-        var rest = value.replacing(/\\?\$+(?:\{(\w+)[^}]*\}|\((\w+)\)|\(.*\)|([A-Za-z_]\w*))/) { match -> Substring in
-            if let bare = match.3, !isVariable(String(bare)) { return match.0 }
-            names += [match.1, match.2, match.3].compactMap(\.self)
+        let reference = /\\?\$+(?:\{(\w+)[^}]*\}|\((\w+)\)|\(.*\)|([A-Za-z_]\w*))/
+        var rest = value.replacing(reference) { match -> Substring in
+            let (whole, braced, parenthesised, bare) = match.output
+            if let bare, !isVariable(String(bare)) { return whole }
+            names += [braced, parenthesised, bare].compactMap(\.self)
             return ""
         }
         // Commands, positional parameters, and the placeholders of printf and of templates.
@@ -113,13 +120,14 @@ struct Redactor {
         return false
     }
 
-    /// A variable may also come from a Secret, whose keys are unknown.
+    /// Whether `$name` is a reference. A variable may come from a Secret, whose keys are unknown, so a name that looks
+    /// like an environment variable counts too.
     private func isVariable(_ name: String) -> Bool {
         definedVariables.contains(name) || name == name.uppercased() && (name.contains("_") || name.contains("PASS"))
     }
 
-    /// A short or plain password, such as "redis", may also be a harmless word of a script. It is replaced only where a
-    /// password is expected.
+    /// Adds a password to those that are removed everywhere, unless it is short or plain. A password such as "redis"
+    /// may also be a harmless word of a script, so it is replaced only where a password is expected.
     private mutating func remember(_ password: String) {
         let isPlain = password.allSatisfy { $0.isLowercase || "-_".contains($0) }
         guard password.count >= (isPlain ? 16 : 8), !ImportedText.placeholder.contains(password) else { return }

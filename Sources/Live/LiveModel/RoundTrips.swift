@@ -16,22 +16,22 @@ struct RoundTrips: Sendable {
     static func measure(
         _ members: [ClusterContact.Member], probes: Int, over time: Duration, options: ConnectionOptions
     ) async -> RoundTrips {
-        let own = ownAddresses()
-        func isHere(_ ip: String) -> Bool { isLoopback(ip) || own.contains(ip) }
-        // A pod that is reached through loopback is behind a tunnel.
-        let direct = members.filter { isHere($0.ip) || !isLoopback($0.address.host) }
+        let localAddresses = ownAddresses()
+        func isLocal(_ ip: String) -> Bool { isLoopback(ip) || localAddresses.contains(ip) }
+        // A pod that is reached through loopback is behind a tunnel, such as a port-forward, and is not measured.
+        let direct = members.filter { isLocal($0.ip) || !isLoopback($0.address.host) }
         let allowedProbes = time / .seconds(1) * maxPerSecond / Double(max(1, direct.count))
         let count = min(probes, max(1, Int(allowedProbes)))
         return await withTaskGroup(of: (Bool, [Double]).self) { group in
             for member in direct where count > 0 {
-                let isHere = isHere(member.ip)
-                // Finish before the servers' connection counts are read.
+                let isLocal = isLocal(member.ip)
+                // Use 90 % of the time, to finish before the servers' connection counts are read.
                 let interval = time * 9 / (10 * count)
-                group.addTask { (isHere, await probe(member.address, count, every: interval, options)) }
+                group.addTask { (isLocal, await probe(member.address, count, every: interval, options)) }
             }
             var trips = RoundTrips()
-            for await (isHere, samples) in group {
-                if isHere { trips.withinHost += samples } else { trips.betweenHosts += samples }
+            for await (isLocal, samples) in group {
+                if isLocal { trips.withinHost += samples } else { trips.betweenHosts += samples }
             }
             return trips
         }

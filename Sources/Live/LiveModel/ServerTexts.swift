@@ -116,8 +116,10 @@ struct ServerTexts {
         if let name = names.first(where: { redactor.isSecret(name: $0, value: value) }) {
             return redactor.redact(value: value, of: name)
         }
-        let isSetting = value.isEmpty || SecretNames.isBoolean(value) || UInt16(value) != nil
-        return isSetting || names.contains(where: isRead) ? redactor.redact(value) : ImportedText.placeholder
+        // Flags and small numbers, such as ports, are harmless. Other values are kept only if something reads them.
+        let isHarmless = value.isEmpty || SecretNames.isBoolean(value) || UInt16(value) != nil
+        guard isHarmless || names.contains(where: isRead) else { return ImportedText.placeholder }
+        return redactor.redact(value)
     }
 
     private func isRead(_ variable: String) -> Bool {
@@ -140,21 +142,23 @@ struct ServerTexts {
             }
         }
         guard !data.isEmpty || prefixes[map.name] != nil else { return nil }
-        return map.merging(["data": data]) { $1 }
+        return map.merging(["data": data]) { _, new in new }
     }
 
     private static func isScript(_ name: String, _ text: String) -> Bool {
         let firstLine = text.prefix { !$0.isNewline }
         if firstLine.hasPrefix("#!") { return firstLine.contains("sh") }
-        return name.hasSuffix(".sh") || !name.contains(".") && (text.contains("-cli ") || text.contains("-server "))
+        if name.hasSuffix(".sh") { return true }
+        let hasExtension = name.contains(".")
+        return !hasExtension && (text.contains("-cli ") || text.contains("-server "))
     }
 
     /// A redis.conf or an ACL file: at least half of its lines begin with a directive.
     private static func isConfiguration(_ name: String, _ text: String) -> Bool {
         let lines = text.split(whereSeparator: \.isNewline).compactMap { line -> [Substring]? in
-            let phrase = line.drop(while: \.isWhitespace)
-            return phrase.isEmpty || phrase.first == "#"
-                ? nil : phrase.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+            let trimmed = line.drop(while: \.isWhitespace)
+            if trimmed.isEmpty || trimmed.first == "#" { return nil }
+            return trimmed.split(maxSplits: 1, whereSeparator: \.isWhitespace)
         }
         guard !lines.isEmpty else { return name.hasSuffix(".conf") }
         let directives = lines.count { $0.count > 1 && RedisDirective.named($0[0].lowercased()) != nil }
