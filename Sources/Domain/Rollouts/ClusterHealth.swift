@@ -34,6 +34,7 @@ extension ObservedCluster {
             if let master = status.master, members[master] == nil || members[master]?.master != nil {
                 return "\(server.name) follows no master of the cluster"
             }
+            // The count includes the server itself.
             var known = 1
             for peer in status.peers {
                 guard let member = members[peer.id] else { continue }
@@ -46,7 +47,8 @@ extension ObservedCluster {
         return nil
     }
 
-    /// Why a server can't be restarted with room for only this many bytes; nil if all can.
+    /// Describes a server that uses more than `room` bytes, which is all that it could use after a restart. Nil if all
+    /// fit, or if there is no limit.
     func overflow(beyond room: Double?) -> String? {
         guard let room, let full = servers.first(where: { Double($0.status?.usedMemory ?? 0) > room }) else {
             return nil
@@ -54,7 +56,7 @@ extension ObservedCluster {
         return "\(full.name) uses more than the \(Phrase.bytes(room)) that its maxmemory and memory limit would allow"
     }
 
-    /// Some pods are outdated, and the server of one that is not has started.
+    /// Some pods are outdated, and at least one up-to-date pod has a server that answers.
     var hasStartedRollout: Bool {
         servers.contains { $0.pod?.isOutdated == true }
             && servers.contains { $0.pod?.isOutdated == false && $0.status != nil }
@@ -98,15 +100,10 @@ extension RolloutPlan {
     package func objection(to cluster: ObservedCluster) -> String? {
         if let refusal { return refusal }
         guard change?.isInstallation != true else { return nil }
-        let planned = servers.filter { !$0.isNew }
-        for name in workloads {
-            let count = planned.count { $0.workload == name }
-            let found = cluster.workloads.first { $0.name == name }
-            guard count > 0, found?.replicas != count else { continue }
-            guard let found else { return "\(name) does not exist in this namespace" }
-            return "\(name) has \(found.replicas) replicas, and the plan is for \(count)"
-        }
+        if let mismatch = replicaCountMismatch(in: cluster) { return mismatch }
+        // The remaining checks need the servers' answers.
         guard unverifiable == nil else { return nil }
+        let planned = existingServers
         let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { _, last in last }.compactMapValues(\.self)
         if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
         let found = planned.compactMap { cluster[$0.name] }
@@ -134,7 +131,27 @@ extension RolloutPlan {
             return "the servers have min-replicas-to-write \(required), so the plan could stop writes for longer than "
                 + "forecast; make it again with --set min-replicas-to-write=\(required)"
         }
-        let changed = planned.first { server in
+        return roleChange(in: cluster)
+    }
+
+    /// The servers that run before the plan begins.
+    private var existingServers: [Server] { servers.filter { !$0.isNew } }
+
+    private func replicaCountMismatch(in cluster: ObservedCluster) -> String? {
+        let planned = existingServers
+        for name in workloads {
+            let count = planned.count { $0.workload == name }
+            let found = cluster.workloads.first { $0.name == name }
+            guard count > 0, found?.replicas != count else { continue }
+            guard let found else { return "\(name) does not exist in this namespace" }
+            return "\(name) has \(found.replicas) replicas, and the plan is for \(count)"
+        }
+        return nil
+    }
+
+    /// Describes a role that has changed since the plan was made, if any step depends on the roles.
+    private func roleChange(in cluster: ObservedCluster) -> String? {
+        let changed = existingServers.first { server in
             guard let master = server.master, let status = cluster[server.name]?.status else { return false }
             return cluster[master]?.status?.id != status.shardMasterID
         }

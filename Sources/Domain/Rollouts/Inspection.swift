@@ -1,4 +1,5 @@
-/// A reading that costs too much for every observation. The controller asks for it, and then decides again.
+/// A check that is too expensive to make each time that a rollout observes the cluster. `RolloutController` requests it
+/// when needed, and decides again once it has the result.
 package enum Inspection: Sendable, Hashable {
     /// The unplanned differences between a server and one that is known to be right.
     case equality(of: String, with: String)
@@ -18,7 +19,8 @@ package enum Inspection: Sendable, Hashable {
     }
 }
 
-/// A reason not to go on. None of its texts has a password or the hash of one.
+/// A reason to stop a rollout, which the user can override with `--accept`. Its texts never contain a password or a
+/// password hash.
 package struct Objection: Sendable, Equatable {
     /// Its name for `--accept`, such as `maxmemory` or `user:app`.
     package var name: String

@@ -62,7 +62,8 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     /// StatefulSets that are deleted and created again while their pods keep running, for an immutable field.
     package var recreated: [String] = []
     package var fingerprints: [Fingerprint] = []
-    /// Otherwise another image shows that the files are not those that the cluster runs.
+    /// Whether the plan is meant to change an image. If not, a differing image means that the plan was made from other
+    /// files than those that the cluster runs, and `apply` stops.
     package var changesImages: Bool?
     /// The user edits some objects in a manual step.
     package var hasManualEdits: Bool = false
@@ -79,7 +80,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
 
     /// The name of a ConfigMap without the hash that kustomize's configMapGenerator appends; nil if it has none.
     package static func generatorName(ofConfigMap name: String) -> String? {
-        let hasHash = name.dropLast(10).hasSuffix("-") && name.suffix(10).allSatisfy("bcdfghkmt2456789".contains)
-        return hasHash ? String(name.dropLast(11)) : nil
+        let hashLength = 10
+        let hashAlphabet = "bcdfghkmt2456789"
+        let prefix = name.dropLast(hashLength)
+        let hasHash = prefix.hasSuffix("-") && name.suffix(hashLength).allSatisfy(hashAlphabet.contains)
+        return hasHash ? String(prefix.dropLast()) : nil
     }
 }

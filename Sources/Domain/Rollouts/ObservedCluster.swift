@@ -14,7 +14,8 @@ package struct CallFailure: Error, Sendable, Equatable, CustomStringConvertible 
     }
 }
 
-/// A cluster as a driver has just read it. If Kubernetes can't be read, there is no such value.
+/// A snapshot of the cluster, as a `RolloutDriver` has just read it. A server that does not answer is part of the
+/// snapshot. If Kubernetes can't be read, the driver throws instead.
 package struct ObservedCluster: Sendable {
     package struct Server: Sendable {
         package var name: String

@@ -1,7 +1,9 @@
 import SystemModel
 
-/// The roles of an observed cluster on its workers, for the same rules that the planner uses.
+/// An observed cluster's roles and placement as a `Situation`, so that a rollout can judge and rearrange them by the
+/// planner's rules. A `Situation` numbers the servers, and lists each shard's master first.
 struct RoleLayout {
+    /// The name of each server of `situation`.
     private let names: [String]
     /// The first slot of each shard of `situation`.
     private let shards: [Int]
@@ -43,6 +45,7 @@ struct RoleLayout {
         return roles
     }
 
+    /// Whether the cluster survives the loss of any one worker or zone.
     var isSafe: Bool { situation.fatalLosses(domains: zones) == 0 }
 
     private func replacing(_ new: Situation?) -> RoleLayout {
@@ -51,8 +54,11 @@ struct RoleLayout {
         return layout
     }
 
+    /// The layout with replicas reassigned so that no shard is entirely on one worker; unchanged if none is found.
     var withSeparateReplicas: RoleLayout { replacing(Rearrangement(separating: situation, domains: zones)?.result) }
 
+    /// The layout with roles that make it safe; unchanged if none are found. With `keepsShards`, no replica moves to
+    /// another shard.
     func secured(keepsShards: Bool) -> RoleLayout {
         replacing(situation.withSafeRoles(domains: zones, keepsShards: keepsShards))
     }

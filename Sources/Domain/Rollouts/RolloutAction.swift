@@ -12,11 +12,13 @@ package enum RolloutDecision: Sendable, Equatable {
 
 /// One call that a driver makes.
 package enum RolloutAction: Sendable, Hashable {
+    /// The state that a server must still be in just before its pod is deleted.
     package enum DeletionCondition: Sendable {
+        /// It is a replica in sync with its master.
         case inSync
-        /// For a replica that its template keeps from getting healthy.
+        /// It owns no slots. This is for a replica that can't become healthy with its current pod template.
         case withoutSlots
-        /// For a master without a replica, and for a server that does not run.
+        /// No check. This is for a master without a replica, and for a server that does not run.
         case always
     }
 
@@ -25,6 +27,7 @@ package enum RolloutAction: Sendable, Hashable {
     /// Waits until a person confirms a manual step.
     case ask(String, details: [String])
 
+    /// A planned failover with CLUSTER FAILOVER.
     case handOver(from: String, to: String)
     case replicate(String, master: String)
     case meet([String], other: String)
@@ -43,9 +46,10 @@ package enum RolloutAction: Sendable, Hashable {
     case cordon([String], Bool)
     case scale(String, replicas: Int)
     case scaleResource(String, patch: String)
-    /// Nil is OnDelete.
+    /// Sets a workload's `updateStrategy` to the given JSON, or to OnDelete for nil.
     case setStrategy(String, String?)
 
+    /// Points the pod templates at copies of these ConfigMaps.
     case pinConfiguration([String])
     /// The driver compares the objects itself, and writes only those that differ.
     case applyChange, finishChange, revertChange, finishRevert

@@ -9,6 +9,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         var isReplica: Bool
         var evicted: Int64
         var expired: Int64
+        /// The calls of commands that can delete a key.
         var removals: Int64
         /// The calls of CLUSTER FAILOVER before its current role.
         var handovers: Int64
@@ -54,6 +55,8 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         }
     }
 
+    /// Adds what has happened on one server since its previous sample. A handover is a failover that was requested with
+    /// CLUSTER FAILOVER, so it does not count as unplanned.
     private mutating func record(_ status: ServerStatus, of name: String, controlsRoles: Bool) {
         let contents = status.contents
         var new = Sample(
@@ -73,10 +76,12 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
             expiredKeys += growth(\.expired)
             removals += growth(\.removals)
         }
-        // New keys on other shards could hide this in the total.
+        // A master came back with less than half of its keys. In the total, new keys on other shards could hide that.
         if hasRestarted, old.ownsSlots, new.ownsSlots, let keys = old.keys, 2 * contents.keys < keys {
             noticedLosses.append("the master \(name) restarted with \(contents.keys) of its \(keys) keys")
         }
+        // Keep the old count while it stays a replica: CLUSTER FAILOVER may be seen one observation before the
+        // promotion.
         if old.isReplica, new.isReplica, !hasRestarted { new.handovers = old.handovers }
         let wasPromoted = old.isReplica && new.ownsSlots
         let hasRestartedAsMaster = hasRestarted && old.ownsSlots && new.ownsSlots

@@ -1,6 +1,7 @@
 import Wording
 
-/// The servers that may serve clients, and those that have failed to prove that they are equal to the others.
+/// The results of comparing servers. A server that starts during a rollout may lack settings or users that were only
+/// set at run time. It is trusted once it has been found equal to a server that is trusted already.
 package struct ServerProofs: Sendable, Equatable, Codable {
     /// The run IDs of the servers that ran at the start, or have passed a comparison since.
     var trusted: [String: String] = [:]
@@ -9,10 +10,12 @@ package struct ServerProofs: Sendable, Equatable, Codable {
     var differing: [String: [String]] = [:]
     /// The differing replicas that this rollout keeps from being elected.
     package internal(set) var barred: [String] = []
+    /// The things that could not be compared, as noun phrases.
     package internal(set) var unchecked: [String] = []
 }
 
-/// The checks before a server gets a master role or a slot, and before a pod is deleted.
+/// The checks before a server gets a master role or a slot, and before a pod is deleted. A nil decision means that the
+/// rollout may go on.
 extension RolloutController {
     /// A check that a test switches off, to show that it notices the harm.
     enum Safeguard: CaseIterable, Sendable {
@@ -24,6 +27,7 @@ extension RolloutController {
         set { progress.proofs = newValue }
     }
 
+    /// Adds the observation to the audit. The first one also decides which servers are trusted.
     mutating func recordObservation() {
         guard !progress.isFinished else { return }
         if progress.proofs == nil {
@@ -41,7 +45,7 @@ extension RolloutController {
         progress.audit = audit
     }
 
-    /// Without the objections that the user has accepted; nil if the observation does not have it yet.
+    /// An inspection's result without the objections that the user has accepted; nil if it has yet to be made.
     private mutating func result(of inspection: Inspection) -> Inspection.Result? {
         guard var result = cluster.inspections[inspection] else { return nil }
         let accepted = progress.accepted ?? []
@@ -73,7 +77,8 @@ extension RolloutController {
         return status.runID == progress.proofs?.trusted[server.name]
     }
 
-    /// Its files may lack the values that the plan has set, or on the way back those that it has found.
+    /// Repeats CONFIG SET on a restarted server, whose files may lack the values of the plan's earlier steps. During an
+    /// undo, it sets the original values instead.
     private func repeatSettings(on server: ObservedCluster.Server) -> RolloutDecision? {
         var values: [String: String] = [:]
         for case .configure(server.name, let directive, let value, needsResize: false) in steps.prefix(progress.step) {
@@ -86,36 +91,38 @@ extension RolloutController {
     }
 
     /// Compares a server with a trusted one, from its own shard if possible.
-    private mutating func compare(_ name: String, _ own: ServerStatus) -> RolloutDecision? {
+    private mutating func compare(_ name: String, _ serverStatus: ServerStatus) -> RolloutDecision? {
         let trusted = members.filter { isTrusted($0) && $0.pod?.isTerminating != true }
-        let partner = trusted.first { $0.status?.id == own.master || $0.status?.master == own.id }
+        let partner = trusted.first { $0.status?.id == serverStatus.master || $0.status?.master == serverStatus.id }
         guard let reference = partner ?? trusted.first else {
             guard awaitAnswers() == nil else { return nil }
             let lost = Set(proofs.differing.values.joined()).subtracting(progress.accepted ?? []).sorted()
             if !lost.isEmpty { noteLoss("the restarts have changed \(Phrase.list(lost))") }
             noteUnchecked(["the old settings and users, because all servers had restarted before a comparison"])
-            return trust(name, own)
+            return trust(name, serverStatus)
         }
         let inspection = Inspection.equality(of: name, with: reference.name)
         guard let found = result(of: inspection)?.objections else { return .inspect(inspection) }
         proofs.compared = Set(proofs.compared + [name]).sorted()
-        guard !found.isEmpty else { return trust(name, own) }
+        guard !found.isEmpty else { return trust(name, serverStatus) }
         proofs.differing[name] = found.map(\.name)
         differences += found
-        // In a rollout that others control, its master is about to stop, and needs a successor.
-        guard own.master != nil, own.settings[Self.noFailover] == "no", !steps.contains(.awaitRollout) else {
+        // Bar the replica from elections, unless Kubernetes or an operator controls the rollout. Its master is then
+        // about to stop, and needs a successor.
+        guard serverStatus.master != nil, serverStatus.settings[Self.noFailover] == "no", !steps.contains(.awaitRollout)
+        else {
             return nil
         }
         proofs.barred = Set(proofs.barred + [name]).sorted()
         return .perform(.configure([name], directive: Self.noFailover, value: "yes"))
     }
 
-    private mutating func trust(_ name: String, _ own: ServerStatus) -> RolloutDecision? {
-        if proofs.barred.contains(name), own.settings[Self.noFailover] == "yes" {
+    private mutating func trust(_ name: String, _ serverStatus: ServerStatus) -> RolloutDecision? {
+        if proofs.barred.contains(name), serverStatus.settings[Self.noFailover] == "yes" {
             return .perform(.configure([name], directive: Self.noFailover, value: "no"))
         }
         forgetDifferences(of: name)
-        proofs.trusted[name] = own.runID
+        proofs.trusted[name] = serverStatus.runID
         return nil
     }
 
@@ -178,7 +185,8 @@ extension RolloutController {
                 + "next run writes the plan's version again")
     }
 
-    /// A pod that is broken, or that differs, may be replaced whatever state the others are in.
+    /// A decision that must precede or prevent a pod's deletion. Evictions and differences between servers don't
+    /// protect a pod that is itself broken or different.
     mutating func objection(toDeleting server: String) -> RolloutDecision? {
         if let decision = requireOwnRevision() { return decision }
         guard !differs(server), cluster[server]?.problem == nil else { return nil }
@@ -191,7 +199,7 @@ extension RolloutController {
 
     // MARK: After somebody else's change
 
-    /// The first finished step whose number of pods no longer holds.
+    /// The first finished scaling step that somebody else has reverted.
     func undoneScaling(in observed: ObservedCluster) -> (step: Int, workload: String)? {
         for (index, step) in steps.prefix(progress.step).enumerated() {
             for workload in observed.workloads {

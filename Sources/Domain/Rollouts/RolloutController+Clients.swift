@@ -1,7 +1,7 @@
 /// The waits and shortcuts that keep a rollout from stalling the applications' clients.
 extension RolloutController {
-    /// A server that has not corrected its address by then is not waited for; s.
-    private static let meetingSeconds: Double = 3
+    /// How long to wait for a server to correct its own address after a CLUSTER MEET.
+    private static let addressCorrectionSeconds: Double = 3
     private static let secondsBetweenMeetings: Double = 60
 
     /// Notes when each replaced pod is Ready again, if clients find the servers by name.
@@ -31,7 +31,7 @@ extension RolloutController {
         guard plan.correctsOwnAddresses == true, status(of: replica)?.hasOldOwnAddress == true else { return nil }
         var access = progress.clientAccess ?? RolloutProgress.ClientAccess()
         guard hasPassed(Self.secondsBetweenMeetings, since: access.meetings[replica]) else {
-            let isOverdue = hasPassed(Self.meetingSeconds, since: access.meetings[replica])
+            let isOverdue = hasPassed(Self.addressCorrectionSeconds, since: access.meetings[replica])
             if isOverdue { return nil }
             return .wait("\(replica) still gives clients its old address")
         }

@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// The steps that add and remove shards and pods.
+/// The steps that add and remove shards and pods. Each returns the next decision, or nil once the step is complete.
 extension RolloutController {
     /// The new shard gets one slot as soon as it has its replicas. From then on it has a vote and can fail over, and
     /// the steps that choose roles can see it.
@@ -28,16 +28,16 @@ extension RolloutController {
 
     /// Checks that a new server is empty, and joins it to the cluster with CLUSTER MEET.
     private mutating func introduce(_ server: String, to shard: ObservedShard) -> RolloutDecision? {
-        guard let own = status(of: server) else { return awaitAnswer(of: server) }
+        guard let newServer = status(of: server) else { return awaitAnswer(of: server) }
         if !progress.introduced.contains(server) {
-            guard own.peers.isEmpty, !own.ownsSlots, !own.hasKeys else {
+            guard newServer.peers.isEmpty, !newServer.ownsSlots, !newServer.hasKeys else {
                 return .stop(
                     "\(server) is not empty, so its volume may be that of an earlier pod; if no one needs that data, "
                         + "delete its claim and then the pod")
             }
             progress.introduced.append(server)
         }
-        guard own.peer(shard.status.id) != nil, shard.status.peer(own.id) != nil else {
+        guard newServer.peer(shard.status.id) != nil, shard.status.peer(newServer.id) != nil else {
             return .perform(.meet([server], other: shard.master))
         }
         if !progress.joined.contains(server) { progress.joined.append(server) }
@@ -52,14 +52,15 @@ extension RolloutController {
         func staying(_ shard: Int) -> [String] {
             roles.filter { $0.value.shard == shard && !leaving.contains($0.key) }.keys.sorted()
         }
+        // Move replicas from larger shards to the smallest, until the sizes differ by at most one.
         while let small = shards.min(by: { staying($0).count < staying($1).count }),
             let large = shards.first(where: { staying($0).count > staying(small).count + 1 })
         {
             let usedWorkers = staying(small).map { cluster[$0]?.pod?.worker }
             let replicas = staying(large).filter { roles[$0]?.isMaster == false }
             let onOtherWorker = replicas.last { !usedWorkers.contains(cluster[$0]?.pod?.worker) }
-            guard let mover = onOtherWorker ?? replicas.last else { break }
-            roles[mover]?.shard = small
+            guard let replicaToMove = onOtherWorker ?? replicas.last else { break }
+            roles[replicaToMove]?.shard = small
         }
         for server in leaving {
             guard let role = roles[server], role.isMaster else { continue }

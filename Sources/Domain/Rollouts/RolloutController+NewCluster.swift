@@ -1,5 +1,7 @@
-/// The steps that create a cluster from a design.
+/// The steps that create a cluster from a design. Each returns the next decision, or nil once the step is complete.
 extension RolloutController {
+    /// Checks that exactly `count` workers have the label, spread evenly over `zones` zones. If not, it asks the user
+    /// to label them, and stops if they are still wrong after that.
     func requireWorkers(labelled label: (key: String, value: String), count: Int, zones: Int, summary: String)
         -> RolloutDecision?
     {
@@ -19,6 +21,9 @@ extension RolloutController {
         return .perform(.createCluster(replicas: replicas))
     }
 
+    /// Gives each pod the role of a seat, which is a server's zone, worker and master in the design. The scheduler
+    /// chooses the workers, so pods are matched to seats only now.
+    ///
     /// - Parameter seats: the fullest zones first, and in each the fullest workers first.
     mutating func assignRoles(_ seats: [RolloutStep.Seat]) -> RolloutDecision? {
         guard progress.roles.isEmpty else { return reachRoles() }
@@ -30,13 +35,17 @@ extension RolloutController {
             return .stop("the pods are not spread as planned: see kubectl get pods -o wide")
         }
         let actual = cluster.roles
-        var free = Set(actual.values.map(\.shard))
+        var freeShards = Set(actual.values.map(\.shard))
         let masters = seats.indices.filter { seats[$0].master == $0 }
-        guard masters.count == free.count else { return .stop("the cluster does not have \(masters.count) shards") }
+        guard masters.count == freeShards.count else {
+            return .stop("the cluster does not have \(masters.count) shards")
+        }
         // Each planned master keeps its present shard if that is still free. The others get the remaining shards.
         var shards: [Int: Int] = [:]
-        for seat in masters { shards[seat] = actual[pods[seat]].flatMap { free.remove($0.shard) } }
-        for seat in masters where shards[seat] == nil { shards[seat] = free.min().flatMap { free.remove($0) } }
+        for seat in masters { shards[seat] = actual[pods[seat]].flatMap { freeShards.remove($0.shard) } }
+        for seat in masters where shards[seat] == nil {
+            shards[seat] = freeShards.min().flatMap { freeShards.remove($0) }
+        }
         for (index, seat) in seats.enumerated() {
             progress.roles[pods[index]] = shards[seat.master].map {
                 ShardRole(shard: $0, isMaster: seat.master == index)
@@ -53,10 +62,11 @@ extension RolloutController {
             return (server.name, worker?.name ?? "", worker?.zone ?? "")
         }
         // The same order as that of the seats.
-        func rank(_ own: Location) -> (zoneOrder: Int, zone: String, workerOrder: Int, worker: String, pod: String) {
-            let inZone = locations.count { $0.zone == own.zone }
-            let onWorker = locations.count { $0.worker == own.worker }
-            return (-inZone, own.zone, -onWorker, own.worker, own.pod)
+        func rank(_ location: Location) -> (zoneOrder: Int, zone: String, workerOrder: Int, worker: String, pod: String)
+        {
+            let inZone = locations.count { $0.zone == location.zone }
+            let onWorker = locations.count { $0.worker == location.worker }
+            return (-inZone, location.zone, -onWorker, location.worker, location.pod)
         }
         guard locations.count == seats.count else { return nil }
         let sorted = locations.sorted { rank($0) < rank($1) }

@@ -1,6 +1,10 @@
 import Kubernetes
 
-/// The steps that concern pods, workloads and workers.
+/// The steps that concern pods, workloads and workers. Each returns the next decision, or nil once its goal is reached,
+/// so `a() ?? b()` does `a` first.
+///
+/// The "hold" is `updateStrategy: OnDelete` on the workloads, which keeps Kubernetes from replacing pods by itself. A
+/// workload that is held has a nil `strategy`.
 extension RolloutController {
     // MARK: Replacing pods
 
@@ -56,8 +60,9 @@ extension RolloutController {
         return replaceStrandedReplica(among: outdated) ?? restart(next, mayLoseData: newVolumes)
     }
 
-    /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
-    /// reverse: a StatefulSet's controller does not get past a running pod that lacks its claim.
+    /// The next pod to replace. Replicas whose settings differ go first, and so do all replicas if the version changes.
+    /// Otherwise the highest ordinal goes first, as in the rolling update that the forecast assumes. With new claims
+    /// the lowest goes first, because a StatefulSet's controller does not get past a running pod that lacks its claim.
     ///
     /// - Parameter outdated: sorted by ordinal.
     private func nextToReplace(among outdated: [String], newVolumes: Bool) -> String? {
@@ -99,7 +104,8 @@ extension RolloutController {
         return .perform(.deletePod(broken.name, if: broken.status == nil ? .always : .withoutSlots))
     }
 
-    /// After a failure, an old replica may need a full resync from a new master, which it can't read.
+    /// Replaces an old-version replica whose master already runs the new version. After a failure it may need a full
+    /// resync, and be unable to read the newer RDB format.
     private func replaceStrandedReplica(among outdated: [String]) -> RolloutDecision? {
         guard plan.changesVersion == true, cluster.isWritable, members.allSatisfy({ $0.pod?.isTerminating != true })
         else { return nil }
@@ -109,12 +115,13 @@ extension RolloutController {
                 let master = Self.master(of: shard, roles), !outdated.contains(master)
             else { continue }
             if status(of: server)?.isInSync == false { return .perform(.deletePod(server, if: .withoutSlots)) }
-            // It exits on the file that it has downloaded.
+            // Such a replica may also exit when it loads the RDB file.
             if cluster[server]?.pod?.isRunning == false { return .perform(.deletePod(server, if: .always)) }
         }
         return nil
     }
 
+    /// Waits until Kubernetes or an operator has replaced every pod, and the cluster is healthy.
     mutating func awaitRollout() -> RolloutDecision? {
         progress.roles = [:]
         if let decision = awaitWorkloads() { return decision }
@@ -140,6 +147,7 @@ extension RolloutController {
         names.allSatisfy { name in cluster.workers.contains { $0.name == name && $0.isReady && !$0.isCordoned } }
     }
 
+    /// Keeps new pods off these workers by cordoning them.
     mutating func avoid(_ workers: [String]) -> RolloutDecision? {
         let hasRoom = cluster.workers.contains { $0.isReady && !$0.isCordoned && !workers.contains($0.name) }
         guard workers.isEmpty || hasRoom else { return .wait("no other worker is Ready to take the pods") }
@@ -147,7 +155,8 @@ extension RolloutController {
         return adjustCordons()
     }
 
-    /// Runs before every step, because a run that stops takes its cordons back.
+    /// Cordons the avoided workers, and uncordons those that are no longer avoided. It runs before every step, because
+    /// a run that stops removes its cordons.
     mutating func adjustCordons() -> RolloutDecision? {
         let avoided = progress.avoidedWorkers
         let cordoned = cluster.workers.filter(\.isCordoned).map(\.name)
@@ -186,7 +195,7 @@ extension RolloutController {
         return .perform(.scale(name, replicas: replicas))
     }
 
-    /// A master needs the memory before its replica restarts and resyncs.
+    /// Raises a pod's memory in place, because a master needs it before its replica restarts and resyncs.
     mutating func resize(_ server: String, request: String, limit: String) -> RolloutDecision? {
         guard !progress.cannotResize else { return nil }
         guard let pod = cluster[server]?.pod else { return .wait("\(server) does not exist") }

@@ -1,13 +1,16 @@
 import RedisCluster
 
-/// Handovers and reassignments. Each step changes `progress.roles`, and `reachRoles` gets the cluster there.
+/// Handovers (CLUSTER FAILOVER) and reassignments of replicas (CLUSTER REPLICATE). Each step sets the intended roles in
+/// `progress.roles`, and `reachRoles` gets the cluster there.
+///
+/// A function returns the next decision, or nil once its goal is reached, so `a() ?? b()` does `a` first.
 extension RolloutController {
     package static let migrationBarrier: String = "cluster-migration-barrier"
     /// Every version knows this older name of `cluster-replica-no-failover`.
     package static let noFailover: String = "cluster-slave-no-failover"
     /// No master has this many replicas, so none migrates.
     package static let highBarrier: String = "9999"
-    /// A server abandons a manual failover after 5 s.
+    /// How long to wait for a handover. The server abandons a manual failover after 5 s.
     private static let handoverSeconds: Double = 7
 
     mutating func promote(_ server: String) -> RolloutDecision? {
@@ -134,7 +137,8 @@ extension RolloutController {
         return .perform(.configure([replica], directive: Self.noFailover, value: "yes"))
     }
 
-    /// Runs before every step, and needs no healthy cluster, because a shard may be waiting for this replica.
+    /// Lets a barred replica run for election again once it has its shard's data. This runs before every step, and
+    /// needs no healthy cluster, because a shard may be waiting for this replica.
     mutating func readmitToElections() -> RolloutDecision? {
         for (replica, oldMaster) in progress.barredReplicas.sorted(by: <) {
             guard let status = status(of: replica), !differs(replica) else { continue }
@@ -157,7 +161,8 @@ extension RolloutController {
         return nil
     }
 
-    /// If a master has no replica for 5 s, a spare replica migrates to it, which may be the one that has just left.
+    /// Turns off Redis's replica migration. Otherwise a master that has no replica for 5 s attracts a spare one, which
+    /// may be the one that has just left.
     private mutating func suspendMigration() -> RolloutDecision? {
         var withLowBarrier: [String] = []
         for server in members {
@@ -181,7 +186,8 @@ extension RolloutController {
         return .perform(.configure(servers, directive: Self.migrationBarrier, value: value))
     }
 
-    /// If the servers refuse CONFIG, migration can't be suspended. A chain of moves then can't wait for each sync.
+    /// Moves the next replica without waiting for the previous one to sync. This is only for servers that refuse
+    /// CONFIG: replica migration can't be suspended on them, and would interfere during the wait.
     func refillShardAtOnce() -> RolloutDecision? {
         guard members.allSatisfy({ $0.status != nil && $0.status?.settings[Self.migrationBarrier] == nil }) else {
             return nil

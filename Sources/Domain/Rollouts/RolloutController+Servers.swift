@@ -1,6 +1,7 @@
 import RedisCluster
 
-/// Settings, membership and repairs. These steps take no server away, so they don't need a healthy cluster.
+/// Settings, membership and repairs. These steps take no server away, so they don't need a healthy cluster. Each
+/// returns the next decision, or nil once the step is complete.
 extension RolloutController {
     // MARK: Settings
 
@@ -10,16 +11,17 @@ extension RolloutController {
         if let old = status(of: server)?.settings[directive], progress.original.settings[server]?[directive] == nil {
             progress.original.settings[server, default: [:]][directive] = old
         }
+        // Without more memory, this setting must wait until the pods have restarted.
         if needsResize, progress.cannotResize, steps[progress.step] != .verify { return nil }
         if let decision = set(directive, to: value, on: server) { return decision }
         let awaitsAOF = directive == "appendonly" && value == "yes" && status(of: server)?.hasAOF != true
         return awaitsAOF ? .wait("\(server) has not written its AOF yet") : nil
     }
 
-    /// A server that restarts before its files have changed loses the settings of the earlier steps.
+    /// Repeats the earlier `configure` steps, because a server that restarts before its files have changed loses them.
     mutating func keepSettings() -> RolloutDecision? {
         for step in steps.prefix(progress.step) {
-            // Writing the objects again may be the cure for a server that does not start.
+            // Don't wait for a server that is down: it may start only after the objects are written again.
             if progress.isRepeating, step.servers.contains(where: { status(of: $0) == nil }) { continue }
             if let decision = configure(step) { return decision }
         }
@@ -46,6 +48,7 @@ extension RolloutController {
         }
     }
 
+    /// Sets `maxmemory` to 25 % more than the server used when the step began.
     mutating func raiseMaxmemory(of server: String) -> RolloutDecision? {
         guard let used = status(of: server)?.usedMemory else { return awaitAnswer(of: server) }
         let bytes = progress.raisedMaxmemory[server] ?? used + used / 4
@@ -55,22 +58,24 @@ extension RolloutController {
 
     // MARK: Membership
 
+    /// Makes a server a replica, after a CLUSTER MEET if it needs one.
+    ///
     /// - Parameter member: the planned master. If it has become a replica, the server follows its successor.
     mutating func attach(_ server: String, toShardOf member: String) -> RolloutDecision? {
-        guard let own = status(of: server) else { return awaitAnswer(of: server) }
+        guard let serverStatus = status(of: server) else { return awaitAnswer(of: server) }
         let roles = cluster.roles
         guard let shard = roles[member]?.shard, let name = Self.master(of: shard, roles), let master = status(of: name)
         else { return awaitAnswer(of: member) ?? .wait("the shard of \(member) has no master") }
         guard name != server else { return nil }
-        if own.master == nil, own.ownsSlots || own.hasKeys {
+        if serverStatus.master == nil, serverStatus.ownsSlots || serverStatus.hasKeys {
             return .stop("\(server) has slots or keys of its own, so it can't become a replica")
         }
         // A server that was removed still knows the cluster, which has forgotten it.
-        guard let peer = own.peer(master.id), peer.isReachable, master.peer(own.id) != nil else {
+        guard let peer = serverStatus.peer(master.id), peer.isReachable, master.peer(serverStatus.id) != nil else {
             return .perform(.meet([server], other: name))
         }
         guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(name)") }
-        guard own.master == master.id else { return .perform(.replicate(server, master: name)) }
+        guard serverStatus.master == master.id else { return .perform(.replicate(server, master: name)) }
         return resetOldAddress()
     }
 
@@ -85,8 +90,8 @@ extension RolloutController {
         for server in members where server.status?.master == nil {
             guard let contents = server.status?.contents, let slot = contents.openSlots.min() else { continue }
             // The destination may have failed over since.
-            let named = members.compactMap(\.status).first { $0.id == contents.destinations[slot] }
-            guard let named, let target = members.first(where: { $0.status?.id == named.shardMasterID }),
+            let destination = members.compactMap(\.status).first { $0.id == contents.destinations[slot] }
+            guard let destination, let target = members.first(where: { $0.status?.id == destination.shardMasterID }),
                 let owner = cluster.shards.first(where: { $0.status.owns(slot) })
             else { return .wait("a master of the open slot \(slot) does not answer") }
             let source = owner.master == target.name ? server.name : owner.master
@@ -111,10 +116,11 @@ extension RolloutController {
     func meetForgotten() -> RolloutDecision? {
         guard let master = cluster.shards.first?.master else { return nil }
         let forgotten = members.first { server in
-            guard progress.joined.contains(server.name), let own = server.status, !own.peers.isEmpty else {
+            guard progress.joined.contains(server.name), let serverStatus = server.status, !serverStatus.peers.isEmpty
+            else {
                 return false
             }
-            return members.allSatisfy { $0.status != nil && $0.status?.peer(own.id) == nil }
+            return members.allSatisfy { $0.status != nil && $0.status?.peer(serverStatus.id) == nil }
         }
         return forgotten.map { .perform(.meet([$0.name], other: master)) }
     }
@@ -123,8 +129,8 @@ extension RolloutController {
     /// both get new addresses at about the same time. CLUSTER REPLICATE resets it.
     func resetOldAddress() -> RolloutDecision? {
         for server in members {
-            guard let own = server.status, own.followsOldAddress, let id = own.master,
-                own.peer(id)?.isReachable == true,
+            guard let serverStatus = server.status, serverStatus.followsOldAddress, let id = serverStatus.master,
+                serverStatus.peer(id)?.isReachable == true,
                 let master = members.first(where: { $0.status?.id == id && $0.status?.ownsSlots == true })
             else { continue }
             return .perform(.replicate(server.name, master: master.name))

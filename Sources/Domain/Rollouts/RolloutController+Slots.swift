@@ -1,6 +1,6 @@
 import RedisCluster
 
-/// Moving slots, one verified batch at a time.
+/// Moving slots, one verified batch at a time. A step returns the next decision, or nil once it is complete.
 extension RolloutController {
     /// redis-cli may outlive the run that started it. A move counts as ended after this long without a change, s.
     private static let idleSeconds: Double = 5
@@ -19,11 +19,12 @@ extension RolloutController {
     mutating func balanceSlots() -> RolloutDecision? {
         if let decision = awaitAgreement() { return decision }
         let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
-        let even = SlotLayout.slotCount / shards.count
-        guard let target = shards.first, let source = shards.last, target.slotCount < even else { return nil }
-        return move(min(source.slotCount - even, even - target.slotCount), from: source, to: target)
+        let slotsPerShard = SlotLayout.slotCount / shards.count
+        guard let target = shards.first, let source = shards.last, target.slotCount < slotsPerShard else { return nil }
+        return move(min(source.slotCount - slotsPerShard, slotsPerShard - target.slotCount), from: source, to: target)
     }
 
+    /// Moves all slots away from the surplus shards, until `count` shards are left.
     mutating func drainShards(keeping count: Int, leaving: [String]) -> RolloutDecision? {
         if let decision = attachDrainedServers() ?? awaitAgreement() { return decision }
         let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
@@ -38,24 +39,27 @@ extension RolloutController {
         progress.draining = Set(progress.draining + source.servers).sorted()
         guard source.slotCount == 1 else {
             let mostSlotsPerShard = (SlotLayout.slotCount + count - 1) / count
-            let room = mostSlotsPerShard - target.slotCount
-            return move(min(source.slotCount - 1, room), from: source, to: target)
+            let freeSlots = mostSlotsPerShard - target.slotCount
+            return move(min(source.slotCount - 1, freeSlots), from: source, to: target)
         }
-        // The servers of a shard follow the new owner of its last slot, without having that owner's keys.
+        // When the last slot moves, the source's servers become replicas of its new owner. They must not win an
+        // election before they have that owner's keys.
         for server in source.servers {
             if let decision = barFromElections(server) { return decision }
         }
         return move(1, from: source, to: target)
     }
 
-    /// Some versions and settings leave a master without slots as it is. Its replicas go first, to avoid a chain.
+    /// Makes replicas of the servers of a drained shard, because some versions and settings leave an empty master as it
+    /// is. Its replicas go first, so that no replica follows another replica.
     private mutating func attachDrainedServers() -> RolloutDecision? {
-        guard cluster.isWritable, let home = cluster.shards.first(where: { !progress.draining.contains($0.master) })
+        guard cluster.isWritable,
+            let stayingShard = cluster.shards.first(where: { !progress.draining.contains($0.master) })
         else { return nil }
         let roles = cluster.roles
         let idle = members.filter { progress.draining.contains($0.name) && $0.status != nil && roles[$0.name] == nil }
         guard let server = idle.first(where: { $0.status?.master != nil }) ?? idle.first else { return nil }
-        return attach(server.name, toShardOf: home.master)
+        return attach(server.name, toShardOf: stayingShard.master)
     }
 
     /// Starts the next batch, which has at most `wanted` slots.
@@ -63,7 +67,7 @@ extension RolloutController {
         let methods = Set(members.compactMap { $0.status?.contents.method })
         let mayBeAtomic = methods.count == 1 && failedAtomicMoves < Self.maxAtomicFailures
         let method = mayBeAtomic ? source.status.contents.method : .keyByKey
-        // Slots differ in size, so a batch of average ones takes only a part of the target's free room.
+        // Slots differ in size, so a batch of average ones takes at most half of the target's free memory.
         var count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot))
         if let capacity = target.capacity {
             let freeBytes = capacity - target.status.usedMemory
@@ -92,9 +96,10 @@ extension RolloutController {
         return .perform(.finishSlot(slot, from: source, to: target))
     }
 
-    /// Runs before every step. A CLI may exit with 0 after a failure, so only the servers show how a move has ended.
+    /// Waits for the current batch to end, closes a slot that it left open, and compares the key counts. It runs before
+    /// every step. redis-cli may exit with 0 after a failure, so only the servers show how a move has ended.
     mutating func verifyMove(before step: RolloutStep) -> RolloutDecision? {
-        // These two steps are repeated if a deployment has removed the pods of the move's target.
+        // Let `scale` and `applyChange` run first: they restore the target's pods if a deployment has removed them.
         if case .scale = step { return nil }
         guard let move = progress.move, step != .applyChange else { return nil }
         func shard(_ side: SlotMove.Side) -> ObservedShard? {

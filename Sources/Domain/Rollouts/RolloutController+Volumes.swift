@@ -1,8 +1,10 @@
 import RedisCluster
 
-/// Larger volumes, and servers that come back on empty ones.
+/// Larger volumes, and servers that come back on empty ones. A step returns the next decision, or nil once it is
+/// complete.
 extension RolloutController {
-    /// The kubelet grows a mounted file system when it next syncs the pod, which it does every 60 to 90 s.
+    /// How long a mounted file system may take to grow before its pod is restarted instead. The kubelet grows it when
+    /// it next syncs the pod, which it does every 60 to 90 s.
     private static let onlineExpansionSeconds: Double = 240
 
     mutating func expandClaims() -> RolloutDecision? {
@@ -29,6 +31,8 @@ extension RolloutController {
         return nil
     }
 
+    /// If the server has a new node ID, this has the cluster forget the old one, and makes the server a replica in its
+    /// former shard. It stays in `progress.emptied` until it has received the data.
     private mutating func rejoin(_ server: String, _ status: ServerStatus) -> RolloutDecision? {
         let oldID = progress.nodeIDs[server].flatMap(NodeName.init) ?? status.id
         if oldID != status.id, progress.emptied?.contains(server) != true {

@@ -14,7 +14,7 @@ package struct RolloutController: Sendable {
     package let plan: RolloutPlan
     /// Clients learn of a new master from the old one, so the old one keeps running for this long.
     package var redirectionSeconds: Double = Self.defaultRedirectionSeconds
-    /// The plan's sections, or those of its way back.
+    /// The plan's sections, or those that undo it.
     package let sections: [RolloutPlan.Section]
     let steps: [RolloutStep]
     package internal(set) var progress: RolloutProgress
@@ -110,6 +110,7 @@ package struct RolloutController: Sendable {
 
     /// How a cluster differs from the state in which the finished rollout left it; nil if it does not.
     package func drift(of observed: ObservedCluster, at time: Double) -> String? {
+        // Run the last step, which verifies the result, on a copy of the controller.
         var check = self
         check.progress.step = steps.count - 1
         check.progress.elections = [:]
@@ -174,6 +175,7 @@ package struct RolloutController: Sendable {
     /// For an action whose effect an observation does not show. It is repeated until its success has been saved.
     func once(_ action: RolloutAction) -> RolloutDecision? { lastSuccess == action ? nil : .perform(action) }
 
+    /// The "hold" is `updateStrategy: OnDelete`, which keeps Kubernetes from replacing pods by itself.
     private mutating func beginHold() -> RolloutDecision? {
         if !mayBeUnhealthy, let decision = awaitHealth() { return decision }
         return awaitWorkloads() ?? hold()
@@ -202,7 +204,8 @@ package struct RolloutController: Sendable {
         return awaitFlags()
     }
 
-    /// A forecast would take an outdated `nofailover` flag for a shard that can't fail over.
+    /// Waits until gossip has cleared stale `nofailover` flags. The closing forecast would otherwise conclude that a
+    /// shard can't fail over.
     private func awaitFlags() -> RolloutDecision? {
         let flagged = Set(members.flatMap { $0.status?.ineligible ?? [] })
         let outdated = members.first { server in
@@ -214,7 +217,7 @@ package struct RolloutController: Sendable {
 
     // MARK: The observation
 
-    /// The servers that belong to the cluster by now. The way back does not wait for a new replica that is broken.
+    /// The servers that belong to the cluster by now. An undo does not wait for a new replica that is broken.
     var members: [ObservedCluster.Server] {
         var absent = progress.removed
         for server in plan.servers where server.isNew {
@@ -229,7 +232,7 @@ package struct RolloutController: Sendable {
         cluster[server]?.problem != nil && status(of: server)?.ownsSlots != true
     }
 
-    /// The change itself may be the cure for a pod that does not start.
+    /// Whether to go on in an unhealthy cluster, because the change itself may fix a pod that does not start.
     var mayBeUnhealthy: Bool { progress.isUndoing || progress.isRepeating || plan.precondition != .healthy }
 
     func status(of server: String) -> ServerStatus? { cluster[server]?.status }

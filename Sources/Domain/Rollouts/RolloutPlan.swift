@@ -88,15 +88,15 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var refusal: String?
     /// Why the servers can't be asked, so that only their pods are checked.
     package var unverifiable: String?
-    /// Why there is no way back.
+    /// Why the plan can't be undone.
     package var irreversible: String?
     /// The pods get another version. An old replica may be unable to sync from a new master, so replicas go first.
     package var changesVersion: Bool?
-    /// Why there is no way back once a server has started with the new version or a new volume.
+    /// Why the plan can't be undone once a server has started with the new version or a new volume.
     package var oneWay: String?
     /// The most `used_memory` that a server may have afterwards, if the plan lowers its limits; bytes.
     package var newRoom: Double?
-    /// The same before the plan, if the plan raises them.
+    /// The most `used_memory` that a server may have after an undo, if the plan raises its limits; bytes.
     package var oldRoom: Double?
     /// The update strategies that the plan changes, as JSON by workload. They are set when the pods are replaced.
     package var strategies: [String: String]?
@@ -110,7 +110,8 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var nameCacheSeconds: Double?
     /// Restarted servers list themselves at their old addresses, and may be sent a MEET to correct that.
     package var correctsOwnAddresses: Bool?
-    /// Without these, the safety of other roles is unknown, so each master gets its role back.
+    /// Used to decide whether a new master may keep its role after a restart. If nil, each old master gets its role
+    /// back.
     package var faultDomains: FaultDomains?
     package var warnings: [String]?
     package var sections: [Section]

@@ -8,8 +8,10 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The cluster before the plan changed it. The keys are names of servers, workloads or workers.
     package struct Original: Sendable, Equatable, Codable {
         package var roles: [String: ShardRole] = [:]
+        /// The cluster would have survived the loss of any one worker.
         var survivesEachWorker: Bool = false
         package var strategies: [String: String] = [:]
+        /// The `metadata.generation` of each workload, in the order of the observation.
         var generations: [Int] = []
         var replicas: [String: Int] = [:]
         /// By server, and then by directive.
@@ -21,6 +23,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
 
     /// The facts that decide whether clients can reach a replaced server. The keys are names of servers.
     struct ClientAccess: Sendable, Equatable, Codable {
+        /// The pods that are being replaced, or are not Ready.
         var away: Set<String> = []
         /// When each pod was first seen Ready again.
         var arrivals: [String: Double] = [:]
@@ -28,7 +31,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         var meetings: [String: Double] = [:]
     }
 
-    /// The index of the current step, in the plan or in its way back.
+    /// The index of the current step, in the plan or among the steps that undo it.
     package internal(set) var step: Int = 0
     package internal(set) var isUndoing: Bool = false
     /// Steps are repeated after an abandoned undo or somebody else's change, so some pod may be unable to start.
@@ -103,7 +106,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         move != nil
     }
 
-    /// Turns back, from any step.
+    /// Begins to undo the plan. This is possible from any step.
     package mutating func beginUndo() {
         guard !isUndoing else { return }
         if isFinished {

@@ -51,7 +51,7 @@ package struct RolloutRunner {
     private var lastAdvance: Double
     private var outdatedPods: Int = 0
     /// The highest value of each server's counters since the last action. A resync that starts over does not advance.
-    private var resyncRecords: [String: [String: Int64]] = [:]
+    private var highestResyncCounters: [String: [String: Int64]] = [:]
     /// The run has stopped because nothing advanced for `patience` seconds.
     package private(set) var hasTimedOut: Bool = false
     /// The actions of the current step.
@@ -78,7 +78,7 @@ package struct RolloutRunner {
         while !driver.isInterrupted {
             let reason: String
             do {
-                switch try turn() {
+                switch try runOnePass() {
                 case .done: return .finished
                 case .stop(let cause): return .stopped(cause)
                 case .perform, .inspect: continue
@@ -98,19 +98,20 @@ package struct RolloutRunner {
         return .interrupted
     }
 
+    /// Restarts the timeout if a pod has been replaced or a resync has advanced.
     private mutating func noteAdvances(in observed: ObservedCluster) {
         let outdated = observed.servers.count { $0.pod?.isOutdated == true }
-        // In a rollout that others control, the patience is for each pod.
+        // If Kubernetes or an operator replaces the pods, the timeout applies to each pod.
         if outdated < outdatedPods {
             lastAdvance = driver.now
-            resyncRecords = [:]
+            highestResyncCounters = [:]
         }
         outdatedPods = outdated
         for server in observed.servers {
             var counters = server.status?.resyncCounters ?? [:]
             if case .failure(let failure) = server.reply { counters["loaded"] = failure.loadedBytes }
-            for (name, value) in counters where value > (resyncRecords[server.name]?[name] ?? 0) {
-                resyncRecords[server.name, default: [:]][name] = value
+            for (name, value) in counters where value > (highestResyncCounters[server.name]?[name] ?? 0) {
+                highestResyncCounters[server.name, default: [:]][name] = value
                 lastAdvance = driver.now
             }
         }
@@ -118,7 +119,7 @@ package struct RolloutRunner {
 
     /// One pass of the loop. It decides on a copy of the controller, and keeps that copy only once its progress is
     /// saved.
-    private mutating func turn() throws(CallFailure) -> RolloutDecision {
+    private mutating func runOnePass() throws(CallFailure) -> RolloutDecision {
         var observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
         noteAdvances(in: observed)
         var advanced = controller
@@ -130,7 +131,7 @@ package struct RolloutRunner {
         }
         let isNewStep = advanced.progress.step != controller.progress.step
         if isNewStep { attempts = [:] }
-        if case .perform(let action) = decision, let instead = try holdBack(action) { return instead }
+        if case .perform(let action) = decision, let replacement = try holdBack(action) { return replacement }
         // The audit changes with each observation. A later run can catch up on it, so a wait does not save it.
         if case .wait = decision { saved?.audit = advanced.progress.audit }
         let needsSaving = advanced.progress != saved
@@ -140,8 +141,8 @@ package struct RolloutRunner {
         if isNewStep { lastAdvance = driver.now }
         reportNewSections()
         guard case .perform(let action) = decision, !driver.isInterrupted else { return decision }
-        // Saving may have taken seconds.
-        if needsSaving, let instead = try holdBack(action) { return instead }
+        // Saving may have taken seconds, so check again that the action is safe.
+        if needsSaving, let replacement = try holdBack(action) { return replacement }
         try perform(action)
         return decision
     }
@@ -180,7 +181,7 @@ package struct RolloutRunner {
             throw CallFailure(error.description, isFinal: error.isFinal || count.failures >= Self.maxAttempts)
         }
         controller.succeeded(action)
-        resyncRecords = [:]
+        highestResyncCounters = [:]
         count.successes += 1
         count.lastSuccess = driver.now
         lastAdvance = driver.now

@@ -74,11 +74,10 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case balanceSlots
     /// Moves all slots to that many shards. It prefers to empty the shards of the servers that are leaving.
     case drainShards(keeping: Int, leaving: [String])
-    /// Spreads the other servers evenly over the shards, and gives them all master roles.
+    /// Spreads the servers that are not listed evenly over the shards, and moves every master role to one of them.
     case spreadServers(without: [String])
 
-    // Objects
-    /// Keeps the StatefulSets from replacing pods by themselves.
+    /// Sets `updateStrategy: OnDelete`, which keeps the StatefulSets from replacing pods by themselves.
     case hold
     /// Points the pod templates at copies of these ConfigMaps, until `applyChange`. A pod that has been replaced since
     /// then keeps the old content, even if its container restarts after the originals have changed.
@@ -96,10 +95,10 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case createCluster(replicas: Int)
     case assignRoles(seats: [Seat])
 
-    // The way back
+    // Undoing a plan
     case revertChange, restoreSettings, restoreRoles, restoreCordons, finishRevert
 
-    /// The last step of a plan, or of the way back.
+    /// The last step of a plan, or of an undo.
     case verify
     /// The last step of a recovery, after which replicas may still be missing.
     case verifyWritable

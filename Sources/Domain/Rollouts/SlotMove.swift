@@ -79,6 +79,8 @@ struct SlotMove: Sendable, Equatable, Codable {
             evictedKeys = contents.evictedKeys
         }
 
+        /// The keys evicted since the move began; 0 after a failover, because the counters of two servers can't be
+        /// compared.
         fileprivate func evictions(until now: Side) -> Int64 {
             now.master == master ? max(0, now.evictedKeys - evictedKeys) : 0
         }
@@ -96,19 +98,20 @@ struct SlotMove: Sendable, Equatable, Codable {
     var count: Int
     var method: MigrationMethod?
 
-    /// Why the move may have lost keys; nil if the counts agree. Clients delete keys too, hence the tolerance.
+    /// Why the move may have lost keys; nil if the counts agree. Clients delete keys too, so 100 keys or 10 % may be
+    /// missing, whichever is more.
     ///
-    /// - Parameter rest: nil if the source has given up its last slot.
-    func loss(source rest: Side?, target now: Side) -> String? {
+    /// - Parameter sourceNow: nil if the source has given up its last slot.
+    func loss(source sourceNow: Side?, target now: Side) -> String? {
         let evicted = target.evictions(until: now)
         if evicted > 0 { return "\(now.master) has evicted \(evicted) keys while it took slots; give it more memory" }
-        let left = -source.gain(until: rest)
+        let departed = -source.gain(until: sourceNow)
         let arrived = target.gain(until: now)
         // The successor of a target may lack the last keys that were moved.
         let hasFailedOver = now.master != target.master
-        let tolerance = hasFailedOver ? 0 : max(100, left / 10)
-        guard left - arrived > tolerance else { return nil }
-        return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
+        let tolerance = hasFailedOver ? 0 : max(100, departed / 10)
+        guard departed - arrived > tolerance else { return nil }
+        return "\(source.master) has \(departed) keys fewer after a move, but \(now.master) has only \(arrived) more; "
             + "the others are lost, unless your clients have deleted them"
     }
 }

@@ -1,3 +1,4 @@
+/// Undoing a plan with `rehearse apply --undo`.
 extension RolloutPlan {
     /// The steps of `--undo`. They depend only on facts that undoing does not change, so it can be resumed too.
     func wayBack(after progress: RolloutProgress) -> [Section] {
@@ -13,6 +14,7 @@ extension RolloutPlan {
         ].filter { !$0.steps.isEmpty }
     }
 
+    /// The steps that restore the Kubernetes objects, and replace the pods again if the plan did.
     private func objectRestoration(after progress: RolloutProgress) -> [RolloutStep] {
         let mayHaveWritten = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
         var objects: [RolloutStep] = mayHaveWritten ? [.revertChange] : []
@@ -42,7 +44,8 @@ extension RolloutPlan {
         return roles
     }
 
-    /// A server prefers its AOF at the start, however old that is.
+    /// A manual step to restore the configuration files, if the plan has turned the AOF on and the user edited them by
+    /// hand. With `appendonly yes` in its file, a restarting server would load its AOF, however old that is.
     private func fileRestoration(_ original: RolloutProgress.Original) -> [RolloutStep] {
         guard kubernetes == nil || change?.hasManualEdits == true,
             original.settings.values.contains(where: { $0["appendonly"] == "no" })
@@ -82,7 +85,7 @@ extension RolloutPlan {
 }
 
 extension RolloutProgress {
-    /// Why the way back would harm this cluster; nil if it would not.
+    /// Why an undo would harm this cluster; nil if it would not.
     package func objectionToUndo(_ plan: RolloutPlan, on cluster: ObservedCluster) -> String? {
         if let reason = plan.oneWay, hasStartedNewPod || (hasBegunChange && cluster.hasStartedRollout) {
             return "a new server has started, and \(reason)"

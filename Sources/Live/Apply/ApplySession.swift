@@ -74,7 +74,9 @@ package struct ApplySession {
     private func target(of driver: LiveDriver) -> [String] {
         guard let client = driver.kubernetes?.client else {
             let names = plan.servers.filter { !$0.isNew }.map(\.name)
-            return ["Servers:     \(names.prefix(6).joined(separator: ", "))\(names.count > 6 ? ", ..." : "")"]
+            let shown = names.prefix(6).joined(separator: ", ")
+            let ellipsis = names.count > 6 ? ", ..." : ""
+            return ["Servers:     \(shown)\(ellipsis)"]
         }
         return [
             "Context:     \(client.options.context ?? "none")", "API server:  \(client.server)",
@@ -103,7 +105,8 @@ package struct ApplySession {
             plan.unverifiable.map { "The servers can't be checked, because \($0)." },
         ].compactMap(\.self)
         let all = notes + plan.cautions + start.warnings.filter { !plan.cautions.contains($0) }
-        return lines + (all.isEmpty ? [] : [""] + all)
+        if !all.isEmpty { lines += [""] + all }
+        return lines
     }
 
     private func approve(_ start: Preflight.Start, _ driver: LiveDriver) throws(CallFailure) {
@@ -148,6 +151,7 @@ package struct ApplySession {
         return report.isVerified ? .succeeded : .unverified
     }
 
+    /// Tells the user how to continue a rollout that has stopped, and which temporary states remain until then.
     private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
         let cluster = driver.lastObservation
         let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
@@ -178,7 +182,9 @@ package struct ApplySession {
         // The plug-in's own files go there too, so none is left if it is cancelled.
         mkdir(scratch, 0o700)
         defer { try? FileManager.default.removeItem(atPath: scratch) }
-        let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratch]) { $1 }
+        let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratch]) { _, new in
+            new
+        }
         func run(_ arguments: [String]) throws(CallFailure) -> String {
             try Subprocess(arguments, variables: variables, timeout: RolloutRunner.defaultPatience).output {
                 driver.isInterrupted

@@ -14,11 +14,12 @@ final class BigKeySearch {
     private let terminal: any ApplyTerminal
     private let plannedTimeout: Double
     /// The largest keys of each slot that this run has searched.
-    private var largest: [Int: [Key]] = [:]
+    private var largestKeys: [Int: [Key]] = [:]
     private var unchecked: Set<String> = []
     private var slotsWithWarning: Set<Int> = []
 
-    /// A sorted set of 177 MB blocked two servers on a busy machine for 19 s. Strings move faster.
+    /// The assumed speed of MIGRATE. A sorted set of 177 MB blocked two servers on a busy machine for 19 s. Strings
+    /// move faster.
     private static let bytesPerSecond: Double = 10e6
     /// redis-cli moves this many keys with one MIGRATE, and gives up after 60 s.
     private static let keysPerCall: Int = 10
@@ -41,21 +42,22 @@ final class BigKeySearch {
         let nodeTimeout = setting("cluster-node-timeout").map { $0 / 1000 } ?? plannedTimeout
         let timeout = min(Self.longestCall, nodeTimeout)
         let bulkLimit = setting("proto-max-bulk-len") ?? 512 * 1024 * 1024
-        let mostBytes = min(bulkLimit, setting("client-query-buffer-limit") ?? .infinity)
+        let maxKeyBytes = min(bulkLimit, setting("client-query-buffer-limit") ?? .infinity)
         let info = try servers.info(of: source)
         var result = Inspection.Result()
-        guard (info.number("used_memory") ?? .infinity) > min(mostBytes, Self.bytesPerSecond) else { return result }
+        // Skip the search if all of the source's data fits the limit and would move within a second.
+        guard (info.number("used_memory") ?? .infinity) > min(maxKeyBytes, Self.bytesPerSecond) else { return result }
         let slots = ranges.flatMap(\.self)
-        try search(slots.filter { largest[$0] == nil }, on: source, databases: info.databases)
+        try search(slots.filter { largestKeys[$0] == nil }, on: source, databases: info.databases)
         result.unchecked = unchecked.sorted()
         for slot in slots {
-            guard let keys = largest[slot], let key = keys.first else { continue }
+            guard let keys = largestKeys[slot], let key = keys.first else { continue }
             let seconds = Double(keys.reduce(0) { $0 + $1.bytes }) / Self.bytesPerSecond
-            guard seconds >= min(1, timeout) || Double(key.bytes) > mostBytes else { continue }
+            guard seconds >= min(1, timeout) || Double(key.bytes) > maxKeyBytes else { continue }
             let name = PrintableText.line(of: String(decoding: key.name.prefix(100), as: UTF8.self))
             let subject = "the key \(name) (\(Phrase.bytes(Double(key.bytes))), slot \(slot))"
             let blocking = "\(subject) may block \(source) for \(Int(seconds.rounded(.up))) s"
-            if Double(key.bytes) > mostBytes {
+            if Double(key.bytes) > maxKeyBytes {
                 let text = "\(subject) may exceed proto-max-bulk-len or client-query-buffer-limit of \(target)"
                 result.objections.append(Objection("slot:\(slot)", text))
             } else if seconds > timeout {
@@ -74,21 +76,21 @@ final class BigKeySearch {
             let counts = try ask(slots.map { ["CLUSTER", "COUNTKEYSINSLOT", "\($0)"] }, on: server, database: database)
             // The keys of several small slots are listed in one call.
             var groups: [[Int]] = []
-            var room: Int64 = 0
+            var remainingKeys: Int64 = 0
             for (slot, count) in zip(slots, counts.map { $0.number ?? 0 }) where count > 0 {
                 if count > Self.keysPerQuery {
                     unchecked.insert("the sizes of all but \(Self.keysPerQuery) keys of slot \(slot)")
                 }
-                if count > room {
+                if count > remainingKeys {
                     groups.append([])
-                    room = Self.keysPerQuery / 2
+                    remainingKeys = Self.keysPerQuery / 2
                 }
                 groups[groups.count - 1].append(slot)
-                room -= count
+                remainingKeys -= count
             }
             for group in groups { found.merge(try measure(group, on: server, database: database), uniquingKeysWith: +) }
         }
-        for slot in slots { largest[slot] = Self.top(of: found[slot] ?? []) }
+        for slot in slots { largestKeys[slot] = Self.top(of: found[slot] ?? []) }
     }
 
     private func measure(_ slots: [Int], on server: String, database: Int) throws(CallFailure) -> [Int: [Key]] {
@@ -103,6 +105,7 @@ final class BigKeySearch {
         return found
     }
 
+    /// The worst case for one MIGRATE: the largest keys, ignoring those of 100 kB or less.
     private static func top(of keys: [Key]) -> [Key] {
         Array(keys.filter { $0.bytes > 100_000 }.sorted { $0.bytes > $1.bytes }.prefix(keysPerCall))
     }

@@ -44,9 +44,10 @@ final class DirectServers: ServerConnection {
 
     func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply] {
         var replies: [RESPValue] = []
-        // Each command's timeout runs from the moment when it is sent.
-        for first in stride(from: 0, to: commands.count, by: 500) {
-            let batch = commands[first...].prefix(500).map { RESPCommand(binary: $0.arguments) }
+        // Each command's timeout runs from the moment when it is sent, so a long list goes in batches.
+        let batchSize = 500
+        for first in stride(from: 0, to: commands.count, by: batchSize) {
+            let batch = commands[first...].prefix(batchSize).map { RESPCommand(binary: $0.arguments) }
             replies += try use(server) { try await $0.pipeline(encoded: batch) }
         }
         return replies.map { ExactReply($0) }
@@ -73,7 +74,7 @@ final class DirectServers: ServerConnection {
         return reply.text ?? (reply.pairs ?? []).flatMap { [$0.key, $0.value] }.map(text).joined(separator: "\n")
     }
 
-    /// The client's own timeouts end the wait.
+    /// Blocks until asynchronous work has ended. The Redis client's own timeouts limit the wait.
     private static func wait<Value: Sendable>(for work: @escaping @Sendable () async throws -> Value)
         throws(CallFailure) -> Value
     {

@@ -33,6 +33,7 @@ struct ExactReply {
     private(set) var values: [[UInt8]] = []
     private var isError: Bool = false
 
+    /// The bytes that `\a`, `\b`, `\t`, `\n` and `\r` stand for.
     private static let escapes: [UInt8: UInt8] = Dictionary(uniqueKeysWithValues: zip("abtnr".utf8, [7, 8, 9, 10, 13]))
 
     init(_ reply: RESPValue) {
@@ -86,7 +87,8 @@ struct ExactReply {
 
     var number: Int64? { isError ? nil : texts.first.flatMap { Int64($0) } }
 
-    /// The error for an unknown command repeats its arguments, which may have a password.
+    /// The message of an error reply. The arguments that an "unknown command" error repeats are cut off, because they
+    /// may contain a password.
     var error: String? { isError ? texts.joined().components(separatedBy: ", with args")[0] : nil }
 
     /// Nil if the server lacks the command or forbids it. Any other error, such as LOADING, is thrown.

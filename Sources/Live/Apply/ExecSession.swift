@@ -11,11 +11,13 @@ final class ExecSession {
     private(set) var isReusable: Bool = true
 
     private let process: Subprocess
-    private var expected: Int = 0
+    private var expectedReplies: Int = 0
     private var sentAt = ContinuousClock.now
 
     /// A PING with this text follows each command.
     private static let separator = "rehearse-end-of-reply"
+    /// The output accumulates in memory, so a session that has printed this much is not used again.
+    private static let maxOutputBytes = 4 << 20
 
     init(_ process: Subprocess, container: String?) {
         self.process = process
@@ -25,7 +27,7 @@ final class ExecSession {
     /// False if the session has ended.
     @discardableResult
     func send(_ commands: [[String]]) -> Bool {
-        expected = commands.count
+        expectedReplies = commands.count
         sentAt = .now
         let lines = commands.map { $0.map(Fragment.json).joined(separator: " ") + "\nPING \(Self.separator)\n" }
         return process.send(lines.joined())
@@ -37,7 +39,7 @@ final class ExecSession {
         repeat {
             let text = process.outputSoFar
             if let replies = split(text) {
-                isReusable = process.earlierOutput < 4 << 20
+                isReusable = process.earlierOutput < Self.maxOutputBytes
                 return replies
             }
             usleep(20_000)
@@ -52,6 +54,6 @@ final class ExecSession {
     private func split(_ text: String) -> [String]? {
         guard text.hasSuffix("\(Self.separator)\n") else { return nil }
         let parts = text.components(separatedBy: "\(Self.separator)\n")
-        return parts.count == expected + 1 ? parts.dropLast() : nil
+        return parts.count == expectedReplies + 1 ? parts.dropLast() : nil
     }
 }

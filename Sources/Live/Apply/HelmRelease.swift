@@ -6,7 +6,8 @@ import Runbook
 import SavedText
 import SystemModel
 
-/// The Helm release of a plan. The description of a revision shows whether it is this plan's.
+/// The Helm release of a plan. The description of a revision shows whether it is this plan's. During a rollout the
+/// StatefulSets are "held": they have `updateStrategy: OnDelete`, so that an upgrade restarts no pod.
 final class HelmRelease {
     struct Revision {
         let number: Int
@@ -174,7 +175,9 @@ final class HelmRelease {
         return found
     }
 
-    /// Helm evaluates randAlphaNum again in each upgrade. Only a configuration file may change, and not at random.
+    /// The manifest that the upgrade would deploy. Throws if it would change a value in a Secret, as a chart that
+    /// generates its password with randAlphaNum does. Only a `.conf` entry may change, and only if two renderings
+    /// agree.
     private func checkedRendering() throws(CallFailure) -> String {
         let rendered = try rendering()
         guard !isInstallation else { return rendered }
@@ -279,23 +282,24 @@ final class HelmRelease {
 
     // MARK: Going back
 
+    /// Whether the release is back at this revision. Throws if a rollback would overwrite somebody else's upgrade.
     private func isRolledBack(to revision: Int) throws(CallFailure) -> Bool {
         guard let latest = try latest(), latest.number != revision else { return true }
         if latest.status == "deployed", latest.isRollback(to: revision) { return true }
         let isOwn = latest.status == "failed" ? latest.isRollback : latest.isByRehearse
         if isOwn { return false }
-        // A later upgrade with the same values, such as the first sync, has changed nothing.
+        // Somebody else's upgrade is harmless if it has deployed the same objects as this plan's revision.
         let history = try Fragment(json: helm(["history", name, "-o", "json"])).items ?? []
         let number = history.last { $0.text("description")?.hasPrefix(mark) == true }?.text("revision")
-        let own = try client.parse(manifest(of: number.flatMap { Int($0) } ?? revision + 1))
+        let planObjects = try client.parse(manifest(of: number.flatMap { Int($0) } ?? revision + 1))
         let now = try client.parse(manifest())
-        let isSame = own.allSatisfy { object in
+        let isSame = planObjects.allSatisfy { object in
             now.contains {
                 ObjectEdit(from: object, to: $0).isEmpty
                     && $0[at: ["spec", "replicas"]] == object[at: ["spec", "replicas"]]
             }
         }
-        guard isSame, own.count == now.count else {
+        guard isSame, planObjects.count == now.count else {
             throw CallFailure(
                 "release \(name) has been upgraded since the rollout, and undoing would overwrite that", isFinal: true)
         }

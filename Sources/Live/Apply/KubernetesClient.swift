@@ -39,7 +39,11 @@ struct ObjectName: Sendable, Hashable, Codable {
     var namespace: String?
 
     /// The resource without its API group.
-    var reference: String { String(resource.prefix { $0 != "." && $0 != "/" } + resource.drop { $0 != "/" }) }
+    var reference: String {
+        let kind = resource.prefix { $0 != "." && $0 != "/" }
+        let slashAndName = resource.drop { $0 != "/" }
+        return String(kind + slashAndName)
+    }
 }
 
 /// kubectl, fixed to one context and namespace, so that a change of the current context does not redirect a rollout.

@@ -111,12 +111,16 @@ final class LiveDriver: RolloutDriver {
         return try OwnRevision(of: plan.workloads, client)
     }
 
+    /// Records the current pod templates and ConfigMaps as the expected ones, so that later changes by others are
+    /// noticed. `isChanged` says whether they include the plan's change.
     private func adoptRevision(isChanged: Bool) throws(CallFailure) {
         guard var revision = try currentRevision() else { return }
         revision.isChanged = isChanged
         try remember { $0.revision = revision }
     }
 
+    /// Writes the plan's objects. If this is repeated, it also overwrites the changes that others have made since,
+    /// unless the user has accepted them.
     private func applyChange(_ backup: ObjectBackup) throws(CallFailure) {
         let writer = try required(objects)
         var foreign: [String] = []
@@ -156,7 +160,8 @@ final class LiveDriver: RolloutDriver {
         try required(kubernetes).deletePod(of: server)
     }
 
-    /// A replica's link stays up for a while after its master's worker has lost power.
+    /// Throws unless the replica's master answers and owns slots. The replica's link is no proof, because it stays up
+    /// for a while after the master's worker has lost power.
     private func requireMaster(of replica: String) throws(CallFailure) {
         let id = lastObservation[replica]?.status?.master
         guard let master = lastObservation.servers.first(where: { $0.status?.id == id }),
@@ -201,7 +206,7 @@ final class LiveDriver: RolloutDriver {
     func perform(_ action: RolloutAction) throws(CallFailure) {
         try journal.confirmLock()
         let backup = record?.objects ?? ObjectBackup()
-        func plain(_ address: ServerAddress) -> String { "\(address.host):\(address.port)" }
+        func hostAndPort(_ address: ServerAddress) -> String { "\(address.host):\(address.port)" }
         switch action {
         case .tell: break
         case .ask(let text, let details):
@@ -228,7 +233,7 @@ final class LiveDriver: RolloutDriver {
             let names = plan.servers.map(\.name)
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]
             try servers.manage(
-                ["create"] + names.map(servers.address).map(plain) + options, from: required(names.first))
+                ["create"] + names.map(servers.address).map(hostAndPort) + options, from: required(names.first))
         case .deletePod(let server, let condition): try deletePod(of: server, if: condition, backup)
         case .expandClaims(let server): try required(claims).expand(of: server)
         case .resize(let server, let request, let limit):

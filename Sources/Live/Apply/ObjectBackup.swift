@@ -4,7 +4,7 @@ import Patching
 import Rollouts
 import SystemModel
 
-/// The way back for the objects that a rollout has written. It is saved before each write.
+/// The data needed to restore the objects that a rollout has written. It is saved before each write.
 struct ObjectBackup: Codable {
     struct Entry: Codable {
         var name: ObjectName
@@ -63,7 +63,8 @@ struct FieldBackup: Codable {
         let positions = Dictionary(grouping: newWords.indices) { newWords[$0] }
         var index = 0
         while index < oldWords.count {
-            // The longest run of old words from here on that the new value has too.
+            // The longest run of old words from here on that the new value has too. Trying only 64 positions bounds the
+            // time.
             let runs = (positions[oldWords[index]] ?? []).prefix(64).map { start in
                 (start: start, count: zip(newWords[start...], oldWords[index...]).prefix(while: ==).count)
             }
@@ -125,6 +126,8 @@ struct FieldBackup: Codable {
         return words
     }
 
+    /// Whether a word looks like a password, by its form or by the name before it. `value` is skipped, so that the name
+    /// of an `env` entry counts.
     private static func mayBeSecret(_ word: String, after earlier: ArraySlice<String>) -> Bool {
         guard word.count > 1, !word.hasPrefix("$") else { return false }
         let name = earlier.last { $0.count > 1 && $0 != "value" }?.lowercased() ?? ""

@@ -11,7 +11,8 @@ struct ObjectEdit {
 
     static let lastApplied: [String] = ["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]
 
-    /// The rollout itself sets a StatefulSet's strategy and size, and the API server sets the other fields here.
+    /// Some fields keep their old values: the rollout itself sets a StatefulSet's strategy and size, and the API server
+    /// sets the status and the versions.
     init(from old: Fragment?, to new: Fragment) {
         self.old = old
         self.new = new
@@ -70,6 +71,7 @@ struct PendingEdits {
             renamed.append((generated.oldName, generated.name))
             if try client.get(generated.object.objectName) == nil { edits.append(try applying(generated.object)) }
         }
+        // A generated ConfigMap gets a new name with its new content, so the workloads must refer to that name.
         let workloads = folder.plan.workloads
         for name in workloads where !renamed.isEmpty && !edits.contains(where: { $0.name.resource == name }) {
             if let live = try client.get(ObjectName(resource: name)) { edits.append(ObjectEdit(from: live, to: live)) }
@@ -97,7 +99,7 @@ struct PendingEdits {
             return edit
         }
         if object[at: ["spec", "updateStrategy", "rollingUpdate"]]?.entries != nil {
-            // Otherwise these settings would be merged with the OnDelete of the hold, which is invalid.
+            // Otherwise these settings would be merged with the rollout's temporary OnDelete, which is invalid.
             object[at: ["spec", "updateStrategy", "type"]] = "RollingUpdate"
         }
         // kubectl apply removes only the fields that its annotation lists. Flux and kubectl create leave none.

@@ -73,8 +73,8 @@ final class ObjectWriter {
             // This throws if the backup would have to contain a password.
             _ = try FieldBackup.all(from: edit.old, to: edit.new)
         }
-        let ofRelease = try release?.preview() ?? []
-        for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
+        let helmEdits = try release?.preview() ?? []
+        for edit in helmEdits + edits where plan.workloads.contains(edit.name.resource) {
             let isOtherImage = edit.changesImages && change.changesImages != true && !wasWritten
             let isUnplannedRestart = edit.changesTemplate && !plan.restartsPods
             guard isOtherImage || isUnplannedRestart else { continue }
@@ -84,23 +84,24 @@ final class ObjectWriter {
                     + "from the manifests or the chart version that the cluster runs", isFinal: true)
         }
         for name in change.newTemplates ?? [] where !isResumed && !hasOutdatedPods {
-            guard !(ofRelease + edits).contains(where: { $0.name.resource == name && $0.changesTemplate }) else {
+            guard !(helmEdits + edits).contains(where: { $0.name.resource == name && $0.changesTemplate }) else {
                 continue
             }
             throw CallFailure(
                 "the plan restarts the pods of \(name), but its files would not change their template; if the change "
                     + "only removes fields, make the plan with the old manifests", isFinal: true)
         }
-        neededPrograms = Self.programs(ofNewScriptsIn: ofRelease + edits)
+        neededPrograms = Self.programs(ofNewScriptsIn: helmEdits + edits)
         func line(_ edit: ObjectEdit) -> String {
             if edit.needsRecreation { return "delete \(edit.name.resource) and create it again; its pods keep running" }
             return "\(edit.old == nil ? "create" : "change") \(edit.name.resource)"
         }
-        return ofRelease.map { "\(line($0)) (with Helm)" } + edits.map(line)
+        return helmEdits.map { "\(line($0)) (with Helm)" } + edits.map(line)
             + (release?.hooks ?? []).map { "run the chart's hook \($0)" }
     }
 
-    /// Only the running image can be asked.
+    /// The shell tools that Rehearse's new hooks and probes call; nil if there are no such scripts. Edits that change
+    /// an image are skipped, because only the running image can be checked for them.
     private static func programs(ofNewScriptsIn edits: [ObjectEdit]) -> [String]? {
         var scripts: [String] = []
         for edit in edits where edit.changesTemplate && !edit.changesImages {
@@ -122,7 +123,7 @@ final class ObjectWriter {
         ]
     }
 
-    // MARK: Forward
+    // MARK: Applying
 
     /// - Parameter isOverwritten: something other than Helm has changed the ConfigMaps since an earlier call.
     func apply(_ backup: ObjectBackup, isOverwritten: Bool, remember: Remember) throws(CallFailure) {
@@ -212,7 +213,7 @@ final class ObjectWriter {
         for name in plan.workloads.map({ ObjectName(resource: $0) }) + others { try client.disown(name) }
     }
 
-    // MARK: Back
+    // MARK: Undoing
 
     /// The edits that restore the objects, validated by the API server.
     func reversals(_ backup: ObjectBackup) throws(CallFailure) -> [ObjectEdit] {

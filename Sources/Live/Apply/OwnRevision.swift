@@ -3,8 +3,8 @@ import Patching
 import Rollouts
 import SystemModel
 
-/// The pod templates and their ConfigMaps as the rollout has found or written them. It deletes pods only while they
-/// are unchanged.
+/// Digests of the pod templates and their ConfigMaps as the rollout has found or written them. The rollout deletes pods
+/// only while these are unchanged, so that it never rolls out somebody else's ("foreign") change.
 struct OwnRevision: Codable {
     /// By resource.
     private var digests: [String: String] = [:]
@@ -40,8 +40,8 @@ struct OwnRevision: Codable {
         return own != Self.digest(workload[at: Fragment.templatePath])
     }
 
-    /// Writing the plan's files again leaves the fields that somebody else has added. Kubernetes has kept the whole
-    /// template, in a ControllerRevision.
+    /// Restores a workload's expected template from its ControllerRevision. Applying the plan's files again would not
+    /// be enough, because that keeps the fields that somebody else has added.
     func restoreTemplate(of name: String, _ client: KubernetesClient) throws(CallFailure) {
         guard let live = try client.get(ObjectName(resource: name)), isForeign(live) else { return }
         let revisions = try client.objects(["get", "controllerrevisions"]).filter {
@@ -59,7 +59,8 @@ struct OwnRevision: Codable {
 }
 
 extension KubernetesClient {
-    /// Without the hold, a new template would start a rollout without handovers.
+    /// Writes a pod template, but only under `updateStrategy: OnDelete`. Otherwise Kubernetes would restart the masters
+    /// without a planned failover.
     func setTemplate(of live: Fragment, to template: Fragment) throws(CallFailure) {
         var changed = live
         changed[at: Fragment.templatePath] = template

@@ -5,26 +5,27 @@ import Rollouts
 import Runbook
 import SystemModel
 
-/// The post-renderers of an upgrade. Each is a folder, with the one that comes before it in its subfolder `earlier`.
+/// The chain of Helm post-renderers for an upgrade. Each is a kustomize folder, with its predecessor in the subfolder
+/// `earlier`. Each leaves a mark, `rehearse/post-renderer-HEX`, in the manifest, which shows which ones a release uses.
 struct PostRenderers {
     enum Variant: Equatable {
         case planned
-        /// One more sets OnDelete on these workloads.
+        /// An additional post-renderer sets OnDelete on these workloads.
         case holding([String])
         /// Only those that the release has already.
         case withoutPlan
     }
 
-    private let own: String
+    private let planRenderer: String
     private let marksOfRelease: Set<Substring>
     /// The post-renderer of an earlier patch, if the release has it and the plan's folder does not. An upgrade without
     /// it would take that patch away.
     private var earlier: String?
 
     init(of folder: PlanFolder, manifest: String, prompts: Prompts) throws(CallFailure) {
-        own = folder.path(PostRenderer.folder)
+        planRenderer = folder.path(PostRenderer.folder)
         marksOfRelease = Self.marks(in: manifest)
-        let missing = marksOfRelease.subtracting(Self.marks(inFolder: own))
+        let missing = marksOfRelease.subtracting(Self.marks(inFolder: planRenderer))
         guard !missing.isEmpty else { return }
         let prompt = "the folder \"kustomize\" of the earlier patch, which this release uses"
         let path = try prompts.value(of: "POST_RENDERER", prompt)
@@ -52,23 +53,24 @@ struct PostRenderers {
     /// Copies the earlier post-renderer into the plan's folder, for the user's later upgrades.
     func keepEarlier() throws(CallFailure) {
         guard let earlier else { return }
-        do { try Self.append(earlier, to: own) } catch {
-            throw CallFailure("\(earlier) can't be copied to \(own): \(error.systemMessage)", isFinal: true)
+        do { try Self.append(earlier, to: planRenderer) } catch {
+            throw CallFailure("\(earlier) can't be copied to \(planRenderer): \(error.systemMessage)", isFinal: true)
         }
     }
 
-    /// Passes the words that run Helm with these post-renderers.
+    /// Calls `body` with the command that runs Helm with these post-renderers. The command is valid only during the
+    /// call.
     func withProgram(_ variant: Variant, _ body: ([String]) throws(CallFailure) -> String)
         throws(CallFailure) -> String
     {
         let manager = FileManager.default
-        var folders = [own, earlier].compactMap(\.self)
+        var folders = [planRenderer, earlier].compactMap(\.self)
         var workloads = [String]()
         switch variant {
         case .planned: break
         case .holding(let names): workloads = names
         case .withoutPlan:
-            folders = (folders + ["\(own)/earlier"]).filter { Self.marks(inFolder: $0) == marksOfRelease }
+            folders = (folders + ["\(planRenderer)/earlier"]).filter { Self.marks(inFolder: $0) == marksOfRelease }
         }
         folders = folders.filter(manager.fileExists)
         guard !folders.isEmpty || !workloads.isEmpty else { return try body(["helm"]) }

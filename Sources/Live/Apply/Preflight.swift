@@ -40,14 +40,14 @@ struct Preflight {
         if let change = plan.change, let client = driver.kubernetes?.client {
             driver.objects = try ObjectWriter(change, in: folder, client: client, request: request, prompts: prompts)
         }
-        guard let record else { return try fresh() }
+        guard let record else { return try freshStart() }
         let controller = RolloutController(plan, progress: record.progress)
         let cluster = try driver.observe(controller.serversToObserve, volumes: record.objects.volumes)
         guard record.progress.isFinished, !request.isUndo else { return try resumed(record, on: cluster) }
         // The same plan may be needed again, after a deployment has undone it or roles have drifted.
-        if try driver.objects?.missingPart() != nil { return try fresh() }
+        if try driver.objects?.missingPart() != nil { return try freshStart() }
         if let drift = controller.drift(of: cluster, at: driver.now) {
-            if plan.change?.isInstallation != false { return try fresh() }
+            if plan.change?.isInstallation != false { return try freshStart() }
             throw CallFailure(
                 "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan")
         }
@@ -58,8 +58,8 @@ struct Preflight {
 
     /// Throws unless `--accept` names every objection.
     private func refuse(_ objections: [Objection], message: ([Objection]) -> String) throws(CallFailure) {
-        let open = objections.filter { !request.accepted.contains($0.name) }
-        if !open.isEmpty { throw CallFailure(message(open), isFinal: true) }
+        let unaccepted = objections.filter { !request.accepted.contains($0.name) }
+        if !unaccepted.isEmpty { throw CallFailure(message(unaccepted), isFinal: true) }
     }
 
     private func suspensionOfSync() throws(CallFailure) -> [String] {
@@ -101,7 +101,8 @@ struct Preflight {
         return record
     }
 
-    private func fresh() throws(CallFailure) -> Start {
+    /// The checks for a plan that starts at its first step.
+    private func freshStart() throws(CallFailure) -> Start {
         let asksServers = plan.unverifiable == nil
         let record = try newRecord()
         let hasIDs = plan.servers.contains { $0.nodeID != nil && $0.nodeID == record.progress.nodeIDs[$0.name] }
@@ -150,7 +151,7 @@ struct Preflight {
         let moving = plan.slotsToMoveKeyByKey(in: cluster)
         guard !moving.isEmpty else { return }
         var found: [Inspection.Result] = []
-        // The targets must prove that they have the same limits.
+        // The targets may not exist yet, so use each source's own limits. A target is compared with it before any move.
         for master in moving.keys.sorted() {
             found.append(try driver.inspect(.bigKeys(moving[master] ?? [], from: master, to: master)))
         }
@@ -165,18 +166,18 @@ struct Preflight {
         let progress = start.record.progress
         guard !progress.isFinished else { return }
         let controller = RolloutController(plan, progress: progress)
-        let own = start.record.objects.revision
+        let expectedRevision = start.record.objects.revision
         let now = try driver.currentRevision()
-        let changed = now.flatMap { own?.changes(in: $0) } ?? []
+        let changed = now.flatMap { expectedRevision?.changes(in: $0) } ?? []
         let templates = changed.filter(plan.workloads.contains)
-        if own == nil || controller.lastWrite == nil {
+        if expectedRevision == nil || controller.lastWrite == nil {
             if !progress.isUndoing, plan.change?.hasManualEdits != true {
                 try refuse(templates.map { Objection($0, "\($0) has another pod template") }) {
                     $0.message("the objects have changed since the last run", remedy: "Take that change back.")
                 }
             }
             start.record.objects.revision = now
-        } else if own?.isChanged == true, !progress.isUndoing {
+        } else if expectedRevision?.isChanged == true, !progress.isUndoing {
             start.objects += templates.filter { !request.accepted.contains($0) }.map {
                 "overwrite the pod template that something else gave \($0) (--accept \($0) keeps its additions)"
             }
@@ -193,6 +194,7 @@ struct Preflight {
         start.record.progress = controller.resumed(on: cluster, hasForeignChanges: isUndone)
     }
 
+    /// The checks for a run that continues or undoes an earlier one.
     private func resumed(_ record: ApplyRecord, on cluster: ObservedCluster) throws(CallFailure) -> Start {
         // Single servers may have come back with a new ID, but not all of them.
         let known = record.progress.nodeIDs

@@ -154,7 +154,7 @@ final class ServerClaims {
         try client.patch(name(ofVolume: volume), patch.json)
     }
 
-    // MARK: The way back
+    // MARK: Undoing
 
     /// A claim that is being deleted, or that has no successor yet.
     var claimInTransit: String? {
@@ -187,7 +187,8 @@ final class ServerClaims {
         func command(_ words: [String]) -> String {
             "    " + (["kubectl"] + client.options.forKubectl + words).map(Phrase.shellQuoted).joined(separator: " ")
         }
-        // A provisioner that names directories after claims gives the new claim the old directory.
+        // List only the servers that came back with a new node ID. Others may still use their old files, because some
+        // provisioners give a new claim the directory of the old one with the same name.
         let old = changes.filter { progress.rejoined?.contains($0.server) == true }.compactMap {
             record?.original[$0.claim]
         }

@@ -4,7 +4,7 @@ import RedisText
 import Rollouts
 import Wording
 
-/// The differences between a server and a reference, apart from planned ones, those that each server has, and the
+/// The differences between a server and a reference, apart from planned ones, per-server settings, and the
 /// defaults of another version.
 struct ServerComparison {
     private(set) var result = Inspection.Result()
@@ -14,7 +14,7 @@ struct ServerComparison {
     private let isPlanned: (String) -> Bool
 
     /// These name a server, its place or its files, or follow from its role or its product.
-    private static let ownDirectives: Set<String> = [
+    private static let perServerDirectives: Set<String> = [
         "bind", "bind-source-addr", "port", "tls-port", "cluster-port", "rdma-bind", "rdma-port", "unixsocket", "dir",
         "pidfile", "logfile", "dbfilename", "appendfilename", "appenddirname", "aclfile", "cluster-config-file",
         "tls-cert-file", "tls-key-file", "tls-key-file-pass", "tls-client-cert-file", "tls-client-key-file",
@@ -35,18 +35,18 @@ struct ServerComparison {
         compareUsers()
         compareLibraries()
         if let both = read(\.modules, "modules", by: "MODULE LIST"), !isPlanned("loadmodule") {
-            for name in both.wanted.subtracting(both.own).sorted() { addMissing("module", name) }
+            for name in both.wanted.subtracting(both.actual).sorted() { addMissing("module", name) }
         }
         if let both = read(\.indexes, "search indexes", by: "FT._LIST") {
-            for name in both.wanted.subtracting(both.own).sorted() { addMissing("index", name) }
+            for name in both.wanted.subtracting(both.actual).sorted() { addMissing("index", name) }
         }
     }
 
     /// One part of both profiles. If either server refuses to show it, it is listed as unchecked.
     private mutating func read<Part>(_ part: (ServerProfile) -> Part?, _ noun: String, by command: String)
-        -> (own: Part, wanted: Part)?
+        -> (actual: Part, wanted: Part)?
     {
-        if let own = part(server), let wanted = part(reference) { return (own, wanted) }
+        if let actual = part(server), let wanted = part(reference) { return (actual, wanted) }
         result.unchecked.append("\(noun), because \(command) is refused")
         return nil
     }
@@ -62,7 +62,7 @@ struct ServerComparison {
         _ = read(\.settings, "settings other than maxmemory, its policy and appendonly", by: "CONFIG GET")
         let settings = server.knownSettings
         for (name, wanted) in reference.knownSettings.sorted(by: <) {
-            guard let own = settings[name], !isAllowed(name, own: own, wanted: wanted) else { continue }
+            guard let actual = settings[name], !isAllowed(name, actual: actual, wanted: wanted) else { continue }
             let directive = RedisDirective.named(name)
             if directive == nil, server.version != reference.version {
                 result.unchecked.append("\(name), which differs, and whose defaults Rehearse does not know")
@@ -75,19 +75,21 @@ struct ServerComparison {
                 continue
             }
             func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : value }
-            let text = "\(server.name) has \(spelling) \(shown(own)), and \(reference.name) has \(shown(wanted))"
+            let text = "\(server.name) has \(spelling) \(shown(actual)), and \(reference.name) has \(shown(wanted))"
             result.objections.append(Objection(name, text, line: "\(spelling) \(shown(wanted))"))
         }
     }
 
-    private func isAllowed(_ name: String, own: String, wanted: String) -> Bool {
-        if own == wanted || TunableDirectives.isSame(name, own, wanted) { return true }
-        if Self.ownDirectives.contains(name) || name.contains("-announce-") || name.hasSuffix("cpulist") { return true }
-        if name == RolloutController.migrationBarrier, [own, wanted].contains(RolloutController.highBarrier) {
+    private func isAllowed(_ name: String, actual: String, wanted: String) -> Bool {
+        if actual == wanted || TunableDirectives.isSame(name, actual, wanted) { return true }
+        if Self.perServerDirectives.contains(name) || name.contains("-announce-") || name.hasSuffix("cpulist") {
+            return true
+        }
+        if name == RolloutController.migrationBarrier, [actual, wanted].contains(RolloutController.highBarrier) {
             return true
         }
         // No plan intends a limit that is too low for the data.
-        if name == "maxmemory", let limit = Double(own), limit > 0 {
+        if name == "maxmemory", let limit = Double(actual), limit > 0 {
             let isLower = wanted == "0" || limit < (Double(wanted) ?? 0)
             let usedMemory = reference.info.number("used_memory") ?? 0
             if isLower, limit < usedMemory { return false }
@@ -95,7 +97,7 @@ struct ServerComparison {
         func defaultValue(on profile: ServerProfile) -> String? {
             profile.version.flatMap { TunableDirectives.defaultValue(of: name, in: $0) }
         }
-        return isPlanned(name) || (own == defaultValue(on: server) && wanted == defaultValue(on: reference))
+        return isPlanned(name) || (actual == defaultValue(on: server) && wanted == defaultValue(on: reference))
     }
 
     // MARK: Users and functions
@@ -111,14 +113,14 @@ struct ServerComparison {
             let commands = stated.filter { $0.hasPrefix("+") || $0.hasPrefix("-") }
             return stated.filter { !commands.contains($0) }.sorted() + (ignoresCommands ? [] : commands)
         }
-        for user in Set(both.own.keys).union(both.wanted.keys).sorted() where !isPlanned("user:\(user)") {
+        for user in Set(both.actual.keys).union(both.wanted.keys).sorted() where !isPlanned("user:\(user)") {
             let line = reference.line(ofUser: user)
-            switch (both.own[user], both.wanted[user]) {
+            switch (both.actual[user], both.wanted[user]) {
             case (nil, _): addMissing("user", user, line: line)
             case (_, nil) where user != "default":
                 let text = "\(server.name) has the user \(user), which \(reference.name) lacks"
                 result.objections.append(Objection("user:\(user)", text))
-            case (let own?, let wanted?) where rights(own) != rights(wanted):
+            case (let actual?, let wanted?) where rights(actual) != rights(wanted):
                 let text = "the user \(user) has other rights or passwords on \(server.name) than on \(reference.name)"
                 result.objections.append(Objection("user:\(user)", text, line: line))
             default: break
@@ -128,8 +130,8 @@ struct ServerComparison {
 
     private mutating func compareLibraries() {
         guard let both = read(\.libraries, "functions", by: "FUNCTION LIST") else { return }
-        for name in both.wanted.keys.sorted() where both.own[name] != both.wanted[name] {
-            if both.own[name] == nil {
+        for name in both.wanted.keys.sorted() where both.actual[name] != both.wanted[name] {
+            if both.actual[name] == nil {
                 result.missingLibraries.append(name)
                 addMissing("library", name)
             } else {
@@ -141,7 +143,8 @@ struct ServerComparison {
 
     // MARK: Keys
 
-    /// INFO has the keys and the replication offset of one instant, so the offsets limit the difference.
+    /// Compares the key counts of a replica and its master. They may differ by as many keys as fit into the gap between
+    /// their replication offsets, which INFO reports for the same instant.
     static func keyDifferences(of replica: ServerProfile, from master: ServerProfile) -> [Objection] {
         func offset(_ profile: ServerProfile) -> Double { profile.info.number("master_repl_offset") ?? 0 }
         let inFlight = abs(offset(replica) - offset(master)) / bytesPerKey

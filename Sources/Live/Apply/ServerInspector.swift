@@ -12,7 +12,7 @@ final class ServerInspector {
     private let configured: Set<String>
     private let planned: Set<String>
     /// Two masters that have passed are not read again for each batch of slots. The keys are their run IDs.
-    private var recent: [[String?]: (result: Inspection.Result, until: ContinuousClock.Instant)] = [:]
+    private var recentResults: [[String?]: (result: Inspection.Result, until: ContinuousClock.Instant)] = [:]
 
     init(_ servers: any ServerConnection, _ folder: PlanFolder) {
         self.servers = servers
@@ -46,7 +46,7 @@ final class ServerInspector {
         let isItsReplica =
             ownInfo["master_link_status"] == "up" && otherInfo["role"] == "master"
             && ownInfo["master_replid"] == otherInfo["master_replid"]
-        if !isItsReplica, let known = recent[runs], .now < known.until { return known.result }
+        if !isItsReplica, let known = recentResults[runs], .now < known.until { return known.result }
         let own = try servers.profile(of: name)
         let reference = try servers.profile(of: other)
         let allowed = planned.subtracting(kept).union(configured)
@@ -54,12 +54,13 @@ final class ServerInspector {
         if isItsReplica {
             result.objections += try keyDifferences(of: own, from: reference)
         } else if result.objections.isEmpty {
-            recent[runs] = (result, .now + .seconds(30))
+            recentResults[runs] = (result, .now + .seconds(30))
         }
         return result
     }
 
-    /// After an atomic migration, each server deletes the moved keys in its own time. So a difference must last.
+    /// After an atomic migration, each server deletes the moved keys in its own time. So only a difference that lasts
+    /// for five readings counts.
     private func keyDifferences(of own: ServerProfile, from reference: ServerProfile) throws(CallFailure) -> [Objection]
     {
         var replica = own
@@ -104,8 +105,10 @@ final class ServerInspector {
         guard let version = profiles.first?.version else { return nil }
         let changes = RuntimeChanges(of: profiles.map(\.report), startingWith: startup, version: version)
         let running = changes.settings.filter(\.isOnAllServers).map(\.name) + changes.users.map { "user:\($0)" }
-        let catchesUp = !planned.isEmpty && planned.isSubset(of: running)
-        let restartsWithOldFiles = !plan.pinnedConfigMaps.isEmpty && !catchesUp
+        let filesOnlyCatchUp = !planned.isEmpty && planned.isSubset(of: running)
+        let restartsWithOldFiles = !plan.pinnedConfigMaps.isEmpty && !filesOnlyCatchUp
+        // A pod that restarts with a copy of the old ConfigMap gets back only the values that the plan sets by CONFIG
+        // SET.
         let kept = restartsWithOldFiles ? configured : planned
         var losses = changes.objections.filter { !kept.contains($0.name) }
         for user in changes.users {
@@ -114,7 +117,7 @@ final class ServerInspector {
         }
         let isComplete = startup.users != nil && profiles.allSatisfy { $0.settings != nil && $0.users != nil }
         return RestartEffects(
-            losses: losses, runtimeOnly: changes.objections.map(\.name), filesOnlyCatchUp: catchesUp,
+            losses: losses, runtimeOnly: changes.objections.map(\.name), filesOnlyCatchUp: filesOnlyCatchUp,
             isComplete: isComplete)
     }
 }

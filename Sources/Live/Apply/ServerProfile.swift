@@ -66,6 +66,7 @@ extension ServerConnection {
         var profile = ServerProfile(name: server, info: try info(of: server))
         let major = profile.version?.major ?? .max
         profile.settings = config.map { TunableDirectives.byCurrentName($0.pairs) }
+        // ACLs exist since Redis 6, and functions since Redis 7.
         profile.users = major < 6 ? [:] : acl?.users
         profile.libraries = major < 7 ? [:] : functions?.libraries
         profile.modules = modules?.modules
@@ -116,7 +117,10 @@ extension ExactReply {
         let starts = words.indices.dropLast(3).filter { words[$0] == "name" && words[$0 + 2] == "ver" }
         // Redis gives a built-in module no path, and Valkey gives it its name.
         let loaded = starts.filter { start in
-            !["", words[start + 1]].contains { words.dropFirst(start + 4).starts(with: ["path", $0]) }
+            let name = words[start + 1]
+            let laterFields = words.dropFirst(start + 4)
+            let isBuiltIn = laterFields.starts(with: ["path", ""]) || laterFields.starts(with: ["path", name])
+            return !isBuiltIn
         }
         return Set(loaded.map { words[$0 + 1] })
     }

@@ -34,7 +34,9 @@ struct SetRecreation {
         return edit
     }
 
-    /// kubectl would record the rollout's own fields as applied, and the user's next apply would remove them.
+    /// The object without the fields that the API server sets, and without the last-applied annotation. With that
+    /// annotation, kubectl would record the rollout's temporary fields as applied, and the user's next apply would
+    /// remove them.
     private static func creatable(_ object: Fragment) -> Fragment {
         var object = object
         for key in ["resourceVersion", "uid", "generation", "creationTimestamp", "deletionTimestamp", "finalizers"] {

@@ -41,7 +41,7 @@ struct SlotCommands {
     /// Moves the remaining keys, and changes the owner only once the source has none. `--cluster fix` may do that in
     /// the opposite order, and strand them.
     ///
-    /// - Parameter confirm: is told if both have a key. Clients have then been using the source's copy.
+    /// - Parameter confirm: called before overwriting a key that both masters have. Clients use the source's copy.
     func finish(_ slot: Int, nodeTimeout: Double, confirm: (String) throws(CallFailure) -> Void) throws(CallFailure) {
         let setSlot = ["CLUSTER", "SETSLOT", "\(slot)"]
         guard source.id != target.id else { return try servers.order(setSlot + ["STABLE"], on: [target.name]) }
@@ -145,7 +145,8 @@ extension ShardContents {
         migrateCalls = whole(fields.part("calls", of: "cmdstat_migrate"))
         handoverCalls = whole(fields.part("calls", of: "cmdstat_cluster|failover"))
         removalCalls = Self.removingCommands.reduce(0) { $0 + whole(fields.part("calls", of: "cmdstat_\($1)")) }
-        // Atomic slot migrations don't appear in CLUSTER NODES.
+        // Atomic slot migrations don't appear in CLUSTER NODES. CLUSTER GETSLOTMIGRATIONS prints each field's name on
+        // one line, and its value on the next.
         let lines = others.split(whereSeparator: \.isNewline)
         let states = zip(lines, lines.dropFirst()).compactMap { field, value in field == "state" ? value : nil }
         let all = others.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
