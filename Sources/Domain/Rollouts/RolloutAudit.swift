@@ -38,6 +38,15 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
     private var removals: Int64 = 0
     private var samples: [String: Sample] = [:]
 
+    /// Every count that is saved, so that they can be validated when they are read.
+    var allCounts: [Int64] {
+        var counts: [Int64?] = [keysBefore, keysAfter, evictedKeys, expiredKeys, removals]
+        for sample in samples.values {
+            counts += [sample.evicted, sample.expired, sample.removals, sample.handovers, sample.keys]
+        }
+        return counts.compactMap(\.self)
+    }
+
     /// - Parameter controlsRoles: false if failovers are a part of the plan, as in a rollout that others control.
     mutating func record(_ cluster: ObservedCluster, controlsRoles: Bool) {
         for server in cluster.servers {

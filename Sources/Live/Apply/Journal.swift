@@ -26,11 +26,22 @@ struct ApplyRecord: Codable {
     }
 
     static func parse(_ json: String, at location: String) throws(CallFailure) -> ApplyRecord {
-        guard let record = try? JSONDecoder().decode(Self.self, from: Data(json.utf8)), record.format == currentFormat,
-            record.progress.step >= 0
-        else { throw CallFailure("\(location) is damaged, or was written by a newer Rehearse", isFinal: true) }
+        guard let record = try? JSONDecoder().decode(Self.self, from: Data(json.utf8)), record.format == currentFormat
+        else {
+            throw CallFailure(
+                "\(location) is damaged, or was written by a newer Rehearse; use that version, or \(remedy)",
+                isFinal: true)
+        }
         return record
     }
+
+    /// Throws if the progress does not fit its plan, for example after an edit by hand.
+    func validate(for plan: RolloutPlan, at location: String) throws(CallFailure) {
+        guard let defect = progress.defect(for: plan) else { return }
+        throw CallFailure("\(location) is damaged: \(defect); \(Self.remedy)", isFinal: true)
+    }
+
+    private static let remedy = "restore it, or finish the rollout by hand and delete it (see rehearse man apply)"
 }
 
 /// The place where a cluster's record is kept, and the lock that lets only one run write it.

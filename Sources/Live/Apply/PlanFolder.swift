@@ -61,25 +61,7 @@ struct PlanFolder {
         do { plan = try JSONDecoder().decode(RolloutPlan.self, from: Data(bytes)) } catch {
             throw damage("the field \(field(of: error)) is missing or wrong")
         }
-        guard plan.steps.last == .verify || plan.steps.last == .verifyWritable else {
-            throw damage("its last step does not verify the result")
-        }
-        let times = [
-            plan.nodeTimeout, plan.cost?.seconds ?? 0, plan.cost?.downtime ?? 0, plan.cost?.singleCopySeconds ?? 0,
-            plan.nameCacheSeconds ?? 0, plan.cost?.clients?.compactMap(\.seconds).max() ?? 0,
-        ]
-        let clients = (plan.cost?.clients ?? []).flatMap(\.client)
-        guard clients.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" }) else {
-            throw damage("the name of a client library is wrong")
-        }
-        let sizes = [plan.oldRoom ?? 0, plan.newRoom ?? 0]
-        guard times.allSatisfy({ $0 >= 0 && $0 < 1e9 }), sizes.allSatisfy({ $0 >= 0 && $0 < 1e18 }) else {
-            throw damage("a duration or a size is out of range")
-        }
-        let names = plan.servers.map(\.name)
-        if let unknown = plan.steps.flatMap(\.servers).first(where: { !names.contains($0) }) {
-            throw damage("a step names \(unknown), which is not among its servers")
-        }
+        if let defect = plan.defect { throw damage(defect) }
         return plan
     }
 

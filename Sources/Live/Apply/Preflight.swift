@@ -77,7 +77,10 @@ struct Preflight {
         guard let record = try driver.journal.read(), !(record.progress.isUndoing && record.progress.isFinished) else {
             return nil
         }
-        if record.plan == folder.id || record.content == folder.contentID { return record }
+        if record.plan == folder.id || record.content == folder.contentID {
+            try record.validate(for: plan, at: driver.journal.location)
+            return record
+        }
         var origin = "another folder (\(record.folder))"
         if record.folder == folder.name { origin = "an earlier \(folder.file), which has changed since" }
         if request.isUndo {
