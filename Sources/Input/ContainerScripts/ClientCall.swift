@@ -21,7 +21,7 @@ package struct ClientCall {
     package private(set) var replicas: Int?
     package private(set) var addsReplica = false
     package private(set) var masterID: String?
-    /// The commands for the server.
+    /// The Redis commands that the call sends, each as a list of words.
     package private(set) var orders: [[String]] = []
     /// Whether some options are known only inside the pod.
     package private(set) var hasUnknownOptions = false
@@ -40,30 +40,30 @@ package struct ClientCall {
     ///   - words: the command line, including the program name, in `ShellText` representation.
     ///   - input: standard input, with one command per line. Used if the command line has no command.
     package init(_ words: ArraySlice<String>, input: String?) {
-        let isOld = ShellRun.name(of: words.first ?? "").hasPrefix("redis-trib")
+        let isRedisTrib = ShellRun.name(of: words.first ?? "").hasPrefix("redis-trib")
         var rest = words.dropFirst()
-        var others: [String] = []
+        var operands: [String] = []
         while let word = rest.popFirst() {
             guard word.hasPrefix("-"), word.count > 1 else {
                 // redis-cli stops parsing options at the first other word, except in cluster manager mode.
-                if !isOld, manager.isEmpty {
+                if !isRedisTrib, manager.isEmpty {
                     // `redis-cli $OPTIONS cluster failover`
                     if word.hasPrefix("$"), !rest.isEmpty {
                         hasUnknownOptions = true
                         continue
                     }
-                    others = [word] + rest
+                    operands = [word] + rest
                     break
                 }
-                others.append(word)
+                operands.append(word)
                 continue
             }
             read(word, &rest)
         }
-        if isOld || !manager.isEmpty {
-            manager += others
-        } else if !others.isEmpty {
-            orders = [others]
+        if isRedisTrib || !manager.isEmpty {
+            manager += operands
+        } else if !operands.isEmpty {
+            orders = [operands]
         } else if let input {
             orders = input.split(separator: "\n").map { ShellText.split(String($0)) }
         }
@@ -81,19 +81,7 @@ package struct ClientCall {
         case "--insecure": trustsServer = true
         case "--askpass": asksForPassword = true
         case "--tls": usesTLS = true
-        case "-u":
-            // redis://USER:PASSWORD@HOST:PORT
-            let address = rest.popFirst() ?? ""
-            hasUnknownURI = address.hasPrefix("$")
-            usesTLS = usesTLS || address.hasPrefix("rediss:")
-            let parts = address.split(separator: "//").last?.split(separator: "@") ?? []
-            if parts.count > 1 {
-                let login = parts[0].split(separator: ":", maxSplits: 1).map(String.init)
-                user = login.count > 1 ? login[0] : nil
-                password = login.last
-            }
-            port = parts.last?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
-            host = parts.last.map { String($0.prefix { $0 != ":" && $0 != "/" }) }
+        case "-u": readURI(rest.popFirst() ?? "")
         case "--cluster":
             while let word = rest.first, !word.hasPrefix("-") {
                 manager.append(word)
@@ -109,7 +97,21 @@ package struct ClientCall {
         }
     }
 
-    /// `CLUSTER FAILOVER`; nil if it sends none.
+    /// Reads `redis://USER:PASSWORD@HOST:PORT/DATABASE`, in which only the host is required.
+    private mutating func readURI(_ address: String) {
+        hasUnknownURI = address.hasPrefix("$")
+        usesTLS = usesTLS || address.hasPrefix("rediss:")
+        let parts = address.split(separator: "//").last?.split(separator: "@") ?? []
+        if parts.count > 1 {
+            let login = parts[0].split(separator: ":", maxSplits: 1).map(String.init)
+            user = login.count > 1 ? login[0] : nil
+            password = login.last
+        }
+        port = parts.last?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
+        host = parts.last.map { String($0.prefix { $0 != ":" && $0 != "/" }) }
+    }
+
+    /// The words of the first `CLUSTER FAILOVER` command, in lower case; nil if the call sends none.
     package var failover: [String]? {
         orders.lazy.map { $0.map { $0.lowercased() } }.first { $0.starts(with: ["cluster", "failover"]) }
     }
@@ -117,21 +119,21 @@ package struct ClientCall {
     /// Whether the commands include `AUTH`.
     package var logsIn: Bool { orders.contains { $0.first?.lowercased() == "auth" } }
 
-    private static let questions: Set<String> = [
+    private static let readOnlyCommands: Set<String> = [
         "role", "ping", "info", "auth", "dbsize", "echo", "hello", "lastsave", "time", "wait", "get", "quit",
     ]
-    private static let clusterQuestions: Set<String> = [
+    private static let readOnlyClusterCommands: Set<String> = [
         "info", "nodes", "replicas", "slaves", "myid", "myshardid", "shards", "slots", "keyslot", "links",
     ]
 
     /// Whether the call only reads.
     package var isQuestion: Bool {
         guard manager.isEmpty else { return ["check", "info", "help"].contains(manager[0]) }
-        return orders.allSatisfy { order in
-            let words = order.prefix(2).map { $0.lowercased() }
-            if words.first == "cluster" { return words.count > 1 && Self.clusterQuestions.contains(words[1]) }
+        return orders.allSatisfy { command in
+            let words = command.prefix(2).map { $0.lowercased() }
+            if words.first == "cluster" { return words.count > 1 && Self.readOnlyClusterCommands.contains(words[1]) }
             if words.first == "config" || words.first == "client" { return words.last != "set" && words.last != "kill" }
-            return words.first.map(Self.questions.contains) ?? true
+            return words.first.map(Self.readOnlyCommands.contains) ?? true
         }
     }
 

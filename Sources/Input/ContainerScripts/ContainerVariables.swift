@@ -24,6 +24,7 @@ package struct ContainerVariables: Sendable, Equatable {
         configMap: (String) -> ConfigMap?
     ) {
         isComplete = true
+        // Later sources override earlier ones: Secrets in `envFrom`, ConfigMaps in `envFrom`, then `env`.
         for source in node?["envFrom"]?.elements ?? [] {
             guard let name = source["secretRef"]?["name"]?.text else { continue }
             let keys = secret(name)
@@ -58,6 +59,7 @@ package struct ContainerVariables: Sendable, Equatable {
         for variable in node?["env"]?.elements ?? [] { read(variable, secret) }
     }
 
+    /// Reads `valueFrom`: records a reference to a pod field, or that the referenced key of a Secret is empty.
     private mutating func read(_ variable: YAMLNode, _ secret: (String) -> [String: Bool]?) {
         guard let name = variable["name"]?.text, let source = variable["valueFrom"] else { return }
         fields[name] = source["fieldRef"]?["fieldPath"]?.text
@@ -100,7 +102,7 @@ package struct ContainerVariables: Sendable, Equatable {
     /// Expands `$(NAME)` as the kubelet does in commands and arguments. Unknown variables are left as they are.
     package func substituted(_ text: String) -> String {
         guard text.contains("$") else { return text }
-        var gained = 0
+        var addedBytes = 0
         var result = ""
         var rest = text[...]
         while let dollar = rest.firstIndex(of: "$") {
@@ -113,8 +115,8 @@ package struct ContainerVariables: Sendable, Equatable {
             }
             let next = after.index(after: end)
             if let known = values[String(after[after.index(after: after.startIndex)..<end])] {
-                gained += known.utf8.count
-                guard gained <= Self.maxGrowthBytes else { return text }
+                addedBytes += known.utf8.count
+                guard addedBytes <= Self.maxGrowthBytes else { return text }
                 result += known
             } else {
                 result += rest[dollar..<next]

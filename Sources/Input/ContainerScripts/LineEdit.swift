@@ -3,6 +3,7 @@ import Glibc
 /// A line-by-line sed command: `s/PATTERN/TEXT/`, `d` or `c TEXT`, for all lines or for those that match `/PATTERN/`.
 package struct LineEdit: Equatable {
     fileprivate enum Command: Equatable {
+        /// `isKnown` is false if the replacement has a variable whose value is unknown. `everywhere` is the flag `g`.
         case substitute(LinePattern, by: [Piece], isKnown: Bool, everywhere: Bool)
         case change(WrittenFile.Line)
         case delete
@@ -24,11 +25,11 @@ package struct LineEdit: Equatable {
     /// Deleted lines become nil.
     func apply(to lines: inout [WrittenFile.Line?]) {
         let address = address.map(CompiledPattern.init)
-        var gained = 0
+        var addedBytes = 0
         var pattern: CompiledPattern?
         if case .substitute(let text, _, _, _) = action { pattern = CompiledPattern(text) }
         for index in lines.indices {
-            guard let line = lines[index], gained <= Self.maxGrowthBytes else { continue }
+            guard let line = lines[index], addedBytes <= Self.maxGrowthBytes else { continue }
             if let address, !address.matches(line.text) { continue }
             switch action {
             case .delete: lines[index] = nil
@@ -37,7 +38,7 @@ package struct LineEdit: Equatable {
                 guard let new = pattern?.replacing(in: line.text, by: pieces, everywhere) else { continue }
                 lines[index] = WrittenFile.Line(text: new, isKnown: line.isKnown && isKnown)
             }
-            gained += (lines[index]?.text.utf8.count ?? 0) - line.text.utf8.count
+            addedBytes += (lines[index]?.text.utf8.count ?? 0) - line.text.utf8.count
         }
     }
 }
@@ -80,6 +81,7 @@ private final class CompiledPattern {
     /// The ranges of the first match and its groups, from an offset on; nil if there is no match.
     private func match(in line: ContiguousArray<CChar>, from start: Int) -> [Range<Int>]? {
         guard isValid, line.count <= Self.longestLine else { return nil }
+        // The whole match, and the groups \1 to \9.
         var found = [regmatch_t](repeating: regmatch_t(), count: 10)
         let result = line.withUnsafeBufferPointer { bytes in
             regexec(&expression, bytes.baseAddress! + start, found.count, &found, start > 0 ? REG_NOTBOL : 0)

@@ -1,38 +1,42 @@
 /// The output of `echo` and `printf`. Expansions stay as written.
 enum PrintedText {
-    /// The limit in characters: `printf '%s\n'` repeats its format for every argument.
-    private static let longest = 100_000
+    /// The output is limited, because printf repeats its format until all arguments are used.
+    private static let maxOutputBytes = 100_000
 
     /// - Parameter shell: Debian's dash expands `\n` even without `-e`.
     static func echo(_ arguments: [String], _ shell: Shell) -> String {
         let options = arguments.prefix { $0.first == "-" && $0.count > 1 && $0.dropFirst().allSatisfy("neE".contains) }
         let text = arguments[options.count...].joined(separator: " ")
-        let interprets = options.contains { $0.contains("e") } || shell == .dash
-        return (interprets ? unescaped(text) : text) + (options.contains { $0.contains("n") } ? "" : "\n")
+        let expandsEscapes = options.contains { $0.contains("e") } || shell == .dash
+        let omitsLineFeed = options.contains { $0.contains("n") }
+        let line = expandsEscapes ? unescaped(text) : text
+        return omitsLineFeed ? line : line + "\n"
     }
 
     /// Nil if the format needs more than plain strings and integers.
     static func printf(_ words: [String]) -> String? {
         let words = words.first == "--" ? words.dropFirst() : words[...]
         guard let format = words.first else { return nil }
-        // `%%` is not a conversion: `50%% of %s`.
-        let parts = format.split(separator: "%%", omittingEmptySubsequences: false).map {
+        // `%%` is a literal percent sign. The sections between them are split at each `%`, so every piece of a section
+        // but the first begins with a conversion letter.
+        let sections = format.split(separator: "%%", omittingEmptySubsequences: false).map {
             $0.split(separator: "%", omittingEmptySubsequences: false)
         }
-        guard parts.allSatisfy({ $0.dropFirst().allSatisfy { "sdib".contains($0.first ?? " ") } }) else { return nil }
+        let conversions = sections.flatMap { $0.dropFirst() }
+        guard conversions.allSatisfy({ "sdib".contains($0.first ?? " ") }) else { return nil }
         var arguments = words.dropFirst()
         var printed = ""
         repeat {
-            let count = arguments.count
-            let texts = parts.map { part in
-                part.dropFirst().reduce(unescaped(part[0])) { text, conversion in
+            let argumentsBefore = arguments.count
+            let texts = sections.map { pieces in
+                pieces.dropFirst().reduce(unescaped(pieces[0])) { text, conversion in
                     text + (arguments.popFirst() ?? "") + unescaped(conversion.dropFirst())
                 }
             }
             printed += texts.joined(separator: "%")
-            guard arguments.count < count else { break }
-        } while !arguments.isEmpty && printed.utf8.count <= longest
-        return printed.utf8.count <= longest ? printed : nil
+            guard arguments.count < argumentsBefore else { break }
+        } while !arguments.isEmpty && printed.utf8.count <= maxOutputBytes
+        return printed.utf8.count <= maxOutputBytes ? printed : nil
     }
 
     private static func unescaped(_ text: some StringProtocol) -> String {

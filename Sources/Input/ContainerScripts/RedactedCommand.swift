@@ -2,7 +2,7 @@
 /// substituted, and in text that scripts write into redis.conf.
 package enum RedactedCommand {
     /// The word after one of these is secret.
-    private static let secrets = [
+    private static let wordsBeforeSecrets = [
         "-a", "--pass", "--password", "--requirepass", "--masterauth", "--primaryauth", "--user", "requirepass",
         "masterauth", "primaryauth", "auth", "password", "user",
     ]
@@ -11,21 +11,21 @@ package enum RedactedCommand {
         var shown: [String] = []
         var isSecret = false
         for word in words {
-            shown.append(isSecret ? "..." : plain(word))
-            isSecret = secrets.contains(word.lowercased())
+            shown.append(isSecret ? "..." : redacted(word))
+            isSecret = wordsBeforeSecrets.contains(word.lowercased())
         }
         return shown.joined(separator: " ")
     }
 
-    private static let marks = ["pass", "auth", "secret", "token", "pwd", "credential", "://"]
+    private static let secretIndicators = ["pass", "auth", "secret", "token", "pwd", "credential", "://"]
 
     /// Hides secrets inside one word: settings, URLs with a password, and sed's replacement text.
-    private static func plain(_ word: String) -> String {
+    private static func redacted(_ word: String) -> String {
         if word.hasPrefix("s/") {
             return "s/\(word.dropFirst(2).prefix { $0 != "/" })/.../"
         }
         guard let end = word.firstIndex(where: { " =:\t\n".contains($0) }) else { return word }
         let lower = word.prefix(400).lowercased()
-        return marks.contains { lower.contains($0) } ? word[...end] + "..." : word
+        return secretIndicators.contains { lower.contains($0) } ? word[...end] + "..." : word
     }
 }

@@ -1,10 +1,15 @@
 package import Kubernetes
 
 /// Whether a container's command does its work, although some paths can't be written and some programs can't be run.
+///
+/// The command is traced twice: as its author intended it, with every write succeeding, and as it actually runs in the
+/// container. A command that fails only in the second trace is "refused". A refusal is fatal if it changes how the
+/// script ends or whether it starts a server.
 package struct ScriptOutcome {
     /// The refused command that ends the script, or keeps it from starting its server.
     package private(set) var fatal: ShellRun.Refusal?
     package let refusals: [ShellRun.Refusal]
+    /// Whether a program such as gosu runs a command as another user.
     package let switchesUser: Bool
     package let commands: [ShellRun.Command]
 
@@ -25,15 +30,15 @@ package struct ScriptOutcome {
         guard let last = refusals.last else { return }
         // An unknown status, as in `exit $?`, is a failure in both traces.
         let failsAnyway = intended.call(ShellRun.Call(words: words[...])) == .failure && intended.denial == nil
-        let wanted = intended.serverStarts
-        let started = actual.serverStarts
-        // A program that can't be run may be the one that has the server.
-        let lacksProgram = wanted == 0 && actual.denial != nil
-        if started == 0, hasFailed && !failsAnyway || wanted > 0 {
+        let intendedStarts = intended.serverStarts
+        let actualStarts = actual.serverStarts
+        let failsBecauseOfRefusal = hasFailed && !failsAnyway
+        // A program that can't be run may be the one that would start the server.
+        let lacksProgram = intendedStarts == 0 && actual.denial != nil
+        let hasMoreErrorExits = actual.refusals.errorExits > intended.refusals.errorExits
+        if actualStarts == 0, failsBecauseOfRefusal || intendedStarts > 0 {
             fatal = last
-        } else if hasFailed || lacksProgram || started < wanted
-            || actual.refusals.errorExits > intended.refusals.errorExits
-        {
+        } else if hasFailed || lacksProgram || actualStarts < intendedStarts || hasMoreErrorExits {
             fatal = last
             fatal?.isCertain = false
         }

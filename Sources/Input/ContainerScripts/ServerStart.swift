@@ -69,7 +69,7 @@ package struct ServerStartReader {
     package var hostname: String?
 
     /// Programs that may take the server's name as an argument without starting it.
-    private static let others: Set<String> = [
+    private static let nonLaunchers: Set<String> = [
         "echo", "printf", "grep", "egrep", "pgrep", "pidof", "pkill", "killall", "which", "command", "type", "ps", "cp",
         "mv", "rm", "ls", "chmod", "chown", "cat", "sed", "awk", "[", "[[", "test", "trap", "kill", "export",
     ]
@@ -103,20 +103,24 @@ package struct ServerStartReader {
         calls = run.commands.compactMap(\.clientCall)
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
         let starts = commands.indices.filter { Self.server(in: commands[$0]) != nil }
-        let last = starts.last { !commands[$0].isInBackground } ?? starts.last
+        let serverCommand = starts.last { !commands[$0].isInBackground } ?? starts.last
         // Earlier commands are traced for the files that they write.
-        for command in run.commands(before: last.map { commands[$0] }) {
+        for command in run.commands(before: serverCommand.map { commands[$0] }) {
             files.run(command, Shell(words[0], image: image) ?? .bash)
         }
-        guard let last, let index = Self.server(in: commands[last]) else { return unseen(commands, run) }
+        guard let serverCommand, let serverWord = Self.server(in: commands[serverCommand]) else {
+            return startByUnseenProgram(commands, run)
+        }
         var start = Self.server(
-            commands[last].words[(index + 1)...].map(ShellText.plain), pid1Shell: commands[last].pid1Shell)
+            commands[serverCommand].words[(serverWord + 1)...].map(ShellText.plain),
+            pid1Shell: commands[serverCommand].pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.hasShell = !ServerStart.isServer(first)
         start.runsInBackground =
-            commands[last].isInBackground && commands[last...].dropFirst().contains(where: Self.lasts)
+            commands[serverCommand].isInBackground
+            && commands[serverCommand...].dropFirst().contains(where: Self.keepsRunning)
         start.deleted = files.deletions
-        start.directory = ShellText.plain(commands[last].directory)
+        start.directory = ShellText.plain(commands[serverCommand].directory)
         return start
     }
 
@@ -126,10 +130,12 @@ package struct ServerStartReader {
     }
 
     /// Whether a command keeps running, such as `tail -f /dev/null` or `sleep infinity`.
-    private static func lasts(_ command: ShellRun.Command) -> Bool {
+    private static func keepsRunning(_ command: ShellRun.Command) -> Bool {
         switch command.name {
         case "tail": command.words.contains { $0.hasPrefix("-") && $0.lowercased().contains("f") }
-        case "sleep": command.words.last.map { $0.hasPrefix("inf") || ($0.filter(\.isNumber)).count > 4 } ?? false
+        case "sleep":
+            // A duration of five or more digits counts as endless.
+            command.words.last.map { $0.hasPrefix("inf") || $0.count(where: \.isNumber) >= 5 } ?? false
         case "cat": command.words.count == 1
         default: command.loops > 0
         }
@@ -137,7 +143,7 @@ package struct ServerStartReader {
 
     /// The index of the server's name in a command that starts it.
     static func server(in command: ShellRun.Command) -> Int? {
-        others.contains(command.name) ? nil : command.words.firstIndex(where: ServerStart.isServer)
+        nonLaunchers.contains(command.name) ? nil : command.words.firstIndex(where: ServerStart.isServer)
     }
 
     private static func server(_ arguments: [String], pid1Shell: String?) -> ServerStart {
@@ -145,22 +151,24 @@ package struct ServerStartReader {
         return ServerStart(file: line.file, options: line.options, pid1Shell: pid1Shell)
     }
 
-    /// The last command that may start the server: a script of the image, or else the very last.
-    private func unseen(_ commands: [ShellRun.Command], _ run: ShellRun) -> ServerStart {
-        let end = commands.last { $0.words[0].contains("/") && !Self.others.contains($0.name) } ?? commands.last
-        guard run.denial == nil || end != nil else {
+    /// Describes the start if no traced command names the server. The last script of the image is assumed to start it,
+    /// or else the very last command.
+    private func startByUnseenProgram(_ commands: [ShellRun.Command], _ run: ShellRun) -> ServerStart {
+        let launcher =
+            commands.last { $0.words[0].contains("/") && !Self.nonLaunchers.contains($0.name) } ?? commands.last
+        guard run.denial == nil || launcher != nil else {
             return ServerStart(unseen: run.denial?.program ?? "", denied: run.denial)
         }
-        guard let end else {
+        guard let launcher else {
             let isCycle = run.cycle.isFound
             return ServerStart(
                 unseen: isCycle ? "a cycle of scripts" : "a script without a command", pid1Shell: run.cycle.pid1Shell)
         }
-        let words = end.words.map(ShellText.plain)
+        let words = launcher.words.map(ShellText.plain)
         let bitnamiFile = BitnamiLayout.allCases.first { words.contains($0.runScript) }?.configuration
         var start = ServerStart(
             file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, unseen: RedactedCommand.text(words),
-            pid1Shell: end.pid1Shell)
+            pid1Shell: launcher.pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.denied = run.denial
         start.unseenWords = words
@@ -192,8 +200,10 @@ struct ShellCall {
             if word == "--" { break }
             guard !word.hasPrefix("--") else { continue }
             if word.contains("c") { isCommand = true }
-            if word.contains("e") || word.hasSuffix("o") && rest.first == "errexit" { exitsOnError = word.first == "-" }
-            if word.contains("u") || word.hasSuffix("o") && rest.first == "nounset" { exitsOnUnset = word.first == "-" }
+            let turnsOn = word.first == "-"
+            let longOption = word.hasSuffix("o") ? rest.first : nil
+            if word.contains("e") || longOption == "errexit" { exitsOnError = turnsOn }
+            if word.contains("u") || longOption == "nounset" { exitsOnUnset = turnsOn }
             // `-o pipefail`
             if word.hasSuffix("o") || word.hasSuffix("O") { rest = rest.dropFirst() }
         }

@@ -1,6 +1,6 @@
-/// Evaluates the expression in `$((...))`.
+/// Evaluates the expression in `$((...))` by recursive descent. An unknown operand (nil) makes the result unknown.
 struct ShellArithmetic {
-    private var rest: [UInt8]
+    private var bytes: [UInt8]
     private var index = 0
     private var depth = 0
     /// Returns a variable's value; nil if it is known only inside the pod.
@@ -8,36 +8,38 @@ struct ShellArithmetic {
     /// The variables that the expression has assigned, in order. A value is nil if it is unknown.
     private(set) var assigned: [(name: String, value: Int?)] = []
 
-    private static let binary: [(marks: [String], level: Int)] = [
-        (["||"], 1), (["&&"], 2), (["==", "!="], 3), (["<=", ">=", "<", ">"], 4), (["+", "-"], 5),
-        (["*", "/", "%"], 6),
+    /// Grouped by precedence, from lowest to highest.
+    private static let binaryOperators = [
+        ["||"], ["&&"], ["==", "!="], ["<=", ">=", "<", ">"], ["+", "-"], ["*", "/", "%"],
     ]
+    private static let maxDepth = 20
 
     init(_ text: String, variable: @escaping (String) -> Int?) {
-        rest = text.utf8.filter { $0 > 0x20 }
+        // Drops white space and control characters.
+        bytes = text.utf8.filter { $0 > UInt8(ascii: " ") }
         self.variable = variable
     }
 
     /// Nil if the value is unknown or the expression is invalid.
     mutating func value() -> Int? {
-        if rest.isEmpty { return 0 }
+        if bytes.isEmpty { return 0 }
         let value = conditional()
-        return index == rest.count ? value : nil
+        return index == bytes.count ? value : nil
     }
 
-    private func isAhead(_ mark: String) -> Bool { rest[index...].starts(with: mark.utf8) }
+    private func isAhead(_ symbol: String) -> Bool { bytes[index...].starts(with: symbol.utf8) }
 
-    private mutating func take(_ mark: String) -> Bool {
-        guard isAhead(mark) else { return false }
-        index += mark.utf8.count
+    private mutating func take(_ symbol: String) -> Bool {
+        guard isAhead(symbol) else { return false }
+        index += symbol.utf8.count
         return true
     }
 
     private mutating func conditional() -> Int? {
         depth += 1
         defer { depth -= 1 }
-        guard depth < 20 else { return nil }
-        let condition = operation(1)
+        guard depth < Self.maxDepth else { return nil }
+        let condition = operation(0)
         guard take("?") else { return condition }
         let first = conditional()
         guard take(":") else { return nil }
@@ -45,48 +47,49 @@ struct ShellArithmetic {
         return condition.flatMap { $0 != 0 ? first : second }
     }
 
+    /// Evaluates the operators of `binaryOperators[level]` and those that bind tighter.
     private mutating func operation(_ level: Int) -> Int? {
-        guard level <= Self.binary.count else { return operand() }
+        guard level < Self.binaryOperators.count else { return operand() }
         var value = operation(level + 1)
-        while let mark = Self.binary[level - 1].marks.first(where: isAhead) {
-            index += mark.utf8.count
-            let other = operation(level + 1)
-            value = value.flatMap { one in other.flatMap { Self.result(one, mark, $0) } }
+        while let symbol = Self.binaryOperators[level].first(where: isAhead) {
+            index += symbol.utf8.count
+            let right = operation(level + 1)
+            value = value.flatMap { left in right.flatMap { Self.result(left, symbol, $0) } }
         }
         return value
     }
 
     /// Nil if the result can't be represented.
-    private static func result(_ one: Int, _ mark: String, _ other: Int) -> Int? {
+    private static func result(_ left: Int, _ symbol: String, _ right: Int) -> Int? {
         func checked(_ result: (partialValue: Int, overflow: Bool)) -> Int? {
             result.overflow ? nil : result.partialValue
         }
-        return switch mark {
-        case "||": one != 0 || other != 0 ? 1 : 0
-        case "&&": one != 0 && other != 0 ? 1 : 0
-        case "==": one == other ? 1 : 0
-        case "!=": one != other ? 1 : 0
-        case "<=": one <= other ? 1 : 0
-        case ">=": one >= other ? 1 : 0
-        case "<": one < other ? 1 : 0
-        case ">": one > other ? 1 : 0
-        case "+": checked(one.addingReportingOverflow(other))
-        case "-": checked(one.subtractingReportingOverflow(other))
-        case "*": checked(one.multipliedReportingOverflow(by: other))
-        case "/": other == 0 ? nil : checked(one.dividedReportingOverflow(by: other))
-        default: other == 0 ? nil : checked(one.remainderReportingOverflow(dividingBy: other))
+        return switch symbol {
+        case "||": left != 0 || right != 0 ? 1 : 0
+        case "&&": left != 0 && right != 0 ? 1 : 0
+        case "==": left == right ? 1 : 0
+        case "!=": left != right ? 1 : 0
+        case "<=": left <= right ? 1 : 0
+        case ">=": left >= right ? 1 : 0
+        case "<": left < right ? 1 : 0
+        case ">": left > right ? 1 : 0
+        case "+": checked(left.addingReportingOverflow(right))
+        case "-": checked(left.subtractingReportingOverflow(right))
+        case "*": checked(left.multipliedReportingOverflow(by: right))
+        case "/": right == 0 ? nil : checked(left.dividedReportingOverflow(by: right))
+        default: right == 0 ? nil : checked(left.remainderReportingOverflow(dividingBy: right))
         }
     }
 
     private mutating func operand() -> Int? {
         depth += 1
         defer { depth -= 1 }
-        guard depth < 20, index < rest.count else { return nil }
+        guard depth < Self.maxDepth, index < bytes.count else { return nil }
         if take("(") {
             let value = conditional()
             return take(")") ? value : nil
         }
-        for (mark, step) in [("++", 1), ("--", -1)] where take(mark) { return change(name(), by: step) }
+        for (symbol, step) in [("++", 1), ("--", -1)] where take(symbol) { return change(name(), by: step) }
         if take("-") { return operand().flatMap { $0 == .min ? nil : -$0 } }
         if take("+") { return operand() }
         if take("!") { return operand().map { $0 == 0 ? 1 : 0 } }
@@ -99,9 +102,9 @@ struct ShellArithmetic {
         } else if take("--") {
             _ = change(name, by: -1)
         } else if take("+=") {
-            return set(name, value.flatMap { one in conditional().flatMap { Self.result(one, "+", $0) } })
+            return set(name, value.flatMap { left in conditional().flatMap { Self.result(left, "+", $0) } })
         } else if take("-=") {
-            return set(name, value.flatMap { one in conditional().flatMap { Self.result(one, "-", $0) } })
+            return set(name, value.flatMap { left in conditional().flatMap { Self.result(left, "-", $0) } })
         } else if isAhead("="), !isAhead("==") {
             index += 1
             return set(name, conditional())
@@ -124,7 +127,7 @@ struct ShellArithmetic {
 
     private mutating func name() -> String {
         let start = index
-        while index < rest.count, ShellScript.isNameByte(rest[index]) { index += 1 }
-        return String(decoding: rest[start..<index], as: UTF8.self)
+        while index < bytes.count, ShellScript.isNameByte(bytes[index]) { index += 1 }
+        return String(decoding: bytes[start..<index], as: UTF8.self)
     }
 }

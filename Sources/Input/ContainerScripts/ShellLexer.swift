@@ -12,23 +12,24 @@ struct ShellLexer {
 
     private let text: [Unicode.Scalar]
     private var index = 0
-    private var looked = 0
+    /// The total number of characters scanned in search of `))`.
+    private var lookaheadCount = 0
     private(set) var documents: [ShellScript.HereDocument] = []
     /// How many here-documents have been read; the others begin on the next line.
     private var documentsRead = 0
 
     init(_ script: String) { text = Array(script.unicodeScalars) }
 
-    private var here: Unicode.Scalar? { index < text.count ? text[index] : nil }
+    private var current: Unicode.Scalar? { index < text.count ? text[index] : nil }
 
-    private func isAhead(_ mark: String) -> Bool {
-        index <= text.count && text[index...].starts(with: mark.unicodeScalars)
+    private func isAhead(_ symbol: String) -> Bool {
+        index <= text.count && text[index...].starts(with: symbol.unicodeScalars)
     }
 
     mutating func next() -> Token? {
         skipBlanks()
-        guard let here else { return nil }
-        switch here {
+        guard let current else { return nil }
+        switch current {
         case "\n":
             index += 1
             readDocuments()
@@ -43,11 +44,11 @@ struct ShellLexer {
     /// Nil if `((` opens two nested groups instead.
     private mutating func arithmetic() -> Token? {
         // Bounds the work, because nested groups are scanned repeatedly.
-        guard looked <= 10 * text.count else { return nil }
+        guard lookaheadCount <= 10 * text.count else { return nil }
         let start = index
         var group = String.UnicodeScalarView()
         copyGroup(to: &group)
-        looked += index - start
+        lookaheadCount += index - start
         if group.count > 3, group.suffix(2).elementsEqual("))".unicodeScalars) {
             return .arithmetic(String(group.dropFirst(2).dropLast(2)))
         }
@@ -56,12 +57,12 @@ struct ShellLexer {
     }
 
     private mutating func skipBlanks() {
-        while let here {
+        while let current {
             if isAhead("\\\n") {
                 index += 2
-            } else if here == "#" {
+            } else if current == "#" {
                 while index < text.count, text[index] != "\n" { index += 1 }
-            } else if here == " " || here == "\t" || here == "\r" {
+            } else if current == " " || current == "\t" || current == "\r" {
                 index += 1
             } else {
                 return
@@ -71,9 +72,9 @@ struct ShellLexer {
 
     private mutating func separator() -> Token {
         if isAhead("&>") { return redirection() }
-        for mark in ["&&", "||", ";;", "|&"] where isAhead(mark) {
+        for symbol in ["&&", "||", ";;", "|&"] where isAhead(symbol) {
             index += 2
-            return .separator(mark == "|&" ? "|" : mark)
+            return .separator(symbol == "|&" ? "|" : symbol)
         }
         index += 1
         return .separator(String(text[index - 1]))
@@ -82,23 +83,23 @@ struct ShellLexer {
     /// Reads a redirection operator with its file or its here-document delimiter.
     private mutating func redirection(of descriptor: String = "1") -> Token {
         let start = index
-        while let here, "<>&|-".unicodeScalars.contains(here) { index += 1 }
-        let mark = String(String.UnicodeScalarView(text[start..<index]))
+        while let current, "<>&|-".unicodeScalars.contains(current) { index += 1 }
+        let symbol = String(String.UnicodeScalarView(text[start..<index]))
         // `<(...)` is a file too.
-        if here == "(" {
+        if current == "(" {
             var inner = String.UnicodeScalarView()
             copyGroup(to: &inner)
         }
         skipBlanks()
-        guard let here, !"\n;&|()<>".unicodeScalars.contains(here) else { return .redirection(.other) }
+        guard let current, !"\n;&|()<>".unicodeScalars.contains(current) else { return .redirection(.other) }
         let (target, isBare) = characters()
-        switch mark {
+        switch symbol {
         case "<<", "<<-":
             documents.append(
-                ShellScript.HereDocument(end: target, isLiteral: !isBare, stripsTabs: mark == "<<-"))
+                ShellScript.HereDocument(end: target, isLiteral: !isBare, stripsTabs: symbol == "<<-"))
             return .redirection(.document(documents.count - 1))
         case ">", ">|", ">>":
-            return .redirection(descriptor == "1" ? .output(file: target, appends: mark == ">>") : .other)
+            return .redirection(descriptor == "1" ? .output(file: target, appends: symbol == ">>") : .other)
         case "<": return .redirection(.input(file: target))
         case "<<<": return .redirection(.text(target))
         case ">&": return .redirection(descriptor == "1" ? .elsewhere : .other)
@@ -126,7 +127,7 @@ struct ShellLexer {
     private mutating func word() -> Token {
         let (word, isBare) = characters()
         // The number before a redirection is its descriptor.
-        if isBare, let here, here == "<" || here == ">", word.allSatisfy({ $0.isASCII && $0.isNumber }) {
+        if isBare, let current, current == "<" || current == ">", word.allSatisfy({ $0.isASCII && $0.isNumber }) {
             return redirection(of: word)
         }
         return .word(word, isBare: isBare)
@@ -136,8 +137,8 @@ struct ShellLexer {
     private mutating func characters() -> (text: String, isBare: Bool) {
         var word = String.UnicodeScalarView()
         var isBare = true
-        while let here, !" \t\r\n;&|<>)".unicodeScalars.contains(here) {
-            switch here {
+        while let current, !" \t\r\n;&|<>)".unicodeScalars.contains(current) {
+            switch current {
             case "\\":
                 if index + 1 < text.count, text[index + 1] != "\n" { word.append(literal(text[index + 1])) }
                 index += 2
@@ -149,7 +150,7 @@ struct ShellLexer {
                 isBare = false
                 copyQuoted(to: &word)
             case "$" where isAhead("$("), "$" where isAhead("${"):
-                word.append(here)
+                word.append(current)
                 index += 1
                 copyGroup(to: &word)
             case "$" where isAhead("$'"):
@@ -162,7 +163,7 @@ struct ShellLexer {
                 guard word.last == "=" else { return (String(word), isBare) }
                 copyGroup(to: &word)
             default:
-                word.append(beginsExpansion ? here : literal(here))
+                word.append(beginsExpansion ? current : literal(current))
                 index += 1
             }
         }
@@ -200,10 +201,10 @@ struct ShellLexer {
         to word: inout String.UnicodeScalarView, interpretsEscapes: Bool = false
     ) {
         index += 1
-        while let here, here != "'" {
+        while let current, current != "'" {
             index += 1
-            guard interpretsEscapes, here == "\\", let escaped = self.here else {
-                word.append(literal(here))
+            guard interpretsEscapes, current == "\\", let escaped = self.current else {
+                word.append(literal(current))
                 continue
             }
             index += 1
@@ -226,24 +227,24 @@ struct ShellLexer {
 
     /// - Parameter end: nil for the end of the text.
     private mutating func copy(upTo end: Unicode.Scalar?, to word: inout String.UnicodeScalarView) {
-        while let here, here != end {
-            if here == "\\", index + 1 < text.count, "$`\"\\\n".unicodeScalars.contains(text[index + 1]) {
+        while let current, current != end {
+            if current == "\\", index + 1 < text.count, "$`\"\\\n".unicodeScalars.contains(text[index + 1]) {
                 if text[index + 1] != "\n" { word.append(literal(text[index + 1])) }
                 index += 2
             } else if isAhead("$(") || isAhead("${") {
                 word.append(ShellText.quoted)
-                word.append(here)
+                word.append(current)
                 index += 1
                 copyGroup(to: &word)
-            } else if here == "`" {
+            } else if current == "`" {
                 word.append(ShellText.quoted)
                 copyBackquoted(to: &word)
-            } else if here == "$", beginsExpansion {
+            } else if current == "$", beginsExpansion {
                 word.append(ShellText.quoted)
-                word.append(here)
+                word.append(current)
                 index += 1
             } else {
-                word.append(literal(here))
+                word.append(literal(current))
                 index += 1
             }
         }
@@ -251,7 +252,7 @@ struct ShellLexer {
 
     /// Reads a line of a here-document as if it were in double quotes.
     static func quoted(_ line: String) -> String {
-        guard line.utf8.contains(where: { $0 == 0x24 || $0 == 0x60 || $0 == 0x5C }) else { return line }
+        guard line.utf8.contains(where: "$`\\".utf8.contains) else { return line }
         var lexer = ShellLexer(line)
         var word = String.UnicodeScalarView()
         lexer.copy(upTo: nil, to: &word)
@@ -273,17 +274,17 @@ struct ShellLexer {
         var quote: Unicode.Scalar?
         var index = start
         while index < text.count {
-            let here = text[index]
+            let current = text[index]
             index += 1
-            if here == "\\", quote != "'" {
+            if current == "\\", quote != "'" {
                 index += 1
             } else if let end = quote {
-                if here == end { quote = nil }
-            } else if here == "'" || here == "\"" {
-                quote = here
-            } else if here == open {
+                if current == end { quote = nil }
+            } else if current == "'" || current == "\"" {
+                quote = current
+            } else if current == open {
                 depth += 1
-            } else if here == close {
+            } else if current == close {
                 depth -= 1
                 if depth == 0 { return index }
             }

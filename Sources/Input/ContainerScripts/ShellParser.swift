@@ -2,8 +2,9 @@
 struct ShellParser {
     private var lexer: ShellLexer
     private var next: ShellLexer.Token?
-    private var commands = 0
+    private var commandCount = 0
     private var depth = 0
+    /// The number of line breaks since the last word or redirection.
     private(set) var linesAfterLast = 0
     private(set) var traps: [[String]] = []
 
@@ -133,14 +134,14 @@ struct ShellParser {
             case "{":
                 advance()
                 return .group(body(to: "}"), isSubshell: false)
-            case "if": return branch()
+            case "if": return ifStatement()
             case "while", "until":
                 advance()
                 let condition = list(until: ["do"])
                 take(word: "do")
                 return .loop(condition, isUntil: word == "until", body: body(to: "done"))
-            case "for", "select": return listLoop()
-            case "case": return choice()
+            case "for", "select": return forLoop()
+            case "case": return caseStatement()
             case "function":
                 advance()
                 let name = bareWord ?? ""
@@ -161,7 +162,7 @@ struct ShellParser {
         return body
     }
 
-    private mutating func branch() -> ShellScript.Statement {
+    private mutating func ifStatement() -> ShellScript.Statement {
         var arms: [(condition: [ShellScript.Statement], body: [ShellScript.Statement])] = []
         repeat {
             advance()
@@ -177,7 +178,7 @@ struct ShellParser {
         return .branch(arms, otherwise: [])
     }
 
-    private mutating func listLoop() -> ShellScript.Statement {
+    private mutating func forLoop() -> ShellScript.Statement {
         advance()
         if case .arithmetic(let header) = next {
             advance()
@@ -204,7 +205,7 @@ struct ShellParser {
         return .list(name: name, words: words, body: body(to: "done"))
     }
 
-    private mutating func choice() -> ShellScript.Statement {
+    private mutating func caseStatement() -> ShellScript.Statement {
         advance()
         var subject = ShellScript.Word(text: "")
         if case .word(let word, let isBare) = next { subject = ShellScript.Word(text: word, isBare: isBare) }
@@ -236,9 +237,10 @@ struct ShellParser {
 
     /// A command, or a function's definition: `name() { ...; }`.
     private mutating func command() -> ShellScript.Statement {
-        var command = ShellScript.Command(number: commands)
-        commands += 1
+        var command = ShellScript.Command(number: commandCount)
+        commandCount += 1
         while let token = next {
+            // Between `[[` and `]]`, operators such as `&&` and `(` are ordinary words.
             let isTest = command.words.first?.text == "[[" && command.words.last?.text != "]]"
             switch token {
             case .word(let word, let isBare): command.words.append(ShellScript.Word(text: word, isBare: isBare))

@@ -30,12 +30,12 @@ enum ShellPrograms {
     static func reads(_ name: String) -> Bool { searchCommands.contains(name) || readCommands.contains(name) }
 
     /// Whether the program has side effects and seldom fails.
-    static func does(_ name: String) -> Bool {
+    static func seldomFails(_ name: String) -> Bool {
         silent.contains(name) || fileCommands.contains(name) || printCommands.contains(name)
     }
 
     /// Whether the program's exit status is a test result.
-    static func asks(_ name: String) -> Bool { searchCommands.contains(name) || testCommands.contains(name) }
+    static func isTest(_ name: String) -> Bool { searchCommands.contains(name) || testCommands.contains(name) }
 
     /// The output of a program; nil if it is unknown. Texts are in `ShellText` representation.
     static func output(
@@ -87,8 +87,9 @@ enum ShellPrograms {
         guard (1...3).contains(numbers.count), let last = numbers.last else { return nil }
         let first = numbers.count > 1 ? numbers[0] : 1
         let step = numbers.count > 2 ? numbers[1] : 1
-        let usual = -1_000_000...1_000_000
-        guard [first, step, last].allSatisfy(usual.contains), step != 0, abs(last - first) / abs(step) < 5000 else {
+        let supportedRange = -1_000_000...1_000_000
+        guard [first, step, last].allSatisfy(supportedRange.contains), step != 0, abs(last - first) / abs(step) < 5000
+        else {
             return nil
         }
         let parts = format.split(separator: "%g", omittingEmptySubsequences: false)
@@ -99,6 +100,7 @@ enum ShellPrograms {
 
     // MARK: Filters
 
+    /// The output of the filter program `name` for an input; nil if the program or its options are not supported.
     private static func filtered(_ input: String, _ name: String, _ arguments: [String]) -> String? {
         let lines = input.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         let rows = lines.last == "" ? lines.dropLast() : lines[...]
@@ -111,9 +113,10 @@ enum ShellPrograms {
             return text(name == "head" ? rows.prefix(count) : rows.suffix(count))
         case "paste":
             guard let option = arguments.first(where: { $0.hasPrefix("-") && $0.contains("d") }) else { return nil }
-            let own = option.drop { $0 != "d" }.dropFirst()
+            // The delimiter is attached to the option (`-sd,`) or is the next argument (`-sd ,`).
+            let attached = option.drop { $0 != "d" }.dropFirst()
             let next = arguments.firstIndex(of: option).map { arguments.dropFirst($0 + 1).first ?? "" } ?? ""
-            return rows.joined(separator: own.isEmpty ? next : String(own)) + "\n"
+            return rows.joined(separator: attached.isEmpty ? next : String(attached)) + "\n"
         case "xargs": return ShellText.split(input).joined(separator: " ") + "\n"
         default: break
         }
@@ -148,13 +151,15 @@ enum ShellPrograms {
         let new = set(arguments[1])
         guard old.count < 4, let last = new.last else { return nil }
         return String(
-            input.map { sign in
-                old.firstIndex(of: sign).map { new.indices.contains($0) ? new[$0] : last } ?? sign
+            input.map { character in
+                guard let position = old.firstIndex(of: character) else { return character }
+                return position < new.count ? new[position] : last
             })
     }
 
     /// `cut -d: -f1`
     private static func columns(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
+        // The arguments are joined by U+0001, so that one pattern matches both `-d:` and `-d :`.
         let line = arguments.joined(separator: "\u{1}")
         guard let found = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/) ?? nil, let column = Int(found.2),
             let separator = found.1.first, column > 0
@@ -173,9 +178,12 @@ enum ShellPrograms {
             let column = Int(found.2), column > 0
         else { return nil }
         return rows.map { row in
-            let parts =
-                found.1?.first.map { row.split(separator: $0, omittingEmptySubsequences: false).map(String.init) }
-                ?? ShellText.split(row)
+            let parts: [String]
+            if let separator = found.1?.first {
+                parts = row.split(separator: separator, omittingEmptySubsequences: false).map(String.init)
+            } else {
+                parts = ShellText.split(row)
+            }
             return parts.indices.contains(column - 1) ? parts[column - 1] : ""
         }
     }

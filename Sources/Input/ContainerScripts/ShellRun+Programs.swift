@@ -20,16 +20,16 @@ extension ShellRun {
 
     mutating func run(_ command: ShellScript.Command) -> ExitStatus {
         var call = Call(words: [], isLast: !context.isInner && command.number == process.last)
-        var isOfShell = false
+        var isDeclaration = false
         for word in command.words {
             if call.words.isEmpty, let (name, value) = assignment(word.text) {
                 call.variables.append((name, value))
-            } else if isOfShell, ShellScript.isAssignment(word.text) {
+            } else if isDeclaration, ShellScript.isAssignment(word.text) {
                 // In `export A=$B` the value is not split into words.
                 call.words.append(value(of: word.text))
             } else {
                 call.words += fields(of: word)
-                isOfShell = call.words.first.map(Self.declarations.contains) ?? false
+                isDeclaration = call.words.first.map(Self.declarations.contains) ?? false
             }
         }
         call.redirections = command.redirections.map { expanded($0) }
@@ -39,13 +39,13 @@ extension ShellRun {
         }
         guard call.words.isEmpty else { return self.call(call) }
         for (name, value) in call.variables { assign(name, value) }
-        if !call.redirections.isEmpty { emit(call) }
+        if !call.redirections.isEmpty { record(call) }
         return call.variables.contains { $0.value.contains("$(") } ? .other : .success
     }
 
     /// `NAME=VALUE`, `NAME+=VALUE`, `NAME=(WORDS)`; nil for another word.
     mutating func assignment(_ text: String) -> (name: String, value: String)? {
-        guard let equals = text.utf8.firstIndex(of: 0x3D) else { return nil }
+        guard let equals = text.utf8.firstIndex(of: UInt8(ascii: "=")) else { return nil }
         let isAddition = text[..<equals].last == "+"
         let name = String(isAddition ? text[..<equals].dropLast() : text[..<equals])
         guard ShellScript.isName(name) else { return nil }
@@ -63,7 +63,10 @@ extension ShellRun {
             value = self.value(of: written)
             if isNew { process.variables[name] = nil }
         }
-        if isAddition { value = (known(name) ?? "") + (written.first == "(" ? " " : "") + value }
+        if isAddition {
+            let separator = written.first == "(" ? " " : ""
+            value = (knownValue(name) ?? "") + separator + value
+        }
         return (name, value)
     }
 
@@ -92,21 +95,21 @@ extension ShellRun {
         guard depth < 60, canContinue() else { return .other }
         var call = call
         guard call.variables.isEmpty else {
-            let before = (process.variables, process.exported)
+            let saved = (process.variables, process.exported)
             for (name, value) in call.variables {
                 assign(name, value)
                 process.exported.insert(name)
             }
             call.variables = []
             let exitStatus = self.call(call)
-            (process.variables, process.exported) = before
+            (process.variables, process.exported) = saved
             return exitStatus
         }
         guard let first = call.words.first else { return .success }
         if let function = process.functions[first] { return run(function, call) }
-        if let exitStatus = control(first, call) ?? state(first, call) { return exitStatus }
-        if let rest = ShellRunners.rest(of: call.words) {
-            if ShellRunners.userSwitches.contains(Self.name(of: first)) { switchesUser = true }
+        if let exitStatus = runControlBuiltin(first, call) ?? runStateBuiltin(first, call) { return exitStatus }
+        if let rest = WrapperPrograms.rest(of: call.words) {
+            if WrapperPrograms.userSwitches.contains(Self.name(of: first)) { switchesUser = true }
             call.words = rest.words
             call.variables = rest.variables
             call.isExec = call.isExec || first == "exec"
@@ -114,7 +117,7 @@ extension ShellRun {
             if first == "exec", !call.words.isEmpty { leave(.process) }
             return exitStatus
         }
-        return lead(first, call) ?? finish(call)
+        return runLauncher(first, call) ?? runProgram(call)
     }
 
     mutating func run(
@@ -148,37 +151,40 @@ extension ShellRun {
     }
 
     /// Takes an unconditional exit. A conditional exit only marks the following commands as doubtful.
-    mutating func leave(_ way: Exit) {
+    mutating func leave(_ scope: Exit) {
         let mayNotRun =
-            switch way {
+            switch scope {
             case .process: context.uncertain.process
             case .function: context.uncertain.function
-            case .loop, .round: context.uncertain.loop
+            case .loop, .iteration: context.uncertain.loop
             }
         if !mayNotRun {
-            exit = way
-        } else if way == .process || way == .function {
+            exit = scope
+        } else if scope == .process || scope == .function {
             process.mayHaveExited = true
         }
     }
 
-    mutating func control(_ name: String, _ call: Call) -> ExitStatus? {
+    /// Runs `exit`, `return`, `break` or `continue`; nil for any other command.
+    mutating func runControlBuiltin(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
         case "exit" where call.arguments.first != "0": exitWithError(isCertain: !call.arguments.isEmpty)
         case "exit": leave(.process)
         case "return": leave(.function)
         case "break": leave(.loop)
-        case "continue": leave(.round)
+        case "continue": leave(.iteration)
         default: return nil
         }
-        return call.arguments.first ?? "0" == "0" ? .success : .failure
+        let status = call.arguments.first ?? "0"
+        return status == "0" ? .success : .failure
     }
 
     // MARK: The shell's own state
 
     static let declarations = ["export", "declare", "typeset", "local", "readonly"]
 
-    mutating func state(_ name: String, _ call: Call) -> ExitStatus? {
+    /// Runs a builtin that changes the shell's variables, options or directory; nil for any other command.
+    mutating func runStateBuiltin(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
         case _ where Self.declarations.contains(name):
             for word in call.arguments where !word.hasPrefix("-") {
@@ -196,12 +202,12 @@ extension ShellRun {
             process.arguments = Array(call.words[(end + 1)...])
         case "read":
             for name in call.arguments where ShellScript.isName(name) { assign(name, "$\(name)") }
-            return .question
+            return .undecided
         case "let":
-            for word in call.arguments { _ = number(word) }
+            for word in call.arguments { _ = evaluateArithmetic(word) }
         case "cd": process.directory = call.arguments.first.map(path) ?? ""
         case "eval":
-            return nested(ShellText.plain(call.arguments.joined(separator: " ")))
+            return runInCurrentShell(ShellText.plain(call.arguments.joined(separator: " ")))
         case ".", "source":
             guard let file = call.arguments.first.map(path), ShellText.isKnown(file),
                 let found = script(ShellText.plain(file))
@@ -209,15 +215,15 @@ extension ShellRun {
                 process.readsUnseenScripts = true
                 return nil
             }
-            return nested(found.text)
+            return runInCurrentShell(found.text)
         default: return nil
         }
         return .success
     }
 
     /// Runs a text in the current shell.
-    mutating func nested(_ text: String) -> ExitStatus {
-        guard canContinue(20 + text.utf8.count / 100) else { return .other }
+    mutating func runInCurrentShell(_ text: String) -> ExitStatus {
+        guard canContinue(Self.parsingCost(of: text)) else { return .other }
         let script = ShellScript(text)
         let before = (context, process.documents)
         context = inner(context)
@@ -257,14 +263,15 @@ extension ShellRun {
         return context.input
     }
 
-    mutating func finish(_ call: Call) -> ExitStatus {
-        emit(call)
-        show(call)
+    /// Records a program that runs no other, and predicts its exit status.
+    mutating func runProgram(_ call: Call) -> ExitStatus {
+        record(call)
+        captureOutput(call)
         let name = Self.name(of: call.words.first ?? "")
         if refusals.obstacle != nil, refuses(FileWrite.all(by: name, Array(call.arguments)), of: name) {
             return .failure
         }
-        if matchesNonMasterRole(name, call) { asksForReplica = true }
+        if matchesNonMasterRole(name, call) { lastConditionExcludesMaster = true }
         switch name {
         case "true", ":": return .success
         case "false": return .failure
@@ -272,13 +279,13 @@ extension ShellRun {
             return ShellTest(isEmpty: { [self] in isEmpty($0) }, exists: { [self] in exists($0) }).exitStatus(
                 Array(call.words))
         case "redis-cli", "valkey-cli", "redis-trib.rb":
-            return ClientCall(call.words, input: nil).changesCluster ? .done : .question
-        case _ where ShellPrograms.does(name): return .done
-        default: return ShellPrograms.asks(name) ? .question : .other
+            return ClientCall(call.words, input: nil).changesCluster ? .likelySuccess : .undecided
+        case _ where ShellPrograms.seldomFails(name): return .likelySuccess
+        default: return ShellPrograms.isTest(name) ? .undecided : .other
         }
     }
 
-    mutating func emit(_ call: Call) {
+    mutating func record(_ call: Call) {
         var command = Command(words: Array(call.words), redirections: call.redirections)
         if let output = context.output, command.output == nil, !call.isSilent, !context.isSilent {
             command.redirections.append(.output(file: output, appends: true))
@@ -318,7 +325,9 @@ extension ShellRun {
         return isEmpty(value) == true ? nil : value
     }
 
-    mutating func show(_ call: Call) {
+    /// Adds a call's output to the text that a pipe or `$(...)` is capturing. If the output is unknown or too long,
+    /// adds a shortened command line to the capture's `origin` instead.
+    mutating func captureOutput(_ call: Call) {
         guard output != nil, !call.isSilent, !context.isSilent, context.output == nil,
             !call.redirections.contains(where: { if case .output = $0 { true } else { false } })
         else { return }
@@ -338,42 +347,5 @@ extension ShellRun {
             return
         }
         output?.text += text
-    }
-}
-
-/// Wrapper programs, which run the rest of their command line.
-enum ShellRunners {
-    /// For each program: the number of its own arguments, and its options that take a value.
-    private static let all: [String: (arguments: Int, optionsWithValue: [String])] = [
-        "exec": (0, ["-a"]), "env": (0, ["-u", "-C"]), "nice": (0, ["-n"]), "ionice": (0, ["-c", "-n"]),
-        "nohup": (0, []), "ruby": (0, []), "setsid": (0, []), "stdbuf": (0, []), "command": (0, []), "builtin": (0, []),
-        "time": (0, []), "timeout": (1, ["-k", "-s"]), "gosu": (1, []), "su-exec": (1, []), "setpriv": (0, []),
-        "chroot": (1, []), "chrt": (1, []), "taskset": (1, []), "numactl": (0, []), "sudo": (0, ["-u", "-g"]),
-        "tini": (0, ["-e", "-p"]), "dumb-init": (0, []), "catatonit": (0, []), "docker-entrypoint.sh": (0, []),
-        "runuser": (0, ["-u"]),
-    ]
-
-    static let userSwitches: Set<String> = ["gosu", "su-exec", "setpriv", "runuser", "docker-entrypoint.sh"]
-
-    /// The wrapped command; nil if the program is not a wrapper.
-    static func rest(
-        of words: ArraySlice<String>
-    ) -> (words: ArraySlice<String>, variables: [(name: String, value: String)])? {
-        guard let first = words.first, let runner = all[ShellRun.name(of: first)] else { return nil }
-        var rest = words.dropFirst()
-        // `command -v` only tests whether a program exists.
-        if first == "command", let option = rest.first, option == "-v" || option == "-V" { return nil }
-        while let option = rest.first, option.hasPrefix("-") {
-            rest = rest.dropFirst(runner.optionsWithValue.contains(option) ? 2 : 1)
-            if option == "--" { break }
-        }
-        rest = rest.dropFirst(runner.arguments)
-        var variables: [(name: String, value: String)] = []
-        while let word = rest.first, ShellScript.isAssignment(word) {
-            let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            variables.append((String(parts[0]), String(parts[1])))
-            rest = rest.dropFirst()
-        }
-        return (rest, variables)
     }
 }

@@ -13,6 +13,7 @@ package struct FileWrite {
 
     package static func file(_ path: String) -> FileWrite { FileWrite(kind: .file, path: path) }
 
+    /// The writes that a common file utility makes with these arguments; empty for other programs.
     static func all(by program: String, _ arguments: [String]) -> [FileWrite] {
         let operands = arguments.filter { !$0.hasPrefix("-") }
         func writes(_ kind: Kind, _ paths: some Sequence<String>) -> [FileWrite] {
@@ -24,10 +25,12 @@ package struct FileWrite {
             return sed.isInPlace ? sed.files.map(file) : []
         case "tee", "touch": return operands.map(file)
         case "cp", "ln", "install":
-            return writes(.file, arguments.contains("-t") ? operands.prefix(1) : operands.dropFirst().suffix(1))
+            let target = arguments.contains("-t") ? operands.prefix(1) : operands.dropFirst().suffix(1)
+            return writes(.file, target)
         case "mv": return writes(.file, operands.suffix(1)) + writes(.removal, operands.dropLast())
         case "chmod", "chgrp": return operands.dropFirst().map(file)
         case "chown": return writes(.owner, operands.dropFirst())
+        // A numeric operand is the mode in `mkdir -m 755`.
         case "mkdir": return writes(.directory, operands.filter { Int($0) == nil })
         case "rm": return writes(.removal, operands)
         case "sysctl": return operands.contains { $0.contains("=") } ? [file("/proc/sys")] : []
@@ -38,6 +41,7 @@ package struct FileWrite {
 
 /// The reason why a path can't be written.
 package struct WriteObstacle {
+    /// The reason, worded as part of a sentence.
     package let clause: String
     package let isCertain: Bool
 
@@ -47,9 +51,11 @@ package struct WriteObstacle {
     }
 }
 
-/// Commands that the container refuses, and their effect on the script.
+/// Refused commands, and their effect on the script. A command is refused if it fails because of how the container is
+/// set up: a path is not writable, a program is missing, or a required variable is not set.
 extension ShellRun {
     package struct Refusal {
+        /// The failure, worded as part of a sentence.
         package let clause: String
         /// The path that can't be written; nil if the cause is another.
         package let path: String?
@@ -64,6 +70,7 @@ extension ShellRun {
         var errorExits = 0
     }
 
+    /// Whether one of the writes fails. Records the first that does.
     mutating func refuses(_ writes: [FileWrite], of program: String) -> Bool {
         guard let obstacle = refusals.obstacle, process.pod == nil else { return false }
         for write in writes {
@@ -83,11 +90,12 @@ extension ShellRun {
         refusals.all.append(Refusal(clause: clause, path: path, isCertain: isCertain && isReached))
     }
 
+    /// Prefixes of the variables that the shell sets itself.
     private static let shellVariables = ["BASH", "IFS", "SECONDS", "UID", "EUID", "PPID", "LINENO", "OPT", "REPLY"]
 
     /// The shell exits unless this variable is set. That is never certain, because the image may set it.
     mutating func require(_ name: String) {
-        guard refusals.obstacle != nil, !context.isConditional, ShellScript.isName(name), known(name) == nil,
+        guard refusals.obstacle != nil, !context.isConditional, ShellScript.isName(name), knownValue(name) == nil,
             isSet(name) == false, !Self.shellVariables.contains(where: name.hasPrefix)
         else { return }
         refuse("its script needs the variable \(name), which is not set", path: nil, isCertain: false)
@@ -110,6 +118,7 @@ extension ShellRun {
         if isCertain, exit == .process, !refusals.all.isEmpty { process.hasFailed = true }
     }
 
+    /// Runs `body` as a condition, whose failure does not trigger `set -e`.
     mutating func testing(if isTested: Bool = true, _ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context.isTested
         context.isTested = before || isTested

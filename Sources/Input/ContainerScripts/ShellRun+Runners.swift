@@ -1,7 +1,7 @@
-/// Programs that run others, such as `exec`, `env`, `kubectl exec` and `xargs`.
+/// Programs that launch scripts or other commands: shells, mounted scripts, `su`, `kubectl exec` and `xargs`.
 extension ShellRun {
-    /// Nil if the program is not a wrapper.
-    mutating func lead(_ first: String, _ call: Call) -> ExitStatus? {
+    /// Traces the script or command that the program `first` launches; nil if it launches nothing that can be traced.
+    mutating func runLauncher(_ first: String, _ call: Call) -> ExitStatus? {
         if !context.isConditional, process.pod == nil, let denial = denial(of: first) {
             self.denial = self.denial ?? denial
             refuse("\(denial.program) can't be run (\(denial.why))", path: nil, isCertain: true)
@@ -58,34 +58,35 @@ extension ShellRun {
         return call.isLast && process.execsLastCommand ? nil : shell.name
     }
 
+    /// Runs a script in a child shell, which inherits the working directory and the exported variables.
     mutating func start(
         _ text: String, _ shell: Shell, _ arguments: [String], _ call: Call, isFile: Bool, options: ShellCall? = nil
     ) -> ExitStatus {
         let pid1Shell = pid1Shell(of: call)
-        guard depth < 30 else {
+        guard depth < Self.maxScriptDepth else {
             cycle = (pid1Shell, true)
             return .other
         }
-        guard canContinue(20 + text.utf8.count / 100) else { return .other }
+        guard canContinue(Self.parsingCost(of: text)) else { return .other }
         let script = ShellScript(text)
-        var inner = Process(shell: shell, pid1Shell: pid1Shell)
-        inner.last = script.last?.command.number
-        inner.execsLastCommand = !isFile && shell.execsLastCommand(forLastOf: script)
-        inner.handlesTermination = script.handlesTermination
-        inner.documents = script.documents
-        if let options { inner.apply(options) }
-        inner.arguments = arguments
-        inner.exported = process.exported
-        inner.variables = process.variables.filter { process.exported.contains($0.key) }
-        inner.directory = process.directory
-        inner.pod = process.pod
-        inner.readsUnseenScripts = process.readsUnseenScripts
-        inner.mayHaveExited = process.mayHaveExited
+        var child = Process(shell: shell, pid1Shell: pid1Shell)
+        child.last = script.last?.command.number
+        child.execsLastCommand = !isFile && shell.execsLastCommand(forLastOf: script)
+        child.handlesTermination = script.handlesTermination
+        child.documents = script.documents
+        if let options { child.apply(options) }
+        child.arguments = arguments
+        child.exported = process.exported
+        child.variables = process.variables.filter { process.exported.contains($0.key) }
+        child.directory = process.directory
+        child.pod = process.pod
+        child.readsUnseenScripts = process.readsUnseenScripts
+        child.mayHaveExited = process.mayHaveExited
         let outer = (process, context)
-        process = inner
+        process = child
         context.isInner = false
         context.isTested = false
-        context.uncertain = (false, false, false)
+        context.uncertain = (process: false, function: false, loop: false)
         redirectAll(call)
         let exitStatus = run(script.statements)
         defer { (process, context) = outer }
@@ -95,14 +96,14 @@ extension ShellRun {
 
     /// `kubectl exec POD -- COMMAND`
     mutating func runInPod(_ call: Call) -> ExitStatus? {
-        guard let order = call.words.firstIndex(of: "exec") else { return nil }
-        let withValue = ["-n", "--namespace", "-c", "--container", "--context", "--kubeconfig"]
-        var rest = call.words[(order + 1)...]
+        guard let subcommand = call.words.firstIndex(of: "exec") else { return nil }
+        let optionsWithValue = ["-n", "--namespace", "-c", "--container", "--context", "--kubeconfig"]
+        var rest = call.words[(subcommand + 1)...]
         var pod: String?
         while let word = rest.first, word != "--" {
             // Without dashes the command follows the pod's name.
             if pod != nil, !word.hasPrefix("-") { break }
-            rest = rest.dropFirst(withValue.contains(word) ? 2 : 1)
+            rest = rest.dropFirst(optionsWithValue.contains(word) ? 2 : 1)
             if !word.hasPrefix("-") { pod = word.split(separator: "/").last.map(String.init) }
         }
         if rest.first == "--" { rest = rest.dropFirst() }
@@ -118,15 +119,15 @@ extension ShellRun {
     /// `xargs COMMAND`, with its input appended as arguments.
     mutating func runWithInput(_ call: Call) -> ExitStatus? {
         var rest = call.arguments
-        var directory: String?
-        var count = Int.max
+        var placeholder: String?
+        var wordsPerCall = Int.max
         while let word = rest.first, word.hasPrefix("-") {
             rest = rest.dropFirst()
             let option = word.prefix(2)
             guard ["-I", "-n", "-L", "-P", "-d", "-s"].contains(option) else { continue }
             let value = word.count > 2 ? String(word.dropFirst(2)) : rest.popFirst() ?? ""
-            if option == "-I" { directory = value }
-            if option == "-n" || option == "-L" { count = max(1, Int(value) ?? 1) }
+            if option == "-I" { placeholder = value }
+            if option == "-n" || option == "-L" { wordsPerCall = max(1, Int(value) ?? 1) }
         }
         guard !rest.isEmpty else { return nil }
         let input = input(of: call)
@@ -137,17 +138,17 @@ extension ShellRun {
         context = self.inner(context)
         context.input = nil
         defer { context = before }
-        if let directory {
+        if let placeholder {
             for line in text.split(separator: "\n") {
-                inner.words = rest.map { $0.replacing(directory, with: line) }[...]
+                inner.words = rest.map { $0.replacing(placeholder, with: line) }[...]
                 _ = self.call(inner)
             }
             return .other
         }
         var words = ShellText.split(text)[...]
         repeat {
-            inner.words = rest + words.prefix(count)
-            words = words.dropFirst(count)
+            inner.words = rest + words.prefix(wordsPerCall)
+            words = words.dropFirst(wordsPerCall)
             _ = self.call(inner)
         } while !words.isEmpty && canContinue()
         return .other

@@ -12,7 +12,7 @@ extension ShellRun {
 
     /// Expands a word and splits it into fields.
     mutating func fields(of word: ShellScript.Word) -> [String] {
-        if word.isBare, word.text.utf8.contains(0x7B), let words = ShellBraces.expanded(word.text) {
+        if word.isBare, word.text.utf8.contains(UInt8(ascii: "{")), let words = ShellBraces.expanded(word.text) {
             return words.flatMap { expand($0, splits: true, keepsEmpty: false) }
         }
         return expand(word.text, splits: true, keepsEmpty: !word.isBare)
@@ -26,9 +26,9 @@ extension ShellRun {
         let scalars = Array(text.unicodeScalars)
         let separators = splits ? self.separators : ""
         // `"$@"` expands to no word if there are no arguments.
-        var words = Words(isOpen: keepsEmpty && text != "\(ShellText.quoted)$@")
+        var words = Words(hasCurrentWord: keepsEmpty && text != "\(ShellText.quoted)$@")
         var isQuoted = false
-        var gained = 0
+        var addedBytes = 0
         var index = 0
         while index < scalars.count {
             let scalar = scalars[index]
@@ -38,13 +38,13 @@ extension ShellRun {
             } else if scalar == "$" || scalar == "`" {
                 switch expansion(scalars, &index) {
                 case .text(let value):
-                    gained += value.utf8.count
+                    addedBytes += value.utf8.count
                     words.add(value, splitAt: splits && !isQuoted ? separators : "")
                 case .list(let values):
-                    gained += values.reduce(0) { $0 + $1.utf8.count }
+                    addedBytes += values.reduce(0) { $0 + $1.utf8.count }
                     words.add(values, isQuoted: isQuoted && splits, separators)
                 }
-                guard gained <= Self.maxGrowthBytes else { return [ShellText.unknown(text)] }
+                guard addedBytes <= Self.maxGrowthBytes else { return [ShellText.unknown(text)] }
                 isQuoted = false
             } else {
                 words.add(scalar)
@@ -64,19 +64,19 @@ extension ShellRun {
     private struct Words {
         private var words: [String] = []
         private var current = ""
-        private var isOpen: Bool
+        private var hasCurrentWord: Bool
 
-        init(isOpen: Bool) { self.isOpen = isOpen }
+        init(hasCurrentWord: Bool) { self.hasCurrentWord = hasCurrentWord }
 
         mutating func add(_ scalar: Unicode.Scalar) {
             current.unicodeScalars.append(scalar)
-            isOpen = true
+            hasCurrentWord = true
         }
 
         mutating func add(_ text: String, splitAt separators: String) {
             guard !separators.isEmpty else {
                 current += text
-                isOpen = true
+                hasCurrentWord = true
                 return
             }
             for scalar in text.unicodeScalars {
@@ -92,10 +92,10 @@ extension ShellRun {
         }
 
         private mutating func end() {
-            guard isOpen else { return }
+            guard hasCurrentWord else { return }
             words.append(current)
             current = ""
-            isOpen = false
+            hasCurrentWord = false
         }
 
         var finished: [String] {
@@ -128,10 +128,11 @@ extension ShellRun {
             if isBrace { return parameter(inner) }
             if inner.hasPrefix("("), inner.hasSuffix(")") {
                 let expression = String(inner.dropFirst().dropLast())
-                return .text(number(expression).map(String.init) ?? ShellText.unknown("$((\(expression)))"))
+                return .text(evaluateArithmetic(expression).map(String.init) ?? ShellText.unknown("$((\(expression)))"))
             }
             return .text(substitution(inner))
         default:
+            // A name runs to its last letter or digit, but a positional parameter has one digit: `$12` is `${1}2`.
             while index < text.count, text[index].isASCII, ShellScript.isNameByte(UInt8(text[index].value)),
                 index == start + 1 || !("0"..."9").contains(text[start + 1])
             {
@@ -155,11 +156,11 @@ extension ShellRun {
                 guard position > 0 else { return nil }
                 return .text(process.arguments.indices.contains(position - 1) ? process.arguments[position - 1] : "")
             }
-            return known(name).map { .text($0) }
+            return knownValue(name).map { .text($0) }
         }
     }
 
-    func known(_ name: String) -> String? {
+    func knownValue(_ name: String) -> String? {
         if let value = process.variables[name] { return value }
         if let hostname, name == "HOSTNAME" || environment.isPodName(name) { return hostname }
         return environment[name].map(ShellText.literal)
@@ -172,8 +173,8 @@ extension ShellRun {
         }
         if let value = environment[name] { return !value.isEmpty }
         if environment.isSet(name) { return true }
-        let isOpen = process.readsUnseenScripts || !environment.isComplete || Self.isSystemVariable(name)
-        return isOpen ? nil : false
+        let mayBeSetElsewhere = process.readsUnseenScripts || !environment.isComplete || Self.isSystemVariable(name)
+        return mayBeSetElsewhere ? nil : false
     }
 
     /// Whether the variable is set by the image, the container runtime, or the kubelet, which sets some for each
@@ -203,12 +204,14 @@ extension ShellRun {
 
     /// The output of a command substitution, or its source text if the output is unknown.
     mutating func substitution(_ text: String) -> String {
-        guard depth < 30, canContinue(20 + text.utf8.count / 100) else { return ShellText.unknown("$(\(text))") }
+        guard depth < Self.maxScriptDepth, canContinue(Self.parsingCost(of: text)) else {
+            return ShellText.unknown("$(\(text))")
+        }
         depth += 1
         defer { depth -= 1 }
         let script = ShellScript(text)
         let printed = captured { run in
-            run.apart { run in
+            run.inSubshell { run in
                 run.context.isSubstituted = true
                 run.context.input = nil
                 run.process.documents = script.documents
@@ -216,12 +219,14 @@ extension ShellRun {
             }
         }
         guard printed.isKnown else { return ShellText.unknown("$(\(printed.origin))") }
-        let end = printed.text.utf8.lastIndex { $0 != 0x0A }
+        let end = printed.text.utf8.lastIndex { $0 != UInt8(ascii: "\n") }
         return end.map { String(printed.text[...$0]) } ?? ""
     }
 
     // MARK: `${...}`
 
+    /// Expands the text between the braces: a length (`#NAME`), an indirection (`!NAME`), an array element (`NAME[1]`),
+    /// or a name with an optional operator.
     private mutating func parameter(_ text: String) -> Expansion {
         let asWritten = Expansion.text(ShellText.unknown("${\(text)}"))
         if text.first == "#", text.count > 1 {
@@ -231,7 +236,7 @@ extension ShellRun {
             return .text(String(ShellText.plain(value).count))
         }
         if text.first == "!" {
-            guard let name = known(String(text.dropFirst())) else { return asWritten }
+            guard let name = knownValue(String(text.dropFirst())) else { return asWritten }
             return variable(ShellText.plain(name)) ?? asWritten
         }
         var rest = text[...]
@@ -240,10 +245,10 @@ extension ShellRun {
         rest = rest.dropFirst(name.count)
         if rest.first == "[", let end = rest.firstIndex(of: "]") {
             let key = rest[rest.index(after: rest.startIndex)..<end]
-            guard let elements = known(name).map({ ShellText.split($0) }) else { return asWritten }
+            guard let elements = knownValue(name).map({ ShellText.split($0) }) else { return asWritten }
             if key == "@" || key == "*" { return .list(elements) }
             // An unknown element may expand to any number of them, and operators on elements are not followed.
-            guard let index = number(String(key)), rest.index(after: end) == rest.endIndex,
+            guard let index = evaluateArithmetic(String(key)), rest.index(after: end) == rest.endIndex,
                 elements.indices.contains(index) || elements.allSatisfy(ShellText.isKnown)
             else { return asWritten }
             let position = index < 0 ? elements.count + index : index
@@ -255,7 +260,8 @@ extension ShellRun {
         return applyingOperator(operation, String(rest), name, found).map { .text($0) } ?? asWritten
     }
 
-    /// Nil if the result is not known.
+    /// Applies the operator of `${NAME:1:2}`, `${NAME:-WORD}`, `${NAME%PATTERN}`, `${NAME/OLD/NEW}` or `${NAME^^}`.
+    /// `rest` is the text after its first character. Nil if the result is not known.
     private mutating func applyingOperator(
         _ operation: Character, _ rest: String, _ name: String, _ value: String?
     ) -> String? {
@@ -265,10 +271,12 @@ extension ShellRun {
                 return alternative(next, String(rest.dropFirst()), name, value?.isEmpty == true ? nil : value)
             }
             guard let value, ShellText.isKnown(value) else { return value }
-            let bounds = rest.split(separator: ":").map { number(String($0)) }
+            let bounds = rest.split(separator: ":").map { evaluateArithmetic(String($0)) }
             guard let start = bounds.first ?? nil, start >= 0 else { return nil }
             let tail = value.dropFirst(start)
-            return bounds.count > 1 ? bounds[1].flatMap { $0 < 0 ? nil : String(tail.prefix($0)) } : String(tail)
+            guard bounds.count > 1 else { return String(tail) }
+            guard let length = bounds[1], length >= 0 else { return nil }
+            return String(tail.prefix(length))
         case "-", "=", "+", "?": return alternative(operation, rest, name, value)
         case "%", "#":
             let isLongest = rest.first == operation
@@ -293,6 +301,8 @@ extension ShellRun {
         }
     }
 
+    /// Expands `${NAME-WORD}`, or the same with `=`, `+` or `?` as `kind`.
+    ///
     /// - Parameter value: nil if the variable is empty or not known.
     private mutating func alternative(_ kind: Character, _ rest: String, _ name: String, _ value: String?) -> String? {
         let isThere = value != nil ? true : isSet(name)
@@ -326,7 +336,7 @@ extension ShellRun {
     // MARK: Numbers
 
     /// The value of an arithmetic expression; nil if only the pod knows it.
-    mutating func number(_ expression: String) -> Int? {
+    mutating func evaluateArithmetic(_ expression: String) -> Int? {
         let text = value(of: ShellLexer.quoted(expression))
         guard ShellText.isKnown(text) else { return nil }
         var arithmetic = ShellArithmetic(text) { [process, environment] name in
@@ -338,60 +348,5 @@ extension ShellRun {
         let value = arithmetic.value()
         for (name, value) in arithmetic.assigned { assign(name, value.map(String.init) ?? "$\(name)") }
         return value
-    }
-}
-
-/// `cache-{0..5}` and `{a,b}`.
-enum ShellBraces {
-    private static let maxWords = 2000
-
-    /// Nil if there is nothing to expand.
-    static func expanded(_ text: String) -> [String]? {
-        var words = [text]
-        var isChanged = false
-        // Each round expands one group of every word.
-        for _ in 0..<8 {
-            var next: [String] = []
-            var found = false
-            for word in words {
-                guard let group = firstGroup(in: word) else {
-                    next.append(word)
-                    continue
-                }
-                found = true
-                next += group.alternatives.map { group.before + $0 + group.after }
-                guard next.count <= maxWords else { return nil }
-            }
-            guard found else { break }
-            isChanged = true
-            words = next
-        }
-        return isChanged ? words : nil
-    }
-
-    private static func firstGroup(in text: String) -> (before: String, alternatives: [String], after: String)? {
-        var from = text.startIndex
-        while let open = text[from...].firstIndex(of: "{") {
-            let next = text.index(after: open)
-            guard let close = text[next...].firstIndex(of: "}") else { return nil }
-            let inner = text[next..<close]
-            let isVariable = open > text.startIndex && text[text.index(before: open)] == "$"
-            if !isVariable, !inner.contains("{"), let alternatives = alternatives(of: String(inner)) {
-                return (String(text[..<open]), alternatives, String(text[text.index(after: close)...]))
-            }
-            from = isVariable ? text.index(after: close) : next
-        }
-        return nil
-    }
-
-    private static func alternatives(of text: String) -> [String]? {
-        if text.contains(",") {
-            return text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
-        }
-        let bounds = text.split(separator: "..").map { Int($0) }
-        guard bounds.count == 2, let first = bounds[0], let last = bounds[1],
-            (-100_000...100_000).contains(first), (-100_000...100_000).contains(last), abs(last - first) < maxWords
-        else { return nil }
-        return stride(from: first, through: last, by: first <= last ? 1 : -1).map(String.init)
     }
 }

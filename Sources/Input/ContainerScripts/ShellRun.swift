@@ -54,11 +54,11 @@ package struct ShellRun {
     enum ExitStatus {
         case success, failure
         /// The command has side effects and seldom fails.
-        case done
+        case likelySuccess
         /// An unknown program.
         case other
         /// The command tests something that is known only inside the pod.
-        case question
+        case undecided
     }
 
     /// A program that can't be run, and why.
@@ -68,7 +68,7 @@ package struct ShellRun {
     }
 
     /// The scope that an exit leaves.
-    enum Exit { case process, function, loop, round }
+    enum Exit { case process, function, loop, iteration }
 
     /// The state of a shell, or of the container before any shell starts.
     struct Process {
@@ -99,6 +99,7 @@ package struct ShellRun {
         var pod: String?
     }
 
+    /// The constructs that enclose the statement being traced.
     struct Context {
         var isConditional = false
         /// Whether an unknown condition was entered since the process, the function or the loop began.
@@ -145,7 +146,7 @@ package struct ShellRun {
 
     package var commands: [Command] = []
     /// The last condition is never true on a master.
-    var asksForReplica = false
+    var lastConditionExcludesMaster = false
     /// The first program that can't be run in any pod.
     package var denial: Denial?
     /// Whether tracing stopped at scripts that call each other in a cycle, and which shell was then the first process.
@@ -162,17 +163,20 @@ package struct ShellRun {
     var switchesUser = false
     var process = Process()
     var context = Context()
+    /// Set while `exit`, `return`, `break` or `continue` skips the rest of its scope.
     var exit: Exit?
     var output: Output?
     /// The remaining budget of statements.
-    var steps = 120_000
+    var remainingSteps = 120_000
     /// The remaining budget of bytes for words.
-    var room = 64 << 20
+    var remainingBytes = 64 << 20
     /// The nesting depth, limited to protect the stack.
     var depth = 0
     private static let maxDepth = 40
+    /// The depth from which no further child shell or command substitution is traced.
+    static let maxScriptDepth = 30
     /// The most iterations that a loop is traced for.
-    static let maxRounds = 2000
+    static let maxIterations = 2000
 
     package init(
         image: String, variables: ContainerVariables, hostname: String? = nil,
@@ -190,10 +194,16 @@ package struct ShellRun {
     /// Runs a container's command.
     package mutating func run(container words: [String]) { _ = call(Call(words: words[...])) }
 
+    /// The number of steps that parsing a script takes from the budget.
+    static func parsingCost(of script: String) -> Int { 20 + script.utf8.count / 100 }
+
+    /// Appends a command if the memory budget allows. The overhead counts as 100 bytes a command and 40 a line.
     mutating func add(_ command: Command) {
-        room -= command.words.reduce(100) { $0 + $1.utf8.count }
-        for case .text(let lines) in command.redirections { room -= lines.reduce(0) { $0 + $1.text.utf8.count + 40 } }
-        guard room > 0 else { return }
+        remainingBytes -= command.words.reduce(100) { $0 + $1.utf8.count }
+        for case .text(let lines) in command.redirections {
+            remainingBytes -= lines.reduce(0) { $0 + $1.text.utf8.count + 40 }
+        }
+        guard remainingBytes > 0 else { return }
         commands.append(command)
         commands[commands.count - 1].number = commands.count
     }
@@ -204,10 +214,10 @@ package struct ShellRun {
         return commands[..<index]
     }
 
-    /// False once the budget is used up.
+    /// Takes `cost` steps from the budget. False once a budget is used up, or while an exit is in progress.
     mutating func canContinue(_ cost: Int = 1) -> Bool {
-        steps -= cost
-        return steps > 0 && room > 0 && exit == nil
+        remainingSteps -= cost
+        return remainingSteps > 0 && remainingBytes > 0 && exit == nil
     }
 
     // MARK: Statements
@@ -235,19 +245,19 @@ package struct ShellRun {
             context.isInBackground = true
             defer { context.isInBackground = before }
             return testing { $0.run(inner) }
-        case .group(let body, isSubshell: true): return exitingOnError { $0.apart { $0.run(body) } }
-        case .group(let body, isSubshell: false): return inside { $0.run(body) }
-        case .branch(let arms, let otherwise): return branch(arms, otherwise)
-        case .loop(let condition, let isUntil, let body): return loop(condition, isUntil, body)
-        case .list(let name, let words, let body): return list(name, words, body)
-        case .count(let header, let body): return count(header, body)
-        case .choice(let subject, let arms): return choice(subject, arms)
+        case .group(let body, isSubshell: true): return exitingOnError { $0.inSubshell { $0.run(body) } }
+        case .group(let body, isSubshell: false): return belowTopLevel { $0.run(body) }
+        case .branch(let arms, let otherwise): return runIf(arms, otherwise)
+        case .loop(let condition, let isUntil, let body): return runWhile(condition, isUntil, body)
+        case .list(let name, let words, let body): return runForIn(name, words, body)
+        case .count(let header, let body): return runCountingFor(header, body)
+        case .choice(let subject, let arms): return runCase(subject, arms)
         case .function(let name, let body):
             process.functions[name] = (body, process.documents)
             return .success
         case .redirected(let inner, let redirections): return redirect(inner, redirections)
         case .arithmetic(let text):
-            guard let value = number(text) else { return .question }
+            guard let value = evaluateArithmetic(text) else { return .undecided }
             return value == 0 ? .failure : .success
         }
     }
@@ -259,7 +269,7 @@ package struct ShellRun {
         return inner
     }
 
-    mutating func inside(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
+    mutating func belowTopLevel(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context
         context = inner(context)
         defer { context = before }
@@ -267,7 +277,7 @@ package struct ShellRun {
     }
 
     /// Runs in a subshell, whose state is discarded.
-    mutating func apart(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
+    mutating func inSubshell(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = (process, context)
         context = inner(context)
         context.uncertain.process = false
@@ -278,14 +288,16 @@ package struct ShellRun {
         return body(&self)
     }
 
+    /// Runs statements that may or may not run in the pod.
     mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context
         context.isConditional = true
-        context.uncertain = (true, true, true)
+        context.uncertain = (process: true, function: true, loop: true)
         defer { context = before }
         return body(&self)
     }
 
+    /// Runs `a && b || c`.
     mutating func chain(
         _ first: ShellScript.Statement, _ rest: [(onSuccess: Bool, statement: ShellScript.Statement)]
     ) -> ExitStatus {
@@ -294,15 +306,15 @@ package struct ShellRun {
             let next = { (run: inout Self) in run.testing(if: index < rest.count - 1) { $0.run(statement) } }
             guard canContinue() else { break }
             // `redis-cli ... && break` implies that the command may fail.
-            if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isExitStatement(statement) {
-                exitStatus = .question
+            if onSuccess, exitStatus == .likelySuccess || exitStatus == .other, ShellScript.isExitStatement(statement) {
+                exitStatus = .undecided
             }
             switch (exitStatus, onSuccess) {
-            case (.success, true), (.done, true), (.other, true), (.failure, false): exitStatus = next(&self)
-            case (.success, false), (.done, false), (.failure, true): continue
-            case (.question, _), (.other, false):
+            case (.success, true), (.likelySuccess, true), (.other, true), (.failure, false): exitStatus = next(&self)
+            case (.success, false), (.likelySuccess, false), (.failure, true): continue
+            case (.undecided, _), (.other, false):
                 _ = conditionally(next)
-                exitStatus = .question
+                exitStatus = .undecided
             }
         }
         return exitStatus
@@ -314,14 +326,14 @@ package struct ShellRun {
         defer { context = before }
         for part in parts.dropLast() {
             let first = commands.count
-            let printed = captured { $0.apart { $0.run(part) } }
+            let printed = captured { $0.inSubshell { $0.run(part) } }
             var isCommandOutput = false
             if case .command = part { isCommandOutput = commands[first...].count { !$0.isSubstituted } == 1 }
             context.input = Input(
                 text: printed.isKnown ? printed.text : nil, origin: printed.isKnown ? printed.text : printed.origin,
                 isCommandOutput: isCommandOutput)
         }
-        return parts.last.map { last in inside { $0.run(last) } } ?? .success
+        return parts.last.map { last in belowTopLevel { $0.run(last) } } ?? .success
     }
 
     mutating func captured(_ body: (inout Self) -> ExitStatus) -> Output {
@@ -343,10 +355,8 @@ package struct ShellRun {
         for redirection in redirections.map({ expanded($0) }) {
             switch redirection {
             case .output(let file, let appends):
-                if exitingOnError({ $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }) == .failure
-                {
-                    return .failure
-                }
+                let opening = exitingOnError { $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }
+                if opening == .failure { return .failure }
                 // Later output is appended to the file.
                 if !appends { add(Command(words: [":"], redirections: [redirection])) }
                 context.output = file
@@ -356,7 +366,7 @@ package struct ShellRun {
             }
         }
         if redirections.contains(.elsewhere) { context.isSilent = true }
-        return inside { $0.run(statement) }
+        return belowTopLevel { $0.run(statement) }
     }
 }
 
@@ -365,7 +375,7 @@ extension ShellRun.ExitStatus {
         switch self {
         case .success: .failure
         case .failure: .success
-        default: .question
+        default: .undecided
         }
     }
 }

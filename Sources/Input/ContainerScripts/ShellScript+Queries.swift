@@ -1,6 +1,7 @@
+/// Searches of the syntax tree, which tell `ShellRun` whether it can count the iterations of a loop.
 extension ShellScript {
     /// Whether a statement may end its enclosing loop.
-    static func leaves(_ statements: [Statement]) -> Bool {
+    static func mayLeaveLoop(_ statements: [Statement]) -> Bool {
         contains(statements) { ["break", "exit", "return", "exec"].contains($0.words.first?.text) }
     }
 
@@ -12,20 +13,23 @@ extension ShellScript {
         contains(statements) { $0.words.contains { !ShellText.isKnown($0.text) } }
     }
 
-    static func contains(_ statements: [Statement], _ holds: (Command) -> Bool) -> Bool {
+    /// Whether any command in the statements satisfies the predicate. Function bodies and loop conditions are not
+    /// searched.
+    static func contains(_ statements: [Statement], _ predicate: (Command) -> Bool) -> Bool {
         statements.contains { statement in
             switch statement {
-            case .command(let command): holds(command)
-            case .pipeline(let parts): contains(parts, holds)
-            case .chain(let first, let rest): contains([first] + rest.map(\.statement), holds)
-            case .negation(let inner), .background(let inner), .redirected(let inner, _): contains([inner], holds)
+            case .command(let command): predicate(command)
+            case .pipeline(let parts): contains(parts, predicate)
+            case .chain(let first, let rest): contains([first] + rest.map(\.statement), predicate)
+            case .negation(let inner), .background(let inner), .redirected(let inner, _): contains([inner], predicate)
             case .group(let body, _), .loop(_, _, let body), .list(_, _, let body), .count(_, let body):
-                contains(body, holds)
+                contains(body, predicate)
             case .branch(let arms, let otherwise):
-                contains(otherwise, holds) || arms.contains { contains($0.condition + $0.body, holds) }
-            case .choice(_, let arms): arms.contains { contains($0.body, holds) }
+                contains(otherwise, predicate) || arms.contains { contains($0.condition + $0.body, predicate) }
+            case .choice(_, let arms): arms.contains { contains($0.body, predicate) }
             case .function: false
-            case .arithmetic: holds(Command(number: 0, words: [Word(text: "$")]))
+            // Arithmetic is presented as a command with an unknown word, so that `hasVariables` is true for it.
+            case .arithmetic: predicate(Command(number: 0, words: [Word(text: "$")]))
             }
         }
     }

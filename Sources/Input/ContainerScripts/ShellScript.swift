@@ -47,6 +47,7 @@ struct ShellScript {
         case negation(Statement)
         case background(Statement)
         case group([Statement], isSubshell: Bool)
+        /// `if`, with an arm for each `elif`.
         case branch([(condition: [Statement], body: [Statement])], otherwise: [Statement])
         /// `while`, or `until`.
         case loop([Statement], isUntil: Bool, body: [Statement])
@@ -54,6 +55,7 @@ struct ShellScript {
         case list(name: String, words: [Word]?, body: [Statement])
         /// `for ((i = 0; i < 6; i++))`
         case count(String, body: [Statement])
+        /// `case WORD in`
         case choice(Word, [(patterns: [Word], body: [Statement])])
         case function(name: String, body: Statement)
         case redirected(Statement, [Redirection])
@@ -86,6 +88,7 @@ struct ShellScript {
         /// It is inside an `if`, a loop or a group.
         var isNested = false
         var isRedirected = false
+        /// It is neither part of a pipeline nor in the background.
         var isAlone = true
     }
 
@@ -126,15 +129,20 @@ struct ShellScript {
 
     /// `NAME=VALUE`
     static func isAssignment(_ word: String) -> Bool {
-        guard let equals = word.utf8.firstIndex(of: 0x3D), equals > word.startIndex else { return false }
+        guard let equals = word.utf8.firstIndex(of: UInt8(ascii: "=")), equals > word.startIndex else { return false }
         return isName(word[..<equals])
     }
 
     static func isName(_ word: some StringProtocol) -> Bool {
-        !word.isEmpty && word.utf8.allSatisfy(isNameByte) && !(0x30...0x39).contains(word.utf8.first ?? 0x30)
+        guard let first = word.utf8.first else { return false }
+        let startsWithDigit = (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(first)
+        return !startsWithDigit && word.utf8.allSatisfy(isNameByte)
     }
 
     static func isNameByte(_ byte: UInt8) -> Bool {
-        (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte) || byte == 0x5F
+        switch Unicode.Scalar(byte) {
+        case "0"..."9", "A"..."Z", "a"..."z", "_": true
+        default: false
+        }
     }
 }

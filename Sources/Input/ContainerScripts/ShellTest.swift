@@ -10,19 +10,20 @@ struct ShellTest {
         var words = words[...]
         let isExtended = words.first == "[["
         if words.popFirst() != "test", words.last == "]" || words.last == "]]" { words = words.dropLast() }
-        guard words.count < 100, !words.contains("("), !words.contains(")") else { return .question }
-        let any = words.split(whereSeparator: { $0 == "-o" || $0 == "||" }).map { part -> Bool? in
-            let all = part.split(whereSeparator: { $0 == "-a" || $0 == "&&" }).map { holds($0, isExtended) }
-            if all.contains(false) { return false }
-            return all.contains(nil) ? nil : true
+        guard words.count < 100, !words.contains("("), !words.contains(")") else { return .undecided }
+        // Three-valued logic, in which nil is unknown. "And" binds tighter than "or".
+        let alternatives = words.split(whereSeparator: { $0 == "-o" || $0 == "||" }).map { part -> Bool? in
+            let terms = part.split(whereSeparator: { $0 == "-a" || $0 == "&&" }).map { evaluate($0, isExtended) }
+            if terms.contains(false) { return false }
+            return terms.contains(nil) ? nil : true
         }
-        guard any.contains(true) || !any.contains(nil) else { return .question }
-        return any.contains(true) ? .success : .failure
+        if alternatives.contains(true) { return .success }
+        return alternatives.contains(nil) ? .undecided : .failure
     }
 
-    private func holds(_ words: ArraySlice<String>, _ isExtended: Bool) -> Bool? {
+    private func evaluate(_ words: ArraySlice<String>, _ isExtended: Bool) -> Bool? {
         guard let first = words.first else { return false }
-        if first == "!", words.count > 1 { return holds(words.dropFirst(), isExtended).map { !$0 } }
+        if first == "!", words.count > 1 { return evaluate(words.dropFirst(), isExtended).map { !$0 } }
         let last = words.last ?? ""
         switch words.count {
         case 1: return isEmpty(first).map { !$0 }
@@ -38,24 +39,24 @@ struct ShellTest {
         }
     }
 
-    private func compare(_ one: String, _ mark: String, _ other: String, _ isExtended: Bool) -> Bool? {
+    private func compare(_ left: String, _ symbol: String, _ right: String, _ isExtended: Bool) -> Bool? {
         // A variable that has a value is not equal to the empty string.
-        if other.isEmpty, mark == "=" || mark == "==" { return isEmpty(one) }
-        if other.isEmpty, mark == "!=" { return isEmpty(one).map { !$0 } }
-        guard ShellText.isKnown(one), ShellText.isKnown(other) else { return nil }
-        switch mark {
+        if right.isEmpty, symbol == "=" || symbol == "==" { return isEmpty(left) }
+        if right.isEmpty, symbol == "!=" { return isEmpty(left).map { !$0 } }
+        guard ShellText.isKnown(left), ShellText.isKnown(right) else { return nil }
+        switch symbol {
         case "=", "==", "!=":
-            let isEqual = isExtended ? ShellPattern.matches(one, other) : one == other
-            return isEqual.map { $0 == (mark != "!=") }
+            let isEqual = isExtended ? ShellPattern.matches(left, right) : left == right
+            return isEqual.map { $0 == (symbol != "!=") }
         default:
-            guard let one = Int(one), let other = Int(other) else { return nil }
-            switch mark {
-            case "-eq": return one == other
-            case "-ne": return one != other
-            case "-lt": return one < other
-            case "-le": return one <= other
-            case "-gt": return one > other
-            case "-ge": return one >= other
+            guard let left = Int(left), let right = Int(right) else { return nil }
+            switch symbol {
+            case "-eq": return left == right
+            case "-ne": return left != right
+            case "-lt": return left < right
+            case "-le": return left <= right
+            case "-gt": return left > right
+            case "-ge": return left >= right
             default: return nil
             }
         }

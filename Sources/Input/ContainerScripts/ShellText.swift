@@ -8,6 +8,7 @@ package enum ShellText {
     /// Precedes an expansion in double quotes, which stays one word.
     static let quoted: Unicode.Scalar = "\u{F0022}"
 
+    /// The private-use stand-in for an ASCII character.
     static func inert(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
         Unicode.Scalar(base + min(scalar.value, 0x7F)) ?? scalar
     }
@@ -20,14 +21,15 @@ package enum ShellText {
         guard isMarked(text) else { return text }
         var plain = String.UnicodeScalarView()
         for scalar in text.unicodeScalars where scalar != quoted {
-            plain.append(scalar.value & 0xFFF80 == base ? Unicode.Scalar(UInt8(scalar.value & 0x7F)) : scalar)
+            let isInert = scalar.value & 0xFFF80 == base
+            plain.append(isInert ? Unicode.Scalar(UInt8(scalar.value & 0x7F)) : scalar)
         }
         return String(plain)
     }
 
     /// Protects a text from further shell expansion.
     package static func literal(_ text: String) -> String {
-        guard text.utf8.contains(where: { $0 == 0x24 || $0 == 0x60 }) else { return text }
+        guard !isKnown(text) else { return text }
         return String(
             String.UnicodeScalarView(text.unicodeScalars.map { $0 == "$" || $0 == "`" ? inert($0) : $0 }))
     }
@@ -43,7 +45,7 @@ package enum ShellText {
 
     /// Whether the text has no expansions left to evaluate in the pod.
     package static func isKnown(_ text: some StringProtocol) -> Bool {
-        !text.utf8.contains { $0 == 0x24 || $0 == 0x60 }
+        !text.utf8.contains { $0 == UInt8(ascii: "$") || $0 == UInt8(ascii: "`") }
     }
 
     /// The variable or command name at the start of `$NAME`, `"${NAME}.redis"` or `$(NAME -i)`.

@@ -21,7 +21,7 @@ package struct WrittenFile: Equatable {
     package private(set) var original: Original?
     package private(set) var lines: [Line] = []
     /// The last line has no line feed yet, so appended text continues it.
-    private var isOpen = false
+    private var lacksFinalLineFeed = false
     /// Commands that change it in a way that is not modelled.
     package private(set) var unsupportedEdits: [String] = []
     /// Commands that try to change it although it is read-only.
@@ -43,25 +43,26 @@ package struct WrittenFile: Equatable {
     /// - Parameter text: in the representation of shell words, including their expansions.
     init(text: String) {
         let parts = SourceFile.lines(of: text).map { Line(String($0)) }
-        isOpen = parts.last?.text != ""
-        lines = isOpen ? parts : parts.dropLast()
+        lacksFinalLineFeed = parts.last?.text != ""
+        lines = lacksFinalLineFeed ? parts : parts.dropLast()
     }
 
     init(lines: [Line]) { self.lines = lines }
 
+    /// The approximate memory use in bytes, with 100 for overhead.
     var size: Int { lines.reduce(100) { $0 + $1.text.utf8.count } }
 
     /// - Parameter other: a text without an original.
     mutating func append(_ other: WrittenFile) {
         var added = other.lines[...]
-        if isOpen, let first = added.popFirst(), let last = lines.popLast() {
+        if lacksFinalLineFeed, let first = added.popFirst(), let last = lines.popLast() {
             lines.append(Line(text: last.text + first.text, isKnown: last.isKnown && first.isKnown))
         }
         lines += added
-        if !other.lines.isEmpty { isOpen = other.isOpen }
+        if !other.lines.isEmpty { lacksFinalLineFeed = other.lacksFinalLineFeed }
         conditionalLines += other.conditionalLines
         hasConditionalEdits = hasConditionalEdits || other.hasConditionalEdits
-        other.unsupportedEdits.forEach { leave($0) }
+        other.unsupportedEdits.forEach { noteUnsupportedEdit($0) }
     }
 
     /// False if there are too many edits.
@@ -72,7 +73,9 @@ package struct WrittenFile: Equatable {
         return true
     }
 
-    mutating func leave(_ command: @autoclosure () -> String) { Self.add(command(), to: &unsupportedEdits) }
+    mutating func noteUnsupportedEdit(_ command: @autoclosure () -> String) {
+        Self.add(command(), to: &unsupportedEdits)
+    }
 
     mutating func refuse(_ command: @autoclosure () -> String) { Self.add(command(), to: &refused) }
 

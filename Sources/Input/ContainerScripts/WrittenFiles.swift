@@ -10,10 +10,12 @@ package struct WrittenFiles {
     package struct Deletions: Equatable {
         /// Deleted by containers that ended before the current one.
         package var before: [String] = []
+        /// Deleted by the current container.
         package var own: [String] = []
     }
 
-    /// Each finds a file, by its identity, that was copied with its folder. The latest copy comes first.
+    /// One lookup for each copied folder, the latest first. It takes a file's identity, and returns the file if that
+    /// copy created it.
     private var folderCopies: [(String) -> WrittenFile?] = []
     /// Files that were replaced by unknown text.
     private var overwritten: Set<String> = []
@@ -112,7 +114,7 @@ package struct WrittenFiles {
             if !call.command.mayNotRun { deletions.own += call.files.map(identity) }
             for path in call.files { write(WrittenFile(lines: []), to: path, appends: false, by: call) }
         case let name where ShellPrograms.isSilent(name): return WrittenFile(lines: [])
-        default: suspect(call)
+        default: notePossibleEdits(call)
         }
         return nil
     }
@@ -146,7 +148,7 @@ package struct WrittenFiles {
             for path in sed.files {
                 change(path, by: call) { file in
                     if let edits = sed.edits, file.apply(edits) { return }
-                    file.leave(call.text)
+                    file.noteUnsupportedEdit(call.text)
                 }
             }
             return nil
@@ -177,6 +179,7 @@ package struct WrittenFiles {
     /// `cp -r FOLDER/. TARGET`, or `cp FOLDER/PATTERN TARGET`. The names are resolved when a file is asked for.
     private mutating func copyFolder(_ folder: String, matching pattern: String, to target: String, by call: Call) {
         let (container, mounted, isConditional) = (container, mounted, call.command.isConditional)
+        // The identity of a dummy file, without its name, is the prefix of all files in the target.
         let prefix = identity(target + "x").dropLast()
         func copied(_ key: String) -> WrittenFile? {
             let name = String(key.dropFirst(prefix.count))
@@ -201,9 +204,11 @@ package struct WrittenFiles {
     }
 
     /// An unknown program may change the files that it is given.
-    private mutating func suspect(_ call: Call) {
+    private mutating func notePossibleEdits(_ call: Call) {
         guard !ShellPrograms.reads(call.name), !call.files.contains(where: ServerStart.isServer) else { return }
-        for path in call.files where mounted(path) == nil { change(path, by: call) { $0.leave(call.text) } }
+        for path in call.files where mounted(path) == nil {
+            change(path, by: call) { $0.noteUnsupportedEdit(call.text) }
+        }
     }
 
     // MARK: Files
@@ -212,12 +217,12 @@ package struct WrittenFiles {
         let path = ShellText.plain(word)
         budget -= text?.size ?? 0
         guard let text, budget > 0 else {
-            if appends { change(path, by: call) { $0.leave(call.text) } } else { forget(path) }
+            if appends { change(path, by: call) { $0.noteUnsupportedEdit(call.text) } } else { forget(path) }
             return
         }
         let added = appends ? withoutOriginal(text) : text
         change(path, by: call, appending: appends ? added : nil) { file in
-            guard let added else { return file.leave(call.text) }
+            guard let added else { return file.noteUnsupportedEdit(call.text) }
             if appends { file.append(added) } else { file = added }
         }
     }

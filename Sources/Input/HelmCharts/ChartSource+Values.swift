@@ -4,7 +4,8 @@ import ModelSources
 package import SavedText
 
 extension ChartSource {
-    /// Helm reports the errors in a values file, unless it would take a broken object for values.
+    /// Parses a values file. Syntax errors are left for Helm to report, except in a Flux or Argo CD object, which Helm
+    /// would mistake for plain values.
     private func documents(of path: String) throws -> [YAMLNode] {
         let file = try read(path)
         do { return try YAMLReader.documents(of: file) } catch {
@@ -22,13 +23,20 @@ extension ChartSource {
         for path in valuesFiles {
             guard let found = try GitOpsRelease.find(in: documents(of: path), beside: objects, named: release)
             else { continue }
-            source.companions += try documents(of: path).filter { ![nil, found.kind].contains($0["kind"]?.text) }
-            (source.gitOps, source.unwrapped[path]) = (source.gitOps ?? found, try found.values(chart: chart))
+            source.companions += try documents(of: path).filter { document in
+                guard let kind = document["kind"]?.text else { return false }
+                return kind != found.kind
+            }
+            source.unwrapped[path] = try found.values(chart: chart)
+            source.gitOps = source.gitOps ?? found
         }
+        // If no values file describes the release, one of the model's files may.
         if source.gitOps == nil, let found = try GitOpsRelease.find(in: objects, beside: [], named: release) {
-            (source.gitOps, source.baseValues) = (found, try found.values(chart: chart))
+            source.baseValues = try found.values(chart: chart)
+            source.gitOps = found
         }
-        (source.release, source.namespace) = (release ?? source.gitOps?.name, namespace ?? source.gitOps?.namespace)
+        source.release = release ?? source.gitOps?.name
+        source.namespace = namespace ?? source.gitOps?.namespace
         return source
     }
 

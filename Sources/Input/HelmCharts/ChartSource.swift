@@ -8,7 +8,8 @@ import Wording
 
 /// A Helm chart with its values, from `--chart` and `--values`.
 ///
-/// The rendered text contains passwords, so it stays in memory. Readers find it under `word` among a model's paths.
+/// The rendered text contains passwords, so it stays in memory. In a model's list of input paths, the chart is
+/// represented by its command-line options (`word`).
 package struct ChartSource: Sendable {
     /// A folder or a packaged chart.
     package var chart: String
@@ -44,11 +45,10 @@ package struct ChartSource: Sendable {
 
     /// The options that reproduce this chart source, quoted for a shell.
     package var word: String {
-        let options = [("--release", release), ("--namespace", namespace)].flatMap { option, value in
-            value.map { [option, $0] } ?? []
-        }
-        return (["--chart", chart] + valuesFiles.flatMap { ["--values", $0] } + options).map(Phrase.shellQuoted)
-            .joined(separator: " ")
+        var options = ["--chart", chart] + valuesFiles.flatMap { ["--values", $0] }
+        if let release { options += ["--release", release] }
+        if let namespace { options += ["--namespace", namespace] }
+        return options.map(Phrase.shellQuoted).joined(separator: " ")
     }
 
     /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
@@ -60,7 +60,7 @@ package struct ChartSource: Sendable {
         source.valuesFiles += PatchIndex.valuesFiles(among: paths)
         guard release == nil || namespace == nil else { return source }
         let found = HelmRelease.all(in: ModelInput(paths, files: files)).filter { other in
-            other.name == release ?? other.name && other.namespace == namespace ?? other.namespace
+            (release == nil || other.name == release) && (namespace == nil || other.namespace == namespace)
         }
         guard found.count < 2 else {
             let names = found.map { PrintableText.line(of: "\($0.namespace ?? "default")/\($0.name)") }
@@ -81,8 +81,8 @@ package struct ChartSource: Sendable {
     package func text(renderedAs source: ChartSource) throws -> GeneratedText {
         let file = SourceFile(path: name, text: try source.render(), sha256: try source.digest())
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
-        let own = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
-        let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? own
+        let defaultsFile = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
+        let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? defaultsFile
         return GeneratedText(file, title: title, editedFile: edited, namespace: source.namespace)
     }
 
@@ -94,11 +94,12 @@ package struct ChartSource: Sendable {
             layers.map { .text($0.valuesText, name: $0.location.fileAndLine) }
         }
         let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
-        return try render(texts(baseValues) + given + (extraValues.map { [.text($0, name: "the new values")] } ?? []))
-            + companions.map { "\n---\n\($0.valuesText)" }.joined()
+        var layers = texts(baseValues) + given
+        if let extraValues { layers.append(.text(extraValues, name: "the new values")) }
+        return try render(layers) + companions.map { "\n---\n\($0.valuesText)" }.joined()
     }
 
-    /// The objects of a new rendering. The values in which two renderings differ are generated.
+    /// The objects of a new rendering. Comparing two renderings reveals random values, such as passwords.
     package func objects(extraValues: String? = nil) throws -> [ListedObject] {
         let file = SourceFile(path: name, text: try render(extraValues: extraValues))
         return ListedObject.all(in: (try? YAMLReader.documents(of: file)) ?? [])
@@ -110,7 +111,8 @@ package struct ChartSource: Sendable {
                 "no such chart", "--chart takes a folder or a .tgz file",
                 instead: "to get a chart from a repository, run helm pull first")
         }
-        var arguments = ["template", "--skip-tests"] + (namespace.map { ["--namespace=\($0)"] } ?? [])
+        var arguments = ["template", "--skip-tests"]
+        if let namespace { arguments.append("--namespace=\(namespace)") }
         arguments += ["--"] + [release, chart].compactMap(\.self)
         switch try Helm.run(arguments, values: values) {
         case .output(let text) where text.contains("kind:"): return text

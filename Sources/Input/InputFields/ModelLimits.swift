@@ -9,7 +9,7 @@ package enum ModelLimits {
     /// Each master needs a slot.
     package static let masters = 16384
     /// The memory for one node's view of another in a simulation, in bytes. Measured at 1,000 and 2,000 nodes.
-    private static let view = 250.0
+    private static let bytesPerView = 250.0
     /// Kubernetes supports clusters of no more than 5,000 nodes (kubernetes.io, "Considerations for large clusters").
     static let workers = 5000
 
@@ -24,7 +24,7 @@ package enum ModelLimits {
     }
 
     private static func gigabytes(_ nodes: Int) -> Int {
-        Int((view * Double(nodes) * Double(nodes) / 1e9).rounded(.up))
+        Int((bytesPerView * Double(nodes) * Double(nodes) / 1e9).rounded(.up))
     }
 
     /// False, with an error logged, if there are too many hosts or workers (`hosts`, `Nodes`).

@@ -43,7 +43,7 @@ package enum UnitText {
     }
 
     /// Longer suffixes come before the shorter ones that they end in.
-    private static let periods: [([String], Double)] = [
+    private static let periods: [(suffixes: [String], seconds: Double)] = [
         (["per second", "a second", "/second", "/sec", "/s", "rps", "qps", "tps", "iops", "ops"], 1),
         (["per minute", "a minute", "/minute", "/min", "rpm", "qpm", "tpm"], 60),
         (["per hour", "an hour", "/hour", "/hr", "/h"], 3600), (["per day", "a day", "/day", "/d"], 86_400),
@@ -63,9 +63,11 @@ package enum UnitText {
     /// A host's memory or disk size: `64GiB`. A small number without a unit is rejected, since it can't mean bytes.
     package static func hostBytes(_ text: String) -> Double? {
         // Files that Rehearse has written give bytes as `2147483648.0`.
-        let written = text.hasSuffix(".0") ? String(text.dropLast(2)) : text
-        let isPlain = (NumberText.whole(written) ?? 0) >= (written == text ? 1 << 32 : 1 << 20)
-        guard text.contains(where: \.isLetter) || isPlain else { return nil }
+        let isGenerated = text.hasSuffix(".0")
+        let digits = isGenerated ? String(text.dropLast(2)) : text
+        let minimumWithoutUnit = isGenerated ? 1 << 20 : 1 << 32
+        let isPlausibleAsBytes = (NumberText.whole(digits) ?? 0) >= minimumWithoutUnit
+        guard text.contains(where: \.isLetter) || isPlausibleAsBytes else { return nil }
         return bytes(text)
     }
 

@@ -1,18 +1,24 @@
 package import SavedText
 package import SystemModel
 
-/// An item that a reader does not understand, before live evidence is considered.
+/// A part of the input that may affect the servers and that Rehearse does not understand, such as an unknown directive
+/// or script. It keeps verdicts from being certain, unless the state of the running cluster shows it to be harmless.
 package struct UnreadInput {
     /// An observation that would show the item to be harmless.
     package enum Proof { case replicasInSync, readyPods }
 
     package let item: UnreadItem
+    /// The Kubernetes object or file that contains the item.
     package let object: String
     package let proof: Proof?
 }
 
 extension Notes {
-    /// Records something that reaches the servers and is not understood.
+    /// Records an `UnreadInput`.
+    ///
+    /// - Parameters:
+    ///   - id: a short name for the item. White space and YAML punctuation are removed from it.
+    ///   - clause: its description, worded as part of a sentence.
     package mutating func doubt(
         _ id: String, _ clause: String, of object: String, at location: InputLocation,
         affecting scope: UnreadItem.Scope = .everything,
