@@ -15,7 +15,10 @@ struct ACLUser {
     /// The default user of a server without ACL rules.
     static func standard(password: Credential?) -> ACLUser {
         var user = ACLUser(rules: ["on", "nopass", "+@all"], credential: { Credential($0) })
-        if let password { (user.needsPassword, user.passwords) = (true, [password]) }
+        if let password {
+            user.needsPassword = true
+            user.passwords = [password]
+        }
         return user
     }
 
@@ -31,7 +34,7 @@ struct ACLUser {
         }
     }
 
-    /// Rules for keys and channels, which none of the commands below has.
+    /// Rules about keys and channels. They don't matter, because the commands that are checked use neither.
     private static let irrelevant: Set<String> = [
         "allkeys", "resetkeys", "allchannels", "resetchannels", "sanitize-payload", "skip-sanitize-payload",
         "clearselectors", "alldbs",
@@ -49,10 +52,12 @@ struct ACLUser {
         case ("reset", _): self = ACLUser(rules: [], credential: credential)
         case ("allcommands", _): commandRules.append("+@all")
         case ("nocommands", _): commandRules.append("-@all")
-        case (_, ">"): (needsPassword, passwords) = (true, passwords + [credential(rest)])
+        case (_, ">"):
+            needsPassword = true
+            passwords.append(credential(rest))
         case (_, "#"):
             needsPassword = true
-            passwords = passwords + [hashed]
+            passwords.append(hashed)
         case (_, "<"): passwords.removeAll { $0 == credential(rest) }
         case (_, "!"): passwords.removeAll { $0 == hashed }
         case (_, "+"), (_, "-"):
@@ -70,7 +75,7 @@ struct ACLUser {
         return matches.contains(nil) ? nil : false
     }
 
-    /// Nil if that is not known.
+    /// Whether the user may run a command; nil if that is not known.
     ///
     /// - Parameters:
     ///   - command: such as `psync` or `cluster|failover`.
@@ -79,6 +84,7 @@ struct ACLUser {
         let parent = String(command.prefix { $0 != "|" })
         let categories = (hasSubcommands ? Self.categories[command] : nil) ?? Self.categories[parent]
         let names = [command, parent, "@all"] + (categories ?? [])
+        // The last rule that covers the command decides.
         for rule in commandRules.reversed() {
             if names.contains(String(rule.dropFirst())) {
                 if rule.hasPrefix("+") { return true }

@@ -29,10 +29,10 @@ package enum Credential: Equatable {
 }
 
 extension PodConfigurationReader {
-    /// `$(cat FILE)` and its variants. A literal in the function would be parsed again for each word of a script.
+    /// Matches `$(cat FILE)` and its variants. It is static so that the pattern is compiled only once.
     nonisolated(unsafe) private static let fileContents = /(?:\$\(|`)(?:cat |< ?)([^ )`]+)[)`]/
 
-    /// Follows a variable or a mounted file to its Secret, so that two ways to one password compare as equal.
+    /// Follows a variable or a mounted file to its Secret, so that two references to one password compare as equal.
     func credential(_ text: String) -> Credential {
         guard !ShellText.isKnown(text) else { return Credential(text) }
         let plain = ShellText.plain(text).filter { !"\"'".contains($0) }
@@ -44,16 +44,16 @@ extension PodConfigurationReader {
         guard ["$\(name)", "${\(name)}", "$(\(name))"].contains(plain) else { return .reference(plain) }
         if let value = variables[name] { return Credential(literal: value) }
         if let path = variables["\(name)_FILE"], !variables.isSet(name) { return credential(inFile: path) }
-        if let value = choice.hiddenVariables(of: container, set.namespace).reveal("${\(name)}") {
+        if let value = finder.hiddenVariables(of: container, set.namespace).reveal("${\(name)}") {
             return Credential(literal: value)
         }
-        let entry = choice.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
+        let entry = finder.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
         guard let secret = entry?["valueFrom"]?["secretKeyRef"] else { return .reference("$\(name)") }
         return .reference("\(secret["name"]?.text ?? "")/\(secret["key"]?.text ?? "")")
     }
 
     private func credential(inFile path: String) -> Credential {
-        guard let file = choice.configuration(at: path, in: container, of: set) else { return .reference(path) }
+        guard let file = finder.configuration(at: path, in: container, of: set) else { return .reference(path) }
         return file.node?.text.map { Credential(literal: $0.trimmed) } ?? .reference("\(file.map)/\(file.key)")
     }
 }

@@ -14,23 +14,24 @@ package struct NetworkPolicies {
         var peers: String { self == .ingress ? "from" : "to" }
     }
 
-    /// The worst first.
-    enum Answer: Comparable { case closed, unknown, open }
+    /// Ordered from worst to best, so `min` means "and", and `max` means "or".
+    enum Reachability: Comparable { case closed, unknown, open }
 
     private let policies: [ListedObject]
     private let deployment: KubernetesDeployment
     private let namespace: String
 
-    /// - Parameter other: the namespace of a client, in place of the servers'.
-    package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, in other: String? = nil) {
-        let own = deployment.roster.namespace
-        policies = objects.filter { Self.isOne($0) && $0.key.namespace ?? own == other ?? own }
+    /// - Parameter clientNamespace: the namespace of a client, in place of the servers'.
+    package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, in clientNamespace: String? = nil) {
+        let serverNamespace = deployment.roster.namespace
+        let namespace = clientNamespace ?? serverNamespace
+        policies = objects.filter { Self.isKubernetesPolicy($0) && ($0.key.namespace ?? serverNamespace) == namespace }
         self.deployment = deployment
-        namespace = other ?? own
+        self.namespace = namespace
     }
 
     /// Calico and Antrea have other objects of the same kind.
-    static func isOne(_ object: ListedObject) -> Bool {
+    static func isKubernetesPolicy(_ object: ListedObject) -> Bool {
         let group = object.node["apiVersion"]?.text?.prefix { $0 != "/" } ?? "networking.k8s.io"
         return object.key.kind == "NetworkPolicy" && ["networking.k8s.io", "extensions"].contains(group)
     }
@@ -48,13 +49,17 @@ package struct NetworkPolicies {
             for direction in Direction.allCases {
                 let answers = servers.flatMap { pod in
                     servers.map {
-                        (pod: pod, answer: answer(direction, of: pod, peer: $0, port: access.knowsPorts ? port : nil))
+                        (
+                            pod: pod,
+                            answer: reachability(direction, of: pod, peer: $0, port: access.knowsPorts ? port : nil)
+                        )
                     }
                 }
                 guard let worst = answers.min(by: { $0.answer < $1.answer }), worst.answer != .open,
-                    let policy = isolating(worst.pod, direction).first
+                    let policy = policiesIsolating(worst.pod, direction).first
                 else { continue }
-                let traffic = "\(direction.rawValue) between the servers\(port.map { " on port \($0)" } ?? "")"
+                var traffic = "\(direction.rawValue) between the servers"
+                if let port { traffic += " on port \(port)" }
                 guard answers.allSatisfy({ $0.answer == .closed }) else {
                     notes.doubt(
                         policy.key.reference, "NetworkPolicy \(policy.key.name) may not allow \(traffic)",
@@ -70,8 +75,8 @@ package struct NetworkPolicies {
             }
         }
         if deployment.clusterOperator != nil, let port = access.clusterClientPort,
-            let pod = servers.first(where: { !crossesNamespace(.ingress, $0, port: port, over: "TCP") }),
-            let policy = isolating(pod, .ingress).first
+            let pod = servers.first(where: { !allowsOutsideNamespace(.ingress, $0, port: port, over: "TCP") }),
+            let policy = policiesIsolating(pod, .ingress).first
         {
             notes.doubt(
                 policy.key.reference, "NetworkPolicy \(policy.key.name) may keep the operator from the servers",
@@ -89,36 +94,40 @@ package struct NetworkPolicies {
     /// A policy that keeps the servers from DNS.
     package var blockingDNS: ListedObject? {
         guard !policies.isEmpty else { return nil }
-        return distinctServers.first { !crossesNamespace(.egress, $0, port: 53, over: "UDP") }.flatMap {
-            isolating($0, .egress).first
+        return distinctServers.first { !allowsOutsideNamespace(.egress, $0, port: 53, over: "UDP") }.flatMap {
+            policiesIsolating($0, .egress).first
         }
     }
 
-    /// The directions in which the failback job's pod may be blocked. It also needs the API server.
+    /// The directions in which the pod of the failback job (Rehearse's CronJob that moves master roles back) may be
+    /// blocked. The job needs the servers, and the API server on port 443 or 6443.
     package func obstacles(toJob job: Labels, port: Int) -> [Direction] {
         guard !policies.isEmpty else { return [] }
         let servers = distinctServers
-        let enters = servers.allSatisfy { answer(.ingress, of: $0, peer: job, port: port) == .open }
-        let leaves =
-            servers.allSatisfy { answer(.egress, of: job, peer: $0, port: port) == .open }
-            && [443, 6443].allSatisfy { crossesNamespace(.egress, job, port: $0, over: "TCP") }
-        return (enters ? [] : [.ingress]) + (leaves ? [] : [.egress])
+        let allowsIngress = servers.allSatisfy { reachability(.ingress, of: $0, peer: job, port: port) == .open }
+        let allowsEgress =
+            servers.allSatisfy { reachability(.egress, of: job, peer: $0, port: port) == .open }
+            && [443, 6443].allSatisfy { allowsOutsideNamespace(.egress, job, port: $0, over: "TCP") }
+        var blocked: [Direction] = []
+        if !allowsIngress { blocked.append(.ingress) }
+        if !allowsEgress { blocked.append(.egress) }
+        return blocked
     }
 
     /// Whether a client's pod reaches every server.
     ///
-    /// - Parameter home: the policies of the client's namespace.
-    func route(from client: Labels, under home: NetworkPolicies, port: Int?, needsDNS: Bool) -> AccessResult {
+    /// - Parameter clientPolicies: the policies of the client's namespace.
+    func route(from client: Labels, under clientPolicies: NetworkPolicies, port: Int?, needsDNS: Bool) -> AccessResult {
         let servers = deployment.serverLabels
-        let resolves = !needsDNS || home.crossesNamespace(.egress, client, port: 53, over: "UDP")
-        let answers: [(traffic: String, answers: [Answer])] = [
+        let resolves = !needsDNS || clientPolicies.allowsOutsideNamespace(.egress, client, port: 53, over: "UDP")
+        let answers: [(traffic: String, answers: [Reachability])] = [
             (
                 "ingress from its pod to the servers",
-                servers.map { answer(.ingress, of: $0, peer: client, in: home.namespace, port: port) }
+                servers.map { reachability(.ingress, of: $0, peer: client, in: clientPolicies.namespace, port: port) }
             ),
             (
                 "egress from its pod to the servers",
-                servers.map { home.answer(.egress, of: client, peer: $0, in: namespace, port: port) }
+                servers.map { clientPolicies.answer(.egress, of: client, peer: $0, in: namespace, port: port) }
             ),
             ("its pod to use DNS", [resolves ? .open : .unknown]),
         ]
@@ -148,11 +157,15 @@ package struct NetworkPolicies {
 
     // MARK: Rules
 
-    private func isolating(_ pod: Labels, _ direction: Direction) -> [ListedObject] {
+    private func policiesIsolating(_ pod: Labels, _ direction: Direction) -> [ListedObject] {
         policies.filter { policy in
             let spec = policy.node["spec"]
             var types = spec?["policyTypes"]?.elements?.compactMap { $0.text?.lowercased() } ?? []
-            if types.isEmpty { types = ["ingress"] + (spec?["egress"]?.elements?.isEmpty == false ? ["egress"] : []) }
+            if types.isEmpty {
+                // The API server's default.
+                let hasEgressRules = spec?["egress"]?.elements?.isEmpty == false
+                types = hasEgressRules ? ["ingress", "egress"] : ["ingress"]
+            }
             return types.contains(direction.rawValue)
                 && spec?["podSelector"].map { LabelSelector($0).matches(pod) } ?? true
         }
@@ -160,22 +173,28 @@ package struct NetworkPolicies {
 
     /// Nil if no policy isolates the pod.
     private func rules(_ direction: Direction, of pod: Labels) -> [YAMLNode]? {
-        let own = isolating(pod, direction)
-        return own.isEmpty ? nil : own.flatMap { $0.node["spec"]?[direction.rawValue]?.elements ?? [] }
+        let applicable = policiesIsolating(pod, direction)
+        return applicable.isEmpty ? nil : applicable.flatMap { $0.node["spec"]?[direction.rawValue]?.elements ?? [] }
     }
 
-    private func answer(_ direction: Direction, of pod: Labels, peer: Labels, in other: String? = nil, port: Int?)
-        -> Answer
+    private func reachability(
+        _ direction: Direction, of pod: Labels, peer: Labels, in peerNamespace: String? = nil, port: Int?
+    )
+        -> Reachability
     {
         guard let rules = rules(direction, of: pod) else { return .open }
         return rules.map { rule in
             let peers = rule[direction.peers]?.elements ?? []
-            return min(
-                admits(port, over: "TCP", rule), peers.map { admits(peer, in: other ?? namespace, $0) }.max() ?? .open)
+            // A rule without peers allows all of them.
+            let byPeer = peers.map { admits(peer, in: peerNamespace ?? namespace, $0) }.max() ?? .open
+            return min(admits(port, over: "TCP", rule), byPeer)
         }.max() ?? .closed
     }
 
-    private func crossesNamespace(_ direction: Direction, _ pod: Labels, port: Int, over transport: String) -> Bool {
+    /// Whether a rule opens the port to some peer outside the namespace, such as DNS, the API server or an operator.
+    private func allowsOutsideNamespace(_ direction: Direction, _ pod: Labels, port: Int, over transport: String)
+        -> Bool
+    {
         rules(direction, of: pod)?.contains { rule in
             let peers = rule[direction.peers]?.elements ?? []
             return admits(port, over: transport, rule) == .open
@@ -183,18 +202,19 @@ package struct NetworkPolicies {
         } ?? true
     }
 
-    private func admits(_ port: Int?, over transport: String, _ rule: YAMLNode) -> Answer {
-        (rule["ports"]?.elements ?? []).map { entry -> Answer in
+    private func admits(_ port: Int?, over transport: String, _ rule: YAMLNode) -> Reachability {
+        (rule["ports"]?.elements ?? []).map { entry -> Reachability in
             guard entry["protocol"]?.text ?? "TCP" == transport else { return .closed }
             guard let text = entry["port"]?.text else { return .open }
             guard let port else { return .unknown }
             let named = text == "dns" ? 53 : deployment.containers[0].ports.first { $0.name == text }?.containerPort
             guard let first = Int(text) ?? named else { return .closed }
-            return first <= port && port <= entry["endPort"]?.text.flatMap { Int($0) } ?? first ? .open : .closed
+            let last = entry["endPort"]?.text.flatMap { Int($0) } ?? first
+            return first <= port && port <= last ? .open : .closed
         }.max() ?? .open
     }
 
-    private func admits(_ pod: Labels, in name: String, _ peer: YAMLNode) -> Answer {
+    private func admits(_ pod: Labels, in name: String, _ peer: YAMLNode) -> Reachability {
         // Network plugins differ in whether an ipBlock matches pods.
         if peer["ipBlock"] != nil { return .unknown }
         guard peer["podSelector"].map({ LabelSelector($0).matches(pod) }) ?? true else { return .closed }

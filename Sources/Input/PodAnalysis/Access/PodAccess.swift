@@ -7,16 +7,17 @@ import RedisText
 import SavedText
 package import SystemModel
 
+/// Applies the checks of `ServerAccess` and `ServerLinks` (who can connect, log in and replicate) to a workload's pods.
 extension PodConfigurationReader {
     package var access: ServerAccess { ServerAccess(conf, aclFile: aclLines, credential: credential) }
 
     /// The lines of the ACL file, in the representation of `ShellText`; nil if the input does not show all of them.
     var aclLines: [String]? { conf.settings["aclfile"].flatMap { lines(ofFile: $0.value) } }
 
-    /// A mounted file, or one that the scripts write.
+    /// The lines of a mounted file, or of one that the start scripts write; nil if some of them can't be determined.
     func lines(ofFile path: String) -> [String]? {
         func mounted(_ path: String, _ container: Container) -> [String]? {
-            choice.configuration(at: path, in: container, of: set)?.node?.text.map {
+            finder.configuration(at: path, in: container, of: set)?.node?.text.map {
                 SourceFile.lines(of: $0).map(String.init)
             }
         }
@@ -37,19 +38,21 @@ extension PodConfigurationReader {
     }
 
     var operatorKind: OperatorResource.Kind? {
-        let owners = choice.manifests.source("StatefulSet", set.namespace, set.name)?.node["metadata"]?[
+        let owners = finder.manifests.source("StatefulSet", set.namespace, set.name)?.node["metadata"]?[
             "ownerReferences"]
         return owners?.elements?.lazy.compactMap(OperatorResource.Kind.init(groupOf:)).first
     }
 
     var hasOfficialImage: Bool { container.hasOfficialImage }
 
-    /// The source of a password that no visible configuration uses, and that the entrypoint of an unofficial image may.
+    /// The entrypoint of an unofficial image may set a password although the visible configuration has none. This names
+    /// the evidence for such a password, for messages: a variable, or a probe that logs in.
     var entrypointPassword: String? {
         let runsEntrypoint = container.command.isEmpty || container.words.contains { $0.contains("entrypoint") }
         guard runsEntrypoint, start.unseen == nil, !hasOfficialImage, access.isOpen == true else { return nil }
-        return LoginReader.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
-            ?? (probeLogins.isEmpty ? nil : "the password of the probes")
+        let variable = LoginReader.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
+        if let variable { return variable }
+        return probeLogins.isEmpty ? nil : "the password of the probes"
     }
 
     /// Whether these servers start, and can reach and replicate those of all sets.
@@ -68,7 +71,11 @@ extension PodConfigurationReader {
         }
         // Each pair of StatefulSets is checked, so the cost grows with the square of their number.
         let maxSets = 32
-        let masters = isReplicated ? [self] + (all.count > 1 ? all.prefix(maxSets) : []) : []
+        var masters: [PodConfigurationReader] = []
+        if isReplicated {
+            masters = [self]
+            if all.count > 1 { masters += all.prefix(maxSets) }
+        }
         var notes = links.notes(replicating: masters.map(\.access))
         if all.count > maxSets, isReplicated, !hasManagedUsers, access.isOpen != true {
             notes.doubt(
@@ -83,11 +90,12 @@ extension PodConfigurationReader {
         return notes
     }
 
-    /// Traces a probe's or a hook's command in the server's container.
+    /// Traces a probe's or a hook's command in the server's container, or in `other` if that is given.
     func trace(_ command: [String], in other: Container? = nil) -> CommandTrace {
-        let (container, own) = (other ?? container, other.map { choice.variables(of: $0, set.namespace) } ?? variables)
-        return choice.directory.traces.trace(command, image: container.image, variables: own) {
-            choice.script(at: $0, in: container, of: set)
+        let container = other ?? self.container
+        let environment = other.map { finder.variables(of: $0, set.namespace) } ?? variables
+        return finder.directory.traces.trace(command, image: container.image, variables: environment) {
+            finder.script(at: $0, in: container, of: set)
         }
     }
 
@@ -97,8 +105,8 @@ extension PodConfigurationReader {
         if hasManagedUsers { return (.works, .all(call.commandNames.map(access.availability))) }
         let connection = access.connection(of: call)
         let reply = access.reply(to: call, password: password)
-        guard showsAllSettings else { return (connection.doubted, reply.doubted) }
+        guard showsAllSettings else { return (connection.withoutCertainty, reply.withoutCertainty) }
         // A Secret in envFrom may set REDISCLI_AUTH.
-        return (connection, password == nil && !variables.isComplete ? reply.doubted : reply)
+        return (connection, password == nil && !variables.isComplete ? reply.withoutCertainty : reply)
     }
 }

@@ -13,42 +13,44 @@ struct ProbeLogin {
     init?(_ command: ShellRun.Command, _ variables: ContainerVariables) {
         let call = command.clientCall
         guard call != nil || !command.isIgnorable else { return nil }
+        // A program such as nc may get the Redis commands on its standard input.
         let input = ShellText.split(command.input ?? "", at: "\r\n").map { ShellText.split($0) }
         let auth = (call?.orders ?? input).lazy.compactMap(Self.credentials).first
+        // The arguments of AUTH are [USER] PASSWORD.
         let name = call?.user ?? auth?.dropLast().first
         user = name == "default" ? nil : name
-        password = command.password ?? auth?.last ?? Self.option(in: command.words, isClient: call != nil)
+        password = command.password ?? auth?.last ?? Self.option(in: command.words, isRedisCLI: call != nil)
         if let password {
             guard Self.mayBeSet(password, variables) else { return nil }
         } else {
-            let hidesLogin = command.words.contains { word in
+            guard let call else { return nil }
+            // For example, `redis-cli $AUTH_OPTIONS ping`.
+            let mayLogInThroughVariable = command.words.contains { word in
                 word.hasPrefix("$") && ["auth", "pass"].contains(where: word.lowercased().contains)
                     && Self.mayBeSet(word, variables)
             }
-            guard call?.asksForPassword == true || call?.hasUnknownURI == true || call != nil && hidesLogin else {
-                return nil
-            }
+            guard call.asksForPassword || call.hasUnknownURI || mayLogInThroughVariable else { return nil }
         }
     }
 
     /// The arguments of `AUTH`, which may also be an option of `HELLO`.
-    private static func credentials(in order: [String]) -> [String]? {
-        order.firstIndex { $0.lowercased() == "auth" }.map { Array(order[($0 + 1)...].prefix(2)) }
+    private static func credentials(in command: [String]) -> [String]? {
+        command.firstIndex { $0.lowercased() == "auth" }.map { Array(command[($0 + 1)...].prefix(2)) }
     }
 
-    /// Spellings that only other clients and wrappers of redis-cli accept.
-    private static func option(in words: [String], isClient: Bool) -> String? {
+    /// The password in a spelling that only other clients and wrappers of redis-cli accept, such as `--password=X`.
+    private static func passwordOption(in words: [String], isRedisCLI: Bool) -> String? {
         for (index, word) in words.enumerated() {
-            if isClient, word.hasPrefix("-a"), word.count > 2 { return String(word.dropFirst(2).trimmingPrefix("=")) }
+            if isRedisCLI, word.hasPrefix("-a"), word.count > 2 { return String(word.dropFirst(2).trimmingPrefix("=")) }
             let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
-            let isShort = word == "-a" && words[0].contains("cli") && !isClient
+            let isShort = word == "-a" && words[0].contains("cli") && !isRedisCLI
             guard isShort || ["--pass", "--password", "--auth"].contains(parts.first) else { continue }
             return parts.dropFirst().first ?? words.dropFirst(index + 1).first
         }
         return nil
     }
 
-    /// Charts pass a variable whether or not a password is set.
+    /// Whether a password may be non-empty in the pod. Charts pass `-a $PASSWORD` even if that variable is not set.
     private static func mayBeSet(_ text: String, _ variables: ContainerVariables) -> Bool {
         guard let dollar = text.lastIndex(of: "$") else { return !text.isEmpty }
         let name = ShellText.name(in: ShellText.plain(String(text[dollar...])))
@@ -60,7 +62,7 @@ struct ProbeLogin {
 extension PodConfigurationReader {
     /// The logins of the probes, except those as ACL users that the configuration defines.
     var probeLogins: [ProbeLogin] {
-        let node = choice.node(of: container, in: self.set)
+        let node = finder.node(of: container, in: self.set)
         let commands = ["livenessProbe", "readinessProbe", "startupProbe"].flatMap { name in
             node?[name]?["exec"]?["command"]?.elements.map { trace($0.compactMap(\.text)).commands } ?? []
         }

@@ -19,10 +19,10 @@ enum AccessResult: Equatable {
 
     var isFailure: Bool { if case .fails = self { true } else { false } }
 
-    /// The same result, with a failure that is only possible.
-    var doubted: AccessResult { reason.map(Self.unknown) ?? .works }
+    /// Turns `fails` into `unknown`, for a check that rests on incomplete input.
+    var withoutCertainty: AccessResult { reason.map(Self.unknown) ?? .works }
 
-    /// The first failure, or else the first doubt.
+    /// Combines results that must all work: the first failure, or else the first unknown result.
     static func all(_ results: [AccessResult]) -> AccessResult {
         results.first(where: \.isFailure) ?? results.first { $0 != .works } ?? .works
     }
@@ -34,6 +34,7 @@ package struct ServerAccess {
     let version: ServerVersion
     /// 0 if it is turned off; nil if only the pod knows it.
     let plainPort: Int?
+    /// Resolves a password's text, which may refer to a variable or a file.
     let credential: (String) -> Credential
     /// Nil if the input lacks the ACL file.
     private(set) var users: [String: ACLUser]?
@@ -98,7 +99,7 @@ package struct ServerAccess {
         let shown = YAMLNode.shortened(name ?? "default")
         guard let user = users[name ?? "default"] else {
             let result = AccessResult.fails("there is no ACL user \(shown) (WRONGPASS)", advice: "define that user")
-            return ([name ?? ""] + users.keys).allSatisfy(ShellText.isKnown) ? result : result.doubted
+            return ([name ?? ""] + users.keys).allSatisfy(ShellText.isKnown) ? result : result.withoutCertainty
         }
         if user.hasUnknownRules { return .unknown("an ACL rule of user \(shown) can't be read") }
         guard user.isEnabled else {
@@ -131,7 +132,7 @@ package struct ServerAccess {
         return .all([availability(of: command), permission])
     }
 
-    /// The new name is never printed, because it serves as a secret.
+    /// Fails if `rename-command` has removed the command. The new name is never printed, because it serves as a secret.
     func availability(of command: String) -> AccessResult {
         let name = command.prefix { $0 != "|" }.uppercased()
         let isRenamed = settings.all("rename-command").contains { line in
@@ -142,7 +143,7 @@ package struct ServerAccess {
 
     // MARK: redis-cli
 
-    /// If this fails, redis-cli exits with 1.
+    /// Whether a redis-cli in the server's own pod can connect. If it can't, it exits with 1.
     func connection(of call: ClientCall) -> AccessResult {
         if call.hasJoinedPassword { return .unknown("redis-cli needs a space between -a or --pass and the password") }
         guard knowsPorts, !call.hasUnknownOptions else { return .works }
@@ -159,19 +160,20 @@ package struct ServerAccess {
                 ? .fails("it uses TLS, and the servers have no tls-port", advice: "remove --tls")
                 : .fails("the servers accept only TLS, and it connects without", advice: "add --tls and --cacert")
         }
-        // An unknown host may be followed by a port of its own.
-        let isOpenEnded = call.port == nil && call.host.map { $0.contains("-p") && !ShellText.isKnown($0) } == true
-        if let port = Int(call.port ?? "6379"), port != listening, !isOpenEnded {
+        // A host that is computed at run time may expand to `HOST -p PORT`.
+        let hostMaySetPort = call.port == nil && call.host.map { $0.contains("-p") && !ShellText.isKnown($0) } == true
+        if let port = Int(call.port ?? "6379"), port != listening, !hostMaySetPort {
             return .fails(
                 "it connects to port \(port), and the servers listen on \(listening)", advice: "add -p \(listening)")
         }
-        if call.usesTLS, !call.hasCertificate, settings["tls-auth-clients"]?.value.lowercased() ?? "yes" == "yes" {
+        let needsCertificate = (settings["tls-auth-clients"]?.value.lowercased() ?? "yes") == "yes"
+        if call.usesTLS, !call.hasCertificate, needsCertificate {
             return .fails("the servers require a client certificate, and it has none", advice: "add --cert and --key")
         }
         return call.usesTLS && !call.trustsServer ? .unknown("it has no --cacert to verify the server with") : .works
     }
 
-    /// If this fails, redis-cli prints an error, and exits with 0.
+    /// Whether the server accepts the call's login and commands. If not, redis-cli prints an error, but exits with 0.
     ///
     /// - Parameter password: in the representation of `ShellText`.
     func reply(to call: ClientCall, password: String?) -> AccessResult {

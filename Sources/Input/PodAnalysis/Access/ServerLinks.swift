@@ -10,7 +10,7 @@ package struct ServerLinks {
     /// The object that findings name.
     package let object: String
     package let location: InputLocation
-    /// Without the whole configuration, a failure is only a doubt.
+    /// Whether the whole configuration is known. If not, failures are reported as possible, not as certain.
     package let isComplete: Bool
     /// The servers are reached at their own addresses, so nothing translates the ports that they announce.
     var isDirect: Bool
@@ -34,11 +34,12 @@ package struct ServerLinks {
     /// - Parameter masters: the servers that these replicate, if they may have another configuration.
     package func notes(replicating masters: [ServerAccess]) -> Notes {
         var notes = Notes()
+        /// Reports a result at the first of the directives `names` that is set.
         func add(
             _ result: AccessResult, _ id: String, _ rule: Rule, _ defect: Defect, _ subject: String, at names: [String]
         ) {
             let location = names.lazy.compactMap { settings[$0]?.location }.first ?? location
-            switch isComplete ? result : result.doubted {
+            switch isComplete ? result : result.withoutCertainty {
             case .works: break
             case .fails(let reason, let advice):
                 notes.findings.append(
@@ -68,16 +69,18 @@ package struct ServerLinks {
         if access.repeatsUser, access.version.major >= 7 {
             return .fails("an ACL user is defined twice", advice: "write one line for each user")
         }
-        let connects = settings.isOn("tls-cluster") || settings.isOn("tls-replication")
-        guard access.tlsPort != nil || connects else {
-            let isDeaf = access.plainPort == 0 && access.knowsPorts
-            return isDeaf ? .fails("it has neither a port nor a tls-port", advice: "write port 6379") : .works
+        let usesTLSBetweenServers = settings.isOn("tls-cluster") || settings.isOn("tls-replication")
+        guard access.tlsPort != nil || usesTLSBetweenServers else {
+            let hasNoPort = access.plainPort == 0 && access.knowsPorts
+            return hasNoPort ? .fails("it has neither a port nor a tls-port", advice: "write port 6379") : .works
         }
         if let missing = ["tls-cert-file", "tls-key-file"].first(where: { settings[$0] == nil }) {
             return .fails("TLS is on without \(missing)", advice: "set \(missing)")
         }
-        let verifies = connects || settings["tls-auth-clients"]?.value.lowercased() != "no"
-        guard verifies, settings["tls-ca-cert-file"] == nil, settings["tls-ca-cert-dir"] == nil else { return .works }
+        let verifiesPeers = usesTLSBetweenServers || settings["tls-auth-clients"]?.value.lowercased() != "no"
+        guard verifiesPeers, settings["tls-ca-cert-file"] == nil, settings["tls-ca-cert-dir"] == nil else {
+            return .works
+        }
         return .fails("TLS is on without a CA certificate", advice: "set tls-ca-cert-file")
     }
 
@@ -98,6 +101,7 @@ package struct ServerLinks {
         return announcement("cluster-announce-bus-port", of: port)
     }
 
+    /// Checks that the directive `name`, if it is set, announces the port that the server listens on.
     private func announcement(_ name: String, of port: Int) -> AccessResult {
         guard isDirect, let line = settings[name], line.value != "0", line.value != "\(port)" else { return .works }
         guard line.isKnown else { return .unknown("only the pod knows the value of \(name)") }
@@ -126,14 +130,14 @@ package struct ServerLinks {
             return announcement(usesTLS ? "cluster-announce-tls-port" : "cluster-announce-port", of: port)
         }
         let announced = announcement("cluster-announce-port", of: port)
-        return access.tlsPort == nil ? announced : announced.doubted
+        return access.tlsPort == nil ? announced : announced.withoutCertainty
     }
 
     /// The handshake of replication.c, syncWithMaster: PING, AUTH, REPLCONF and PSYNC.
     private func replicationLogin(to master: ServerAccess) -> AccessResult {
         var ping = master.availability(of: "ping")
         // A replica goes on after NOAUTH, which Valkey 9.1 answers even to a command that it does not have.
-        if master.version.product == .valkey, master.isOpen != true { ping = ping.doubted }
+        if master.version.product == .valkey, master.isOpen != true { ping = ping.withoutCertainty }
         let password = settings["primaryauth"]
         if hasManagedLogin { return .all([ping] + ["auth", "replconf", "psync"].map(master.availability)) }
         guard password != nil || master.isOpen != false else {
@@ -151,7 +155,7 @@ package struct ServerLinks {
         if case .fails(let reason, _) = sync, !master.availability(of: "psync").isFailure {
             sync = .fails(reason, advice: "set masteruser and masterauth to a user with +psync +replconf +ping")
         }
-        if !master.running("sync", as: user).isFailure { sync = sync.doubted }
-        return .all([ping, login, sync, master.running("replconf", as: user).doubted])
+        if !master.running("sync", as: user).isFailure { sync = sync.withoutCertainty }
+        return .all([ping, login, sync, master.running("replconf", as: user).withoutCertainty])
     }
 }

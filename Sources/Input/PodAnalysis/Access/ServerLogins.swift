@@ -18,13 +18,14 @@ package struct ServerLogins: Sendable {
     /// Whether every old login is unchanged. Additional users don't count.
     ///
     /// - Parameters:
-    ///   - generated: passwords that a chart draws anew for each rendering, and that therefore count as equal.
-    ///   - oldIsDump: a dump has no Secrets, so its references can't be compared with values.
+    ///   - generated: random passwords that a chart generates for each rendering, and that therefore count as equal.
+    ///   - oldIsDump: `old` was read from `kubectl get` output without Secrets. A reference to a Secret in it is
+    ///     assumed to match any known password.
     package func keeps(_ old: ServerLogins, generated: Set<String>, oldIsDump: Bool) -> Bool {
-        let drawn = generated.map(Credential.init(literal:))
+        let randomPasswords = generated.map(Credential.init(literal:))
         func isSame(_ before: Credential, _ after: Credential) -> Bool {
             if case (.reference, .digest) = (before, after) { return oldIsDump }
-            return before == after || drawn.contains(before) && drawn.contains(after)
+            return before == after || randomPasswords.contains(before) && randomPasswords.contains(after)
         }
         return old.replicationPassword.elementsEqual(replicationPassword, by: isSame)
             && old.passwords.allSatisfy { user, before in

@@ -5,7 +5,8 @@ import Manifests
 import RedisText
 
 extension PodConfigurationReader {
-    /// A password that is written as a variable, in a place where nothing expands it.
+    /// A finding if a password is written as a variable that nothing expands, such as `requirepass $PASSWORD` in a
+    /// mounted redis.conf.
     var unexpandedPassword: Finding? {
         // A script of the image, or a program such as envsubst, may fill it in.
         guard start.unseen == nil, start.written?.unsupportedEdits.isEmpty ?? true,
@@ -25,6 +26,7 @@ extension PodConfigurationReader {
                 + "$(NAME), or let a start script write the line")
     }
 
+    /// Whether a password, or the ACL rule `>PASSWORD`, looks like `$NAME`, `${NAME}` or `$(NAME)`.
     private func isVariable(_ word: String) -> Bool {
         let text = String(ShellText.plain(word).trimmingPrefix(">"))
         let name = ShellText.name(in: text)
@@ -33,14 +35,16 @@ extension PodConfigurationReader {
         return text == "$(\(name))" || text.hasPrefix("${") && text.hasSuffix("}")
     }
 
+    /// Whether the server receives a variable's name instead of its value.
     private func staysLiteral(_ word: String, in line: ServerSettings.Line) -> Bool {
-        // Lines that a script has changed have the place of the command.
-        if ShellText.isKnown(word) || line.location != commandLocation && showsAllSettings { return true }
+        // The shell was kept from expanding it, for example by single quotes.
+        if ShellText.isKnown(word) { return true }
+        // Lines that a script has written or changed have the location of the container's command.
+        let isFromMountedFile = line.location != commandLocation && showsAllSettings
+        if isFromMountedFile { return true }
         // The kubelet leaves an undefined variable as it is.
-        if !start.hasShell, variables.isComplete, !variables.isSet(ShellText.name(in: String(word.trimmingPrefix(">"))))
-        {
-            return true
-        }
+        let name = ShellText.name(in: String(word.trimmingPrefix(">")))
+        if !start.hasShell, variables.isComplete, !variables.isSet(name) { return true }
         return start.written?.lines.contains { $0.isKnown && $0.text.contains(word) } ?? false
     }
 }

@@ -5,6 +5,7 @@ package import Rollouts
 
 /// The configuration that the files give a server, before the answers of running servers override it.
 package struct WrittenConfiguration: Sendable {
+    /// The users and the tunable directives that a server has after a restart.
     package private(set) var startup = StartupSettings()
     /// The files show all of it.
     package var isComplete: Bool
@@ -19,6 +20,7 @@ package struct WrittenConfiguration: Sendable {
         logins = ServerLogins(access)
         refused = conf.refusedValues.map { name, _ in name }
         self.isComplete = isComplete
+        // `given` has the simulated directives, and `settings` the others.
         for given in conf.given { lines[given.name] = [given.value == "\"\"" ? "" : given.value] }
         for line in conf.settings.lines {
             let name = line.name == "user" ? "user:\(line.arguments.first ?? "")" : line.name
@@ -39,6 +41,7 @@ package struct WrittenConfiguration: Sendable {
         let name = directive.name
         if conf.isUnknown(name) || conf.unreadDirectives.contains(name) { return startup.unknown.append(name) }
         guard let values = lines[name], let last = values.last else { return }
+        // This directive has a line for each client class. For the others, the last line wins.
         let text = name == "client-output-buffer-limit" ? values.joined(separator: " ") : last
         if ShellText.isKnown(text), let value = directive.accepted(ShellText.plain(text), by: conf.engine) {
             startup.values[name] = value

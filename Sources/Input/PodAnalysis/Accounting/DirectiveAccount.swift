@@ -23,10 +23,11 @@ package struct DirectiveAccount {
     package var notes: Notes {
         var notes = Notes()
         let lines = conf.settings.lines
-        let last = Dictionary(lines.enumerated().map { ($1.name, $0) }) { $1 }
+        var lastIndexByName: [String: Int] = [:]
+        for (index, line) in lines.enumerated() { lastIndexByName[line.name] = index }
         for (index, line) in lines.enumerated() {
             // A server checks every line as it starts, and then uses the last value of most directives.
-            let applies = last[line.name] == index || ["loadmodule", "rename-command"].contains(line.name)
+            let applies = lastIndexByName[line.name] == index || ["loadmodule", "rename-command"].contains(line.name)
             if let reason = refusal(of: line) {
                 notes.doubt("directive/\(line.name)", reason, of: object, at: line.location)
             } else if applies, let risk = risk(of: line) {
@@ -41,6 +42,7 @@ package struct DirectiveAccount {
             ? "the servers may refuse this value of \(line.name)" : nil
     }
 
+    /// Why the line may make a forecast wrong; nil if it is modelled or harmless.
     private func risk(of line: ServerSettings.Line) -> String? {
         switch DirectiveClass(line.name) {
         case nil: return "the directive \(YAMLNode.shortened(line.name)) is not known"

@@ -1,7 +1,8 @@
 import ContainerScripts
 import RedisCluster
 
-/// How a directive of redis.conf is accounted for. A directive that is in no class is not understood.
+/// Whether a directive of redis.conf is simulated or can safely be ignored. A directive that is in no class is reported
+/// to the user as not understood.
 package enum DirectiveClass: Equatable, Sendable {
     case modelled
     case harmless(reason: String)

@@ -6,7 +6,7 @@ package import SystemModel
 
 /// Finds the Jobs that a chart runs after an install or an upgrade, and their conflicts with the servers' placement.
 package struct HookJobReader {
-    /// The pods of the Jobs that run during each upgrade, and can keep a server from a worker.
+    /// The pods of the Jobs that run during each upgrade, and can block a server from being scheduled.
     package private(set) var pods: [Pod] = []
     package private(set) var notes = Notes()
     private let deployment: KubernetesDeployment
@@ -27,13 +27,13 @@ package struct HookJobReader {
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
         self.deployment = deployment
         let namespace = deployment.roster.namespace
-        let own = objects.filter { $0.key.namespace ?? namespace == namespace }
-        let written = own.compactMap(Self.job)
+        let inNamespace = objects.filter { $0.key.namespace ?? namespace == namespace }
+        let declaredJobs = inNamespace.compactMap(Self.job)
         let running = deployment.objects.pods.filter { pod in
             pod.namespace == namespace && pod.controller?.kind == "Job" && pod.nodeName != nil && !pod.isFinished
         }
         notes.findings = running.compactMap(blockedByJob)
-        for var job in written.isEmpty ? own.compactMap(impliedJob) : written {
+        for var job in declaredJobs.isEmpty ? inNamespace.compactMap(impliedJob) : declaredJobs {
             job.pod.namespace = namespace
             if !running.contains(where: { $0.controller?.name == job.pod.name }) { examine(job) }
         }
@@ -74,29 +74,31 @@ package struct HookJobReader {
             pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), location: object.node.location)
     }
 
+    /// Reports a Job that competes with the servers for workers, through required anti-affinity or spread constraints.
     private mutating func examine(_ job: Job) {
         let specs = deployment.roster.sets.map(\.template.spec)
         let selectors =
             specs.flatMap(\.affinity.podAnti.required).map(\.labelSelector)
             + specs.flatMap(\.topologySpreadConstraints).filter { $0.whenUnsatisfiable == .doNotSchedule }
             .map(\.labelSelector)
-        let isCounted = selectors.contains { $0?.matches(job.pod.labels) == true }
+        let matchesServerRules = selectors.contains { $0?.matches(job.pod.labels) == true }
         let repelsServers = job.pod.spec.affinity.podAnti.required.contains { term in
             deployment.serverLabels.contains { term.labelSelector?.matches($0) == true }
         }
-        guard isCounted || repelsServers else { return }
-        guard !deployment.objects.nodes.contains(where: \.isAssumed) else { return countedJob(job) }
+        guard matchesServerRules || repelsServers else { return }
+        guard !deployment.objects.nodes.contains(where: \.isAssumed) else { return warnOfCompetingJob(job) }
         if job.runsAtUpgrade { pods.append(job.pod) }
         let study = deployment.placementStudy
         let placement = deployment.placement.map(Self.assignment) ?? study.run(trials: 1, seed: 1)[0].assignment
-        if study.schedule(job.pod, beside: placement).tied.isEmpty { jobWithoutWorker(job) } else { countedJob(job) }
+        let bestWorkers = study.schedule(job.pod, beside: placement).tied
+        if bestWorkers.isEmpty { reportUnschedulableJob(job) } else { warnOfCompetingJob(job) }
     }
 
     private static func assignment(_ workers: [String?]) -> [Placement] {
         workers.map { $0.map(Placement.node) ?? .notCreated }
     }
 
-    private mutating func countedJob(_ job: Job) {
+    private mutating func warnOfCompetingJob(_ job: Job) {
         notes.findings.append(
             Finding(
                 .countedJob, .warning, job.reference,
@@ -104,16 +106,16 @@ package struct HookJobReader {
                 advice: Self.remedy))
     }
 
-    private mutating func jobWithoutWorker(_ job: Job) {
-        let isNew = deployment.placement == nil && job.runsAtInstall
-        guard isNew || job.runsAtUpgrade else { return }
+    private mutating func reportUnschedulableJob(_ job: Job) {
+        let isFirstInstall = deployment.placement == nil && job.runsAtInstall
+        guard isFirstInstall || job.runsAtUpgrade else { return }
         let clause = "the chart's Job fits on no worker beside the servers"
         notes.findings.append(
             Finding(
                 .jobWithoutWorker, .problem, job.reference,
-                "\(clause): helm \(isNew ? "install" : "upgrade") fails, with the Job or a server Pending",
+                "\(clause): helm \(isFirstInstall ? "install" : "upgrade") fails, with the Job or a server Pending",
                 advice: Self.remedy, isFundamental: true))
-        if isNew {
+        if isFirstInstall {
             notes.doubt(
                 job.reference, "\(clause), and may never create the cluster", of: job.reference, at: job.location)
         }

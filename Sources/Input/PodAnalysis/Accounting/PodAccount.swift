@@ -8,8 +8,9 @@ import Runbook
 import SavedText
 import SystemModel
 
-/// Finds the parts of the servers' pods that are not understood: sidecars, the postStart hook, and commands that the
-/// start script sends.
+/// Finds the parts of the servers' pods whose effect Rehearse can't predict: sidecars, init containers, service meshes,
+/// the postStart hook, and commands that the start script sends. Each is recorded with `Notes.doubt`, which keeps
+/// verdicts from being certain.
 package struct PodAccount {
     package private(set) var notes = Notes()
     private let pods: PodConfigurationReader
@@ -36,7 +37,7 @@ package struct PodAccount {
         self.pods = pods
         guard pods.set.replicas > 0 else { return }
         notes = DirectiveAccount(conf: pods.conf, object: object).notes
-        notes.findings += [pods.unexpandedPassword].compactMap(\.self)
+        if let finding = pods.unexpandedPassword { notes.findings.append(finding) }
         readBind()
         readInitContainers()
         readSidecars()
@@ -51,10 +52,10 @@ package struct PodAccount {
 
     private var object: String { pods.set.reference }
     private var template: YAMLNode? {
-        pods.choice.manifests.source("StatefulSet", pods.set.namespace, pods.set.name)?.node["spec"]?["template"]
+        pods.finder.manifests.source("StatefulSet", pods.set.namespace, pods.set.name)?.node["spec"]?["template"]
     }
 
-    /// A pod's address changes, so no fixed one can be right.
+    /// Reports a `bind` to a specific address, because a pod's address changes when it is recreated.
     private mutating func readBind() {
         guard let line = pods.conf.settings["bind"], line.isKnown, !pods.set.template.spec.hostNetwork,
             pods.bitnami == nil
@@ -66,7 +67,8 @@ package struct PodAccount {
             settledBy: .replicasInSync)
     }
 
-    /// An image's own command may do anything to the files that it shares with the server.
+    /// Reports init containers that run their image's default command, which is unknown, on one of the server's
+    /// volumes.
     private mutating func readInitContainers() {
         let shared = Set(pods.container.mounts.map(\.volume))
         let nodes = template?["spec"]?["initContainers"]?.elements ?? []
@@ -94,12 +96,13 @@ package struct PodAccount {
         return YAMLNode.shortened(call.manager.first.map { "--cluster \($0)" } ?? name ?? "a command")
     }
 
-    /// Only a change of the cluster's members is over once the server has started.
+    /// The forecasts that a call makes uncertain. A CLUSTER command at startup matters only if a server restarts,
+    /// whereas any other command may have a lasting effect.
     private static func scope(of call: ClientCall) -> UnreadItem.Scope {
         call.commandNames.allSatisfy { $0.hasPrefix("cluster|") } ? .restarts : .everything
     }
 
-    /// The first thing that a script does besides asking, waiting and forming the cluster.
+    /// The script's most far-reaching action; nil if it only reads, waits or forms the cluster.
     private static func action(of run: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
         if let denial = run.denial { return ("can't run \(denial.program)", .everything) }
         let actions = run.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
@@ -113,14 +116,14 @@ package struct PodAccount {
     }
 
     private mutating func readPostStart() {
-        guard let hook = pods.choice.node(of: pods.container, in: pods.set)?["lifecycle"]?["postStart"], !hook.isBlank,
+        guard let hook = pods.finder.node(of: pods.container, in: pods.set)?["lifecycle"]?["postStart"], !hook.isBlank,
             hook["sleep"] == nil
         else { return }
-        let words = hook["exec"]?["command"]?.elements?.compactMap(\.text)
-        let action =
-            words.map { Self.action(of: pods.trace(RejoinScript.remainder(of: $0))) } ?? (
-                "makes a request", .everything
-            )
+        var action: (clause: String, scope: UnreadItem.Scope)? = ("makes a request", .everything)
+        if let words = hook["exec"]?["command"]?.elements?.compactMap(\.text) {
+            // Leave out the part of the hook that Rehearse wrote.
+            action = Self.action(of: pods.trace(RejoinScript.remainder(of: words)))
+        }
         guard let action else { return }
         notes.doubt(
             "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object,
@@ -132,7 +135,7 @@ package struct PodAccount {
 
     private mutating func readSidecars() {
         // A running pod also has the sidecars that webhooks have added.
-        let running = pods.choice.manifests.source("Pod", pods.set.namespace, pods.set.podName(ordinal: 0))?.node
+        let running = pods.finder.manifests.source("Pod", pods.set.namespace, pods.set.podName(ordinal: 0))?.node
         let spec = pods.set.template.spec
         var seen: Set<String> = [pods.container.name]
         for pod in [template, running] {
@@ -152,16 +155,19 @@ package struct PodAccount {
         let repository = image.split(separator: "/").last?.prefix { !":@".contains($0) } ?? ""
         let isListed = Self.harmlessImages.contains { $0.names.contains(where: repository.contains) }
         if isListed, run?.commands.compactMap(\.clientCall).allSatisfy(Self.isHarmless) ?? true { return }
-        let unseen = "runs the image \(YAMLNode.shortened(image))"
-        guard let action = run.map({ Self.action(of: $0)?.clause }) ?? unseen else { return }
+        var action = "runs the image \(YAMLNode.shortened(image))"
+        if let run {
+            guard let traced = Self.action(of: run) else { return }
+            action = traced.clause
+        }
         notes.doubt(
             "sidecar/\(name)", "the sidecar \(name) \(action), which is not modelled", of: object, at: node.location)
     }
 
     private mutating func readInjection() {
-        let namespace = pods.choice.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
+        let namespace = pods.finder.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
         // The pod's own choice overrides that of its namespace.
-        let resource = pods.operatorKind == .redisCluster ? pods.choice.manifests.operatorResources.first?.node : nil
+        let resource = pods.operatorKind == .redisCluster ? pods.finder.manifests.operatorResources.first?.node : nil
         let entries = [template, resource, namespace?.node].flatMap { node in
             ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
         }

@@ -6,7 +6,9 @@ import ModelSources
 import SavedText
 import SystemModel
 
-/// Checks that a probe of the server's container can pass, and that it checks nothing but what is simulated.
+/// Checks that a probe of the server's container can pass, and that it tests only conditions that are simulated. A
+/// certain failure becomes a finding. Anything uncertain is recorded as a doubt, which keeps verdicts from being
+/// certain.
 struct ProbeAccount {
     private(set) var notes = Notes()
     private let name: String
@@ -18,14 +20,13 @@ struct ProbeAccount {
         self.name = name
         self.node = node
         self.pods = pods
-        // valkey-operator's own scripts were read from its source.
+        // valkey-operator's probe scripts are not in the manifests, but are known to work.
         guard pods.set.replicas > 0, !(pods.hasManagedUsers && node.mentions("-check.sh")) else { return }
-        switch command.map(result(of:)) ?? resultOfRequest {
+        switch command.map(result(of:)) ?? resultOfNetworkProbe {
         case .works: break
         case .unknown(let reason): doubt("may never pass: \(reason)", affecting: scope, settledBy: .readyPods)
         case .fails(let reason, let advice):
-            let ofReadiness: Defect? = needsReadinessToForm ? .neverReady : nil
-            let defect: Defect? = isReadiness ? ofReadiness : .failingProbe
+            let defect = defectOfFailingProbe
             notes.findings.append(
                 Finding(
                     .failingProbe, .problem, pods.set.reference, "its \(name) can never pass: \(reason)",
@@ -35,13 +36,25 @@ struct ProbeAccount {
             }
         }
         // A probe that passes today may still fail while a server loads its data, or while the cluster fails over.
-        if let action = command.map(\.unknownAction) ?? (node["tcpSocket"] == nil ? "asks another program" : nil) {
+        if let action = unmodelledAction(of: command) {
             doubt("\(action), which is not modelled", affecting: name == "livenessProbe" ? .everything : .restarts)
         }
     }
 
+    /// Nil if the cluster forms although the probe never passes.
+    private var defectOfFailingProbe: Defect? {
+        guard isReadiness else { return .failingProbe }
+        return needsReadinessToForm ? .neverReady : nil
+    }
+
+    private func unmodelledAction(of command: ProbeCommand?) -> String? {
+        if let command { return command.unknownAction }
+        // The server can't be the one that answers an HTTP or gRPC probe.
+        return node["tcpSocket"] == nil ? "asks another program" : nil
+    }
+
     private var isReadiness: Bool { name == "readinessProbe" }
-    private var scope: UnreadItem.Scope { isReadiness && exists ? .restarts : .everything }
+    private var scope: UnreadItem.Scope { isReadiness && clusterExists ? .restarts : .everything }
 
     /// OrderedReady creates the second pod, and redis-operator the cluster, only after pods are Ready.
     private var needsReadinessToForm: Bool {
@@ -50,8 +63,8 @@ struct ProbeAccount {
                 && pods.set.controller != .deployment
     }
 
-    private var exists: Bool {
-        pods.choice.directory.listing != nil || pods.choice.manifests.objects.pods.count(where: pods.set.ownsPod) > 1
+    private var clusterExists: Bool {
+        pods.finder.directory.listing != nil || pods.finder.manifests.objects.pods.count(where: pods.set.ownsPod) > 1
     }
 
     private mutating func doubt(
@@ -62,7 +75,7 @@ struct ProbeAccount {
             affecting: scope, settledBy: proof)
     }
 
-    private var resultOfRequest: AccessResult {
+    private var resultOfNetworkProbe: AccessResult {
         let access = pods.access
         guard let text = (node["tcpSocket"] ?? node["httpGet"] ?? node["grpc"])?["port"]?.text, access.knowsPorts else {
             return .works
@@ -73,8 +86,8 @@ struct ProbeAccount {
         guard [access.plainPort, access.tlsPort, access.busPort].contains(port) else {
             let result = AccessResult.fails(
                 "the server does not listen on port \(port)", advice: "use the server's port")
-            let isAlone = pods.set.template.spec.containers.count == 1 && pods.start.pid1Shell == nil
-            return isAlone && pods.showsAllSettings && node["tcpSocket"] != nil ? result : result.doubted
+            let isOnlyProcess = pods.set.template.spec.containers.count == 1 && pods.start.pid1Shell == nil
+            return isOnlyProcess && pods.showsAllSettings && node["tcpSocket"] != nil ? result : result.withoutCertainty
         }
         return node["tcpSocket"] != nil
             ? .works : .fails("the server speaks neither HTTP nor gRPC", advice: "use tcpSocket, or redis-cli ping")
@@ -88,8 +101,9 @@ struct ProbeAccount {
         if pods.hasOfficialImage, !pods.container.image.contains("valkey"), node.mentions("valkey-cli") {
             return .unknown("the image has no valkey-cli")
         }
-        let services = pods.choice.manifests.objects.services.map(\.name)
-        if command.calls.contains(where: { services.contains(String(($0.call.host ?? "").prefix { $0 != "." })) }) {
+        let services = pods.finder.manifests.objects.services.map(\.name)
+        let hostLabels = command.calls.map { String(($0.call.host ?? "").prefix { $0 != "." }) }
+        if hostLabels.contains(where: services.contains) {
             return .unknown("it asks a Service, and not its own server")
         }
         let answers = command.calls.map { call, password -> AccessResult in
@@ -97,9 +111,9 @@ struct ProbeAccount {
             return .all([connection, command.rejectsErrors ? reply : .works])
         }
         var result = AccessResult.all(answers)
-        if !answers.allSatisfy(\.isFailure) || command.hasFallback { result = result.doubted }
+        if !answers.allSatisfy(\.isFailure) || command.hasFallback { result = result.withoutCertainty }
         // A startup probe keeps the pod from being Ready too.
-        guard name != "livenessProbe", !exists, command.needsFormedCluster else { return result }
+        guard name != "livenessProbe", !clusterExists, command.needsFormedCluster else { return result }
         guard needsReadinessToForm else {
             let hasNames = pods.publishesUnreadyPods(service: pods.set.serviceName) != false
             return .all([
@@ -109,6 +123,6 @@ struct ProbeAccount {
         let deadlock = AccessResult.fails(
             "it waits for cluster_state:ok, and the cluster is created only after pods are Ready",
             advice: "require only PONG")
-        return .all([result, command.hasFallback ? deadlock.doubted : deadlock])
+        return .all([result, command.hasFallback ? deadlock.withoutCertainty : deadlock])
     }
 }

@@ -28,7 +28,8 @@ package struct SelectingObjects {
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
         self.deployment = deployment
         labels = deployment.serverLabels
-        for object in objects where !Self.modelledKinds.contains(object.key.kind) && !NetworkPolicies.isOne(object) {
+        for object in objects
+        where !Self.modelledKinds.contains(object.key.kind) && !NetworkPolicies.isKubernetesPolicy(object) {
             guard !Self.isHarmless(object), object.selectsServers(of: deployment, labels: labels) else { continue }
             notes.doubt(
                 object.key.reference,
@@ -100,27 +101,31 @@ extension LabelSelector {
 }
 
 extension ListedObject {
-    /// Whether it applies to the servers, whose pods have these labels.
+    /// Whether an object of any kind applies to the servers, whose pods have these labels. It tries the fields that
+    /// common custom resources use: a reference to a workload, or a label selector.
     package func selectsServers(of deployment: KubernetesDeployment, labels: [Labels]) -> Bool {
         let spec = self.node["spec"]
         let namespace = deployment.roster.namespace
-        let reach =
+        let selectedNamespaces =
             spec?["selector"]?["namespaces"]?.elements?.compactMap(\.text) ?? [self.key.namespace ?? namespace]
-        guard reach.contains(namespace) else { return false }
+        guard selectedNamespaces.contains(namespace) else { return false }
         if let target = (spec?["scaleTargetRef"] ?? spec?["targetRef"] ?? spec?["workloadRef"])?["name"]?.text {
             return deployment.roster.sets.contains { $0.name == target }
         }
         guard let node = SelectingObjects.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
             return SelectingObjects.broadKinds.contains(where: self.key.kind.hasSuffix)
         }
-        let plain = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
-        // Cilium puts a label's source before its key.
-        let pairs = plain.compactMap { entry in
-            entry.value.text.map { (String(entry.key.split(separator: ":").last ?? ""), $0) }
+        let entries = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
+        let pairs = entries.compactMap { entry -> (String, String)? in
+            // Cilium puts a label's source before its key (`k8s:app`), and selects by labels that pods don't have.
+            let key = String(entry.key.split(separator: ":").last ?? "")
+            guard let value = entry.value.text, !key.hasPrefix("io.kubernetes."), !key.hasPrefix("io.cilium.") else {
+                return nil
+            }
+            return (key, value)
         }
         var selector = LabelSelector(node)
-        selector.matchLabels = Labels(
-            pairs.filter { !$0.0.hasPrefix("io.kubernetes.") && !$0.0.hasPrefix("io.cilium.") })
+        selector.matchLabels = Labels(pairs)
         return labels.contains(where: selector.matches)
     }
 

@@ -27,7 +27,7 @@ package struct AnnouncedAddressReader {
         port = pods.listeningPort
         announcedPort = pods.announcedPort
         busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + 10_000
-        services = pods.choice.manifests.objects.services
+        services = pods.finder.manifests.objects.services
         hasOwnPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
         checkPorts(&notes)
         guard let written = Self.writtenAddress(pods), !written.isEmpty else {
@@ -38,11 +38,12 @@ package struct AnnouncedAddressReader {
             read(known: ShellText.plain(written), &notes)
             return
         }
-        let variables = FieldVariables(of: container, in: pods.choice.template(of: set))
+        let variables = FieldVariables(of: container, in: pods.finder.template(of: set))
         if let domain = domain(afterPodNameIn: written, variables) {
             read(domain: domain, pods, &notes)
             return
         }
+        // The value is computed at run time. `.fixed(nil)` stands for a stable address whose value is unknown.
         switch variables.field(in: written) {
         case "status.hostIP":
             address = .workerAddress
@@ -107,7 +108,7 @@ package struct AnnouncedAddressReader {
         let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
         guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
         let addresses = (0..<min(pods.set.replicas, 2)).compactMap { ordinal -> String? in
-            let start = pods.choice.start(
+            let start = pods.finder.start(
                 of: pods.container, in: pods.set, hostname: pods.set.podName(ordinal: ordinal))
             let line = start.written?.lines.map { ShellText.split($0.text) }.last { $0.first == directive }
             return (start.value(ofOption: directive) ?? line?.last).flatMap { IPAddress.isNumeric($0) ? $0 : nil }
@@ -133,7 +134,7 @@ package struct AnnouncedAddressReader {
 
     /// Pods that all announce one address look like one node to the others.
     private mutating func read(known: String, _ notes: inout Notes) {
-        if known.hasPrefix("$") { return notes.findings.append(literal(known)) }
+        if known.hasPrefix("$") { return notes.findings.append(unexpandedVariableFinding(known)) }
         guard set.replicas > 1, !hasOwnPort else {
             address = .fixed(known)
             return
@@ -186,7 +187,7 @@ package struct AnnouncedAddressReader {
         address = .podName(needsReadiness: pods.publishesUnreadyPods(service: set.serviceName) != true)
     }
 
-    private func literal(_ text: String) -> Finding {
+    private func unexpandedVariableFinding(_ text: String) -> Finding {
         Finding(
             .announcedVariable, .problem, object,
             "its servers announce the text \(PrintableText.line(of: text)), because redis-server does not expand "
@@ -197,7 +198,7 @@ package struct AnnouncedAddressReader {
     /// Both the client port and the bus port must be open on the worker: through the host network, a hostPort, or a
     /// Service's nodePort.
     private func checkWorkersPorts(_ notes: inout Notes) {
-        guard let closed = [announcedPort, busPort].first(where: { !isOpen($0) }) else { return }
+        guard let closed = [announcedPort, busPort].first(where: { !isForwarded($0) }) else { return }
         notes.findings.append(
             Finding(
                 .unforwardedPort, .problem, object,
@@ -208,7 +209,7 @@ package struct AnnouncedAddressReader {
                 causing: .unreachableAddress))
     }
 
-    private func isOpen(_ announced: Int) -> Bool {
+    private func isForwarded(_ announced: Int) -> Bool {
         if set.template.spec.hostNetwork { return true }
         let ports = container.ports.compactMap(\.hostPort)
         return ports.contains(announced)

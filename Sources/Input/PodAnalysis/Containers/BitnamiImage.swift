@@ -10,7 +10,7 @@ struct BitnamiImage {
     let variables: ContainerVariables
     /// The arguments of run.sh, which it passes to the server.
     let arguments: [String]
-    /// False for a renamed image, which may have been built with a configuration of its own.
+    /// Whether the image's name contains "bitnami". A renamed image may have been built with its own configuration.
     let isOriginal: Bool
     private let version: String?
 
@@ -22,6 +22,7 @@ struct BitnamiImage {
         let isOriginal = container.image.contains("bitnami")
         let layout = BitnamiLayout.allCases.first { layout in
             if start.unseenWords.contains(layout.runScript) { return true }
+            // Without a command, the image's default command runs the script.
             return container.command.isEmpty && container.arguments.isEmpty
                 && name.hasPrefix("\(layout.rawValue)-cluster")
                 && (isOriginal || variables.isSet(layout.variable("NODES")))

@@ -11,7 +11,7 @@ package struct ClientSpecReader {
 
     package init(_ pods: PodConfigurationReader, _ access: LoginReader) {
         pod =
-            pods.choice.manifests.source("StatefulSet", pods.set.namespace, pods.set.name)?
+            pods.finder.manifests.source("StatefulSet", pods.set.namespace, pods.set.name)?
             .node["spec"]?["template"]?["spec"]
         container = pod?["containers"]?.elements?.first { $0["name"]?.text == pods.container.name }
         spec.imagePullSecrets = (pod?["imagePullSecrets"]?.elements ?? []).map(Fragment.init)
@@ -26,7 +26,8 @@ package struct ClientSpecReader {
         }
     }
 
-    /// A literal value is never copied, because results print these entries.
+    /// Passes the server's variable `name` to the client as REDISCLI_AUTH; false if that is not possible. A literal
+    /// value is never copied, because results print these entries.
     private mutating func copyVariable(_ name: String) -> Bool {
         if let entry = container?["env"]?.elements?.last(where: { $0["name"]?.text == name }) {
             guard let source = entry["valueFrom"] else { return false }
@@ -39,6 +40,7 @@ package struct ClientSpecReader {
         return true
     }
 
+    /// Copies the mount and the volume that provide a file; false unless they come from a Secret or a ConfigMap.
     private mutating func copyMount(over path: String, _ server: Container) -> Bool {
         guard let mount = RedisSetFinder.innermostMount(over: PodManifest.path(path), in: server),
             let volume = pod?["volumes"]?.elements?.first(where: { $0["name"]?.text == mount.volume }),

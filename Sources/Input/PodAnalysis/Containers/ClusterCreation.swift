@@ -56,10 +56,9 @@ package struct ClusterCreation {
             found?.steps += steps
             found?.scripts.append(script)
         }
-        // A Job that adds replicas may be described before the one that creates the cluster.
-        guard var creation = found, creation.steps.contains(where: \.isCreation) || found?.isUnused == false else {
-            return nil
-        }
+        guard var creation = found else { return nil }
+        if creation.isUnused, !creation.steps.contains(where: \.isCreation) { return nil }
+        // Creation comes first, because a Job that adds replicas may be listed before the one that creates the cluster.
         let others = creation.steps.filter { !$0.isCreation }
         creation.steps = creation.steps.filter(\.isCreation) + others
         if let last = others.last, !creation.isUnused { creation.source = name(of: last) }
@@ -77,23 +76,23 @@ package struct ClusterCreation {
     private static func step(of command: ShellRun.Command, in run: ShellRun) -> Step? {
         guard ClientCall.names.contains(command.name) else { return nil }
         let call = ClientCall(command.words[...], input: command.input)
-        let own = command.pod ?? run.hostname ?? ""
+        let podName = command.pod ?? run.hostname ?? ""
         /// Resolves the pod's own address to its name.
-        func named(_ text: String) -> String {
-            !own.isEmpty && run.environment.isPodItself(text) ? own : text
+        func resolvingSelf(_ text: String) -> String {
+            !podName.isEmpty && run.environment.isPodItself(text) ? podName : text
         }
         switch call.manager.first {
         case "create": return .create(hosts: Array(call.manager.dropFirst()), replicas: call.replicas ?? 0)
         case "add-node":
             guard call.manager.count > 1 else { return nil }
             return .add(
-                server: named(call.manager[1]), existing: call.manager.count > 2 ? call.manager[2] : "",
+                server: resolvingSelf(call.manager[1]), existing: call.manager.count > 2 ? call.manager[2] : "",
                 isReplica: call.addsReplica, master: call.masterID)
         case nil:
-            let order = call.orders.first { $0.prefix(2).map { $0.lowercased() } == ["cluster", "replicate"] }
-            guard let order, order.count > 2 else { return nil }
-            let isHere = call.host.map { $0.hasPrefix("127.") || $0 == "localhost" } ?? true
-            return .replicate(server: isHere ? own : named(call.host ?? own), master: order[2])
+            let replicate = call.orders.first { $0.prefix(2).map { $0.lowercased() } == ["cluster", "replicate"] }
+            guard let replicate, replicate.count > 2 else { return nil }
+            let isLocal = call.host.map { $0.hasPrefix("127.") || $0 == "localhost" } ?? true
+            return .replicate(server: isLocal ? podName : resolvingSelf(call.host ?? podName), master: replicate[2])
         default: return nil
         }
     }

@@ -17,8 +17,10 @@ struct ConnectionFindings {
     }
 
     var all: [Finding] {
-        guard pods.set.replicas > 0 else { return [] }
-        return isConfigKnown ? [daemon ?? loopback ?? protected].compactMap(\.self) : []
+        guard pods.set.replicas > 0, isConfigKnown else { return [] }
+        // Only the first mistake is reported, because it hides the others.
+        guard let finding = daemon ?? loopback ?? protected else { return [] }
+        return [finding]
     }
 
     private var access: LoginReader { LoginReader(pods) }
@@ -39,9 +41,10 @@ struct ConnectionFindings {
 
     /// The cluster bus listens on the same addresses as the client port.
     private var loopback: Finding? {
-        let own = ["127.0.0.1", "::1", "localhost"]
+        let loopbackAddresses = ["127.0.0.1", "::1", "localhost"]
+        // A leading "-" marks an address as optional.
         guard let addresses = arguments(of: "bind"), !addresses.isEmpty,
-            addresses.allSatisfy({ own.contains($0.hasPrefix("-") ? String($0.dropFirst()) : $0) })
+            addresses.allSatisfy({ loopbackAddresses.contains($0.hasPrefix("-") ? String($0.dropFirst()) : $0) })
         else { return nil }
         return Finding(
             .loopback, .problem, object,
@@ -55,7 +58,7 @@ struct ConnectionFindings {
     private var protected: Finding? {
         guard arguments(of: "protected-mode")?.first?.lowercased() == "yes", !access.asksForPassword, !access.isUnknown
         else { return nil }
-        let server = ContainerServer(of: pods.container, in: pods.choice.manifests)
+        let server = ContainerServer(of: pods.container, in: pods.finder.manifests)
         if !server.engine.engine.rules.protectsBoundServers, arguments(of: "bind") != nil { return nil }
         return Finding(
             .protectedMode, .problem, object,

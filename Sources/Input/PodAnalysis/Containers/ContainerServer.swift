@@ -15,16 +15,18 @@ package struct ContainerServer {
 
     package init(of container: Container, in manifests: ManifestSet) {
         image = ImageVersion(of: container.image)
-        let uses = manifests.sources.compactMap { Use(of: container, in: $0) }
+        let uses = manifests.sources.compactMap { ContainerUse(of: container, in: $0) }
         location = uses.first?.image.location
         let labels = uses.lazy.compactMap(\.labelled).first
         let runsValkey = container.words.contains { $0.hasSuffix("valkey-server") }
         product = image.product ?? labels?.product ?? (runsValkey ? .valkey : .redis)
-        var found = image.written.map { [(version: $0, source: "image \(container.image)")] } ?? []
+        // The candidates, from the most to the least reliable.
+        var found: [(version: String, source: String)] = []
+        if let version = image.written { found.append((version, "image \(container.image)")) }
         found += Self.variables(of: container)
         found += Self.names(of: container, uses, manifests.objects.nodes)
         if let labels, labels.product == product {
-            found.append((labels.version, "label \(Use.versionLabel) \(labels.version)"))
+            found.append((labels.version, "label \(ContainerUse.versionLabel) \(labels.version)"))
         }
         if image.isStack { found.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
         // The tag decides the major version; a source that adds the minor version is preferred.
@@ -34,7 +36,7 @@ package struct ContainerServer {
             ?? found.first
     }
 
-    /// The engine with the nearest rules, and whether they are the server's own.
+    /// The simulated version (engine) that is nearest to the server's, and whether it matches exactly.
     package var engine: (engine: Engine, isExact: Bool) {
         if let origin = image.otherProduct?.origin { return (Engine.nearest(to: origin), false) }
         guard let statedVersion else { return (Engine.newest(of: product) ?? .redis70, false) }
@@ -43,10 +45,10 @@ package struct ContainerServer {
 
     /// The version whose directives the server's redis.conf may use under an engine's rules; nil if unknown.
     func release(under engine: Engine) -> ServerVersion? {
-        let own = self.engine
-        guard own.engine == engine, !own.isExact else { return engine.version }
-        return image.otherProduct == nil
-            ? statedVersion.flatMap { ServerVersion(product: product.rawValue, version: $0.version) } : nil
+        let nearest = self.engine
+        guard nearest.engine == engine, !nearest.isExact else { return engine.version }
+        guard image.otherProduct == nil, let statedVersion else { return nil }
+        return ServerVersion(product: product.rawValue, version: statedVersion.version)
     }
 
     /// Version variables, which official images set and manifests may set too.
@@ -61,7 +63,7 @@ package struct ContainerServer {
 
     /// Other names of the same image, matched by digest: those that workers list, and those that pods report.
     private static func names(
-        of container: Container, _ uses: [Use], _ nodes: [KubernetesNode]
+        of container: Container, _ uses: [ContainerUse], _ nodes: [KubernetesNode]
     ) -> [(version: String, source: String)] {
         let reported = uses.flatMap(\.reported)
         let digests = Set(([container.image] + reported).compactMap(digest))
@@ -79,7 +81,7 @@ package struct ContainerServer {
 }
 
 /// An object whose pods run a container, as written in a manifest.
-private struct Use {
+private struct ContainerUse {
     static let versionLabel = "app.kubernetes.io/version"
 
     let image: YAMLNode

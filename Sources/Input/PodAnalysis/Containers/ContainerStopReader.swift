@@ -52,7 +52,7 @@ package struct ContainerStopReader {
                     advice: "run it with sh, or give its volume defaultMode: 0755"))
         }
         let location =
-            pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
+            pods.finder.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
         let clauses = [
             hook.unmodelled.map { "does something that is not modelled (\($0))" },
             hook.loginDoubt.map { "may be refused: \($0)" },

@@ -20,20 +20,25 @@ enum CronSchedule {
         else { return nil }
         // If both the date and the weekday are restricted, either may match, so the weekdays give a bound.
         let isMonthly = days.count == 7 && dates.count < 31
-        let (runDays, period) = isMonthly ? (dates, 31 * minutesPerDay) : (days, 7 * minutesPerDay)
+        let runDays = isMonthly ? dates : days
+        let period = (isMonthly ? 31 : 7) * minutesPerDay
         let times = runDays.flatMap { day in hours.flatMap { hour in minutes.map { (day * 24 + hour) * 60 + $0 } } }
-        return zip(times, times.dropFirst() + [times[0] + period]).map { $1 - $0 }.max()
+        // The last run is followed by the first one of the next period.
+        let nextTimes = times.dropFirst() + [times[0] + period]
+        return zip(times, nextTimes).map { time, next in next - time }.max()
     }
 
     /// The values of a field in ascending order; never empty.
     private static func values(_ field: Substring, in range: ClosedRange<Int>) -> [Int]? {
         var found = Set<Int>()
         for item in field.split(separator: ",") {
+            // An item is `*`, `N` or `FIRST-LAST`, with an optional `/STEP`.
             let parts = item.split(separator: "/")
             guard (1...2).contains(parts.count), let step = parts.count == 2 ? Int(parts[1]) : 1, step > 0 else {
                 return nil
             }
             var ends = ["*", "?"].contains(parts[0]) ? [range.lowerBound, range.upperBound] : []
+            // -1 is outside every range, so the guard below rejects a bound that is not a number.
             if ends.isEmpty { ends = parts[0].split(separator: "-").map { Int($0) ?? -1 } }
             if ends.count == 1 { ends.append(parts.count == 2 ? range.upperBound : ends[0]) }
             guard ends.count == 2, ends.allSatisfy(range.contains), ends[0] <= ends[1] else { return nil }

@@ -82,6 +82,7 @@ package struct FailbackJobReader {
         guard value("FAILBACK_DRY_RUN") ?? "false" == "false", !arguments.contains("--dry-run") else {
             throw Problem(why: "it is in dry-run mode", instead: "set FAILBACK_DRY_RUN to \"false\"")
         }
+        // The default is 30 minutes, and the limit about a year.
         guard let quiet = Int64(value("FAILBACK_QUIET_SECONDS") ?? "1800"), (0...31_000_000).contains(quiet) else {
             throw Problem(
                 why: "its quiet time can't be read", instead: "give FAILBACK_QUIET_SECONDS a value in seconds")

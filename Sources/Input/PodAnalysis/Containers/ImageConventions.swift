@@ -15,21 +15,23 @@ enum ImageConventions {
     static func defaults(_ variables: ContainerVariables) -> [Setting] {
         var settings: [Setting] = []
         if variables["SETUP_MODE"] == "cluster" {
-            let directives = [
+            let directives: [(name: String, value: String)] = [
                 ("cluster-enabled", "yes"), ("cluster-node-timeout", "5000"), ("cluster-require-full-coverage", "no"),
                 ("cluster-migration-barrier", "1"),
             ]
-            settings += directives.map { Setting(directive: $0.0, value: $0.1, variable: "SETUP_MODE=cluster") }
+            settings += directives.map { Setting(directive: $0.name, value: $0.value, variable: "SETUP_MODE=cluster") }
             let folder = variables["NODE_CONF_DIR"] ?? "/node-conf"
             settings.append(
                 Setting(
                     directive: "cluster-config-file", value: "\(folder)/nodes.conf", variable: "SETUP_MODE=cluster"))
         }
         if variables["PERSISTENCE_ENABLED"] == "true" {
-            let directives = [
+            let directives: [(name: String, value: String)] = [
                 ("save", "900 1 300 10 60 10000"), ("appendonly", "yes"), ("dir", variables["DATA_DIR"] ?? "/data"),
             ]
-            settings += directives.map { Setting(directive: $0.0, value: $0.1, variable: "PERSISTENCE_ENABLED=true") }
+            settings += directives.map {
+                Setting(directive: $0.name, value: $0.value, variable: "PERSISTENCE_ENABLED=true")
+            }
         }
         return settings
     }
@@ -46,7 +48,7 @@ enum ImageConventions {
                 setting("AOF_ENABLED", "appendonly") { $0.isEmpty ? nil : $0 },
                 setting("PORT_NUMBER", "port") { $0.isEmpty ? nil : $0 },
                 setting("RDB_POLICY_DISABLED", "save") { isYes($0) ? "" : nil },
-                // 900#1 300#10
+                // The variable writes `save 900 1 300 10` as `900#1 300#10`.
                 setting("RDB_POLICY", "save") { $0.isEmpty ? nil : $0.map { $0 == "#" ? " " : String($0) }.joined() },
             ].compactMap { $0 } + tls(product, variables)
         }

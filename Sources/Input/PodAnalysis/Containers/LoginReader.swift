@@ -4,7 +4,8 @@ import ModelSources
 import RedisText
 package import SystemModel
 
-/// How a script in the server's container connects and logs in.
+/// Works out how the hooks and probes that Rehearse writes can connect to the server in their container and log in: the
+/// user, the variable or file that has the password, and the TLS options.
 package struct LoginReader {
     private(set) var asksForPassword = false
     /// A file that the manifests don't show may set or remove the password.
@@ -27,8 +28,9 @@ package struct LoginReader {
         access = pods.access
         asksForPassword = access.isOpen == false
         isUnknown = access.isOpen == nil || !pods.showsAllSettings
-        let last = Dictionary(access.settings.lines.map { ($0.name, ShellText.plain($0.value)) }) { $1 }
-        takePorts(last, hasPlainPort: access.plainPort != 0)
+        var lastValues: [String: String] = [:]
+        for line in access.settings.lines { lastValues[line.name] = ShellText.plain(line.value) }
+        readPorts(lastValues, hasPlainPort: access.plainPort != 0)
         if pods.hasManagedUsers, pods.variables.isSet("VALKEYCLI_AUTH") {
             login.user = "_operator"
             login.password = .variable("VALKEYCLI_AUTH")
@@ -47,13 +49,21 @@ package struct LoginReader {
 
     /// Chooses the user with a known password who may run the most commands; the default user on a tie.
     private mutating func chooseLogin() {
+        // Only names that a script can use without quotes.
         let names = (access.users ?? [:]).keys.filter {
             $0 != "default" && Self.isPlainPath("/" + $0) && !$0.contains("/")
         }
-        var logins: [(user: String?, password: ServerLogin.Password?)] = access.isOpen == true ? [(nil, nil)] : []
-        for user in [nil] + names.sorted() { logins += password(of: user).map { [(user, $0)] } ?? [] }
+        // A nil user is the default user.
+        var logins: [(user: String?, password: ServerLogin.Password?)] = []
+        if access.isOpen == true { logins.append((user: nil, password: nil)) }
+        for user in [nil] + names.sorted() {
+            if let source = password(of: user) { logins.append((user, source)) }
+        }
         let counts = logins.map { login in Self.commands.count { access.running($0, as: login.user) == .works } }
-        if let best = counts.max().flatMap(counts.firstIndex) { (login.user, login.password) = logins[best] }
+        if let best = counts.max().flatMap(counts.firstIndex) {
+            login.user = logins[best].user
+            login.password = logins[best].password
+        }
         guard login.password == nil else { return }
         let probes = pods.probeLogins
         let mayHavePassword = isUnknown || asksForPassword || pods.entrypointPassword != nil
@@ -70,6 +80,7 @@ package struct LoginReader {
         }
     }
 
+    /// The variable or file from which a script can read a working password of this user; nil if there is none.
     private func password(of user: String?) -> ServerLogin.Password? {
         let settings = access.settings
         let variables = pods.variables
@@ -78,8 +89,8 @@ package struct LoginReader {
         let file = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
         func isOption(_ name: String) -> Bool { pods.start.options.contains { $0.hasPrefix("--\(name)") } }
         if user == nil, let line = settings["requirepass"] {
-            written.append(
-                (line.value, isOption("requirepass") || pods.bitnami != nil ? nil : file.map { .configuration($0) }))
+            let isInFile = !isOption("requirepass") && pods.bitnami == nil
+            written.append((line.value, isInFile ? file.map { .configuration($0) } : nil))
         }
         let aclFile = settings["aclfile"]?.value
         let rules =
@@ -88,37 +99,40 @@ package struct LoginReader {
             let path = aclFile ?? (isOption("user") ? nil : file)
             written.append((String(word.dropFirst()), path.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }))
         }
-        written += settings["primaryauth"].map { [($0.value, nil)] } ?? []
+        if let line = settings["primaryauth"] { written.append((line.value, nil)) }
         func works(_ text: String) -> Bool { access.login(user: user, password: pods.credential(text)) == .works }
         let valid = written.filter { works($0.text) }
-        return valid.lazy.compactMap { Self.source(of: $0.text, variables) }.first ?? valid.lazy.compactMap(\.file)
-            .first
-            ?? (access.users?[user ?? "default"]?.needsPassword == true
-                ? pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) } : nil)
+        // Prefer the source that the configuration refers to, then the configuration file, then any variable that
+        // works.
+        if let source = valid.lazy.compactMap({ Self.source(of: $0.text, variables) }).first { return source }
+        if let file = valid.lazy.compactMap(\.file).first { return file }
+        guard access.users?[user ?? "default"]?.needsPassword == true else { return nil }
+        return pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) }
     }
 
     /// The password of the container's own probes, or else a variable that images and redis-cli use for it.
     private func suggestedPassword(_ probes: [ProbeLogin]) -> ServerLogin.Password? {
-        let usual = Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]
-        let ofProbes = probes.filter { $0.user == nil }.compactMap(\.password).map { text in
+        let conventionalNames = Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]
+        let probePasswords = probes.filter { $0.user == nil }.compactMap(\.password).map { text in
             // The trace has replaced each variable whose value is known.
-            let names = usual + pods.container.variables.map(\.name)
+            let names = conventionalNames + pods.container.variables.map(\.name)
             return names.first { pods.variables[$0] == ShellText.plain(text) }.map { "$\($0)" } ?? text
         }
-        let others = probes.isEmpty || asksForPassword ? usual.map { "$\($0)" } : []
-        return (ofProbes + others).lazy.filter { text in
+        let others = probes.isEmpty || asksForPassword ? conventionalNames.map { "$\($0)" } : []
+        return (probePasswords + others).lazy.filter { text in
             !asksForPassword || !access.login(user: nil, password: pods.credential(text)).isFailure
         }.compactMap { Self.source(of: $0, pods.variables) }.first
     }
 
     /// The servers have answered a query, and the container has no password that it could have used.
     private var isSeenWithoutPassword: Bool {
-        pods.choice.directory.reports.contains { $0.isDocument && !$0.info.isEmpty }
+        pods.finder.directory.reports.contains { $0.isDocument && !$0.info.isEmpty }
     }
 
     /// The variable or the file that a password in a script comes from.
     private static func source(of value: String, _ variables: ContainerVariables) -> ServerLogin.Password? {
         guard value.contains("$") || value.contains("`") else { return nil }
+        // `$(cat FILE)` or `$(< FILE)`
         if let read = ShellText.plain(value).firstMatch(of: /[(`](?:cat |< ?)"?([^"')` ]+)/) {
             let word = String(read.output.1)
             let path = word.hasPrefix("$") ? variables[ShellText.name(in: word)] : word
@@ -134,7 +148,7 @@ package struct LoginReader {
 
     // MARK: TLS
 
-    private mutating func takePorts(_ directives: [String: String], hasPlainPort: Bool) {
+    private mutating func readPorts(_ directives: [String: String], hasPlainPort: Bool) {
         login.clusterPort = directives["cluster-port"].flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         guard let text = directives["tls-port"], text != "0" else { return }
         guard hasPlainPort else {
@@ -150,6 +164,8 @@ package struct LoginReader {
         }
     }
 
+    /// redis-cli's TLS options.
+    ///
     /// The server's certificate also works for a client, because its peers present the same one on the cluster bus.
     private static func tls(_ directives: [String: String]) -> [String] {
         func option(_ name: String, _ files: String...) -> [String] {
@@ -160,7 +176,10 @@ package struct LoginReader {
             option("--cert", "tls-client-cert-file", "tls-cert-file")
             + option("--key", "tls-client-key-file", "tls-key-file")
         let isIdentityNeeded = directives["tls-auth-clients"]?.lowercased() ?? "yes" == "yes"
-        return ["--tls"] + (authority.isEmpty ? ["--insecure"] : authority) + (isIdentityNeeded ? identity : [])
+        var options = ["--tls"]
+        options += authority.isEmpty ? ["--insecure"] : authority
+        if isIdentityNeeded { options += identity }
+        return options
     }
 
     /// Commands print the path without quotes, so it must have no shell metacharacters.

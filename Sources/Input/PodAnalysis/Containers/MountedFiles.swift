@@ -10,6 +10,7 @@ import SystemModel
 extension RedisSetFinder {
     /// A value of a ConfigMap, or of a Secret.
     struct MountedFile {
+        /// The name of the ConfigMap or Secret.
         var map: String
         var key: String
         var isSecret = false
@@ -72,9 +73,15 @@ extension RedisSetFinder {
     func configuration(at path: String, in container: Container, of set: StatefulSet) -> MountedFile? {
         guard let mount = Self.innermostMount(over: path, in: container) else { return nil }
         let below = String(path.dropFirst(mount.path.count)).split(separator: "/").joined(separator: "/")
-        // A mount of one file (subPath) names the file itself.
-        let file = mount.subPath.map { below.isEmpty ? $0 : "\($0)/\(below)" }
-        let name = file ?? (below.isEmpty ? path.split(separator: "/").last.map(String.init) ?? path : below)
+        let name: String
+        if let subPath = mount.subPath {
+            // A mount of one file names the file itself.
+            name = below.isEmpty ? subPath : "\(subPath)/\(below)"
+        } else if below.isEmpty {
+            name = path.split(separator: "/").last.map(String.init) ?? path
+        } else {
+            name = below
+        }
         let files = maps(behind: mount, of: set).map { map in
             let key = map.key(ofFile: name)
             return MountedFile(
@@ -110,6 +117,7 @@ extension RedisSetFinder {
             reader.startsEmpty = { [emptyVolumes] path in
                 Self.innermostMount(over: path, in: container).map { emptyVolumes.contains($0.volume) } ?? false
             }
+            // Later containers may find files in the volumes that this one mounts.
             emptyVolumes.subtract(container.mounts.map(\.volume))
             defer { files = reader.files }
             return reader.read(container)
@@ -156,7 +164,7 @@ extension RedisSetFinder {
         RedisConfText(value: node, in: node.location.file.flatMap { directory.files[$0] }, origin: "ConfigMap \(map)")
     }
 
-    // MARK: What may be a redis.conf
+    // MARK: Guessing the redis.conf
 
     /// The value that looks most like a redis.conf, from a ConfigMap that the pods mount, or else from any ConfigMap in
     /// the namespace.
@@ -210,25 +218,26 @@ extension RedisSetFinder {
 
 extension RedisConfText {
     /// A redis.conf has no more lines than this.
-    private static let longest = 10_000
+    private static let maxLines = 10_000
 
     /// Scores how much the text looks like a redis.conf; 0 means not at all. A text that enables cluster mode scores
     /// highest.
     ///
     /// - Parameter directives: the names of all known directives.
     fileprivate func matchScore(to directives: Set<String>) -> Int {
-        guard lines.count <= Self.longest else { return 0 }
+        guard lines.count <= Self.maxLines else { return 0 }
         var known = 0
         var unknown = 0
-        var enabled = 0
+        var clusterBonus = 0
         for line in lines {
             // Like redis-server, skip comments before splitting words: they may have unpaired quotes.
             if line.text.trimmed.hasPrefix("#") { continue }
             guard let words = Self.words(of: line.text) else { return 0 }
             guard let first = words.first?.text.lowercased() else { continue }
             if directives.contains(first) { known += 1 } else { unknown += 1 }
-            if first == "cluster-enabled", words.last?.text.lowercased() == "yes" { enabled = Self.longest }
+            if first == "cluster-enabled", words.last?.text.lowercased() == "yes" { clusterBonus = Self.maxLines }
         }
-        return known > 4 * unknown ? known + enabled : 0
+        // More than 80 % of the lines must be directives.
+        return known > 4 * unknown ? known + clusterBonus : 0
     }
 }

@@ -7,9 +7,10 @@ import SavedText
 
 /// The ways in which servers find each other through DNS.
 extension PodConfigurationReader {
-    /// Whether the container has the rejoin hook, and the input has the Service that the hook needs.
+    /// Whether the container has the rejoin hook, and the input has the Service that the hook needs. This postStart
+    /// hook, which Rehearse writes, looks up the other pods in DNS and sends CLUSTER MEET.
     package func hasRejoinHook(_ notes: inout Notes) -> Bool {
-        guard let command = choice.node(of: container, in: set)?["lifecycle"]?["postStart"]?["exec"]?["command"],
+        guard let command = finder.node(of: container, in: set)?["lifecycle"]?["postStart"]?["exec"]?["command"],
             let name = RejoinScript.service(in: command.elements?.compactMap(\.text) ?? [])
         else { return false }
         guard
@@ -31,7 +32,7 @@ extension PodConfigurationReader {
 
     /// Whether a headless Service of that name selects this set's pods.
     func hasHeadlessService(named name: String) -> Bool {
-        choice.manifests.objects.services.contains { service in
+        finder.manifests.objects.services.contains { service in
             guard service.name == name, service.namespace == set.namespace, service.isHeadless,
                 let selector = service.selector?.entries, !selector.isEmpty
             else { return false }
@@ -41,7 +42,7 @@ extension PodConfigurationReader {
 
     /// Whether DNS has the pods that are not Ready; nil if the input lacks the Service.
     func publishesUnreadyPods(service name: String) -> Bool? {
-        guard let service = choice.manifests.source("Service", set.namespace, name)?.node else { return nil }
+        guard let service = finder.manifests.source("Service", set.namespace, name)?.node else { return nil }
         let annotation = "service.alpha.kubernetes.io/tolerate-unready-endpoints"
         let fields = [service["spec"]?["publishNotReadyAddresses"], service["metadata"]?["annotations"]?[annotation]]
         return fields.contains { $0?.kubectlBoolean == true }

@@ -38,10 +38,11 @@ extension PodConfigurationReader {
 
     /// Whether a ConfigMap or a Secret may put a file at a path.
     private func isMounted(_ path: String) -> Bool {
-        guard let file = choice.configuration(at: path, in: container, of: set) else { return false }
+        guard let file = finder.configuration(at: path, in: container, of: set) else { return false }
+        // An object that is missing from the manifests may have any key.
         let isListed =
             file.isSecret
-            ? choice.secrets.keys(of: file.map, set.namespace) != nil : choice.configMap(file.map, set.namespace) != nil
+            ? finder.secrets.keys(of: file.map, set.namespace) != nil : finder.configMap(file.map, set.namespace) != nil
         return file.node != nil || !isListed
     }
 
@@ -54,7 +55,8 @@ extension PodConfigurationReader {
         ]
         for (name, value) in lines { conf.apply(name, value: value, at: location, origin: "Bitnami's image") }
         let isCovered = RedisSetFinder.innermostMount(over: image.layout.configuration, in: container) != nil
-        guard !image.isOriginal || isCovered || choice.directory.redisConf != nil else { return }
+        // The built-in file may not be the one in use: the image is renamed, a volume hides it, or the user gave one.
+        guard !image.isOriginal || isCovered || finder.directory.redisConf != nil else { return }
         _ = readFile(image.layout.configuration, in: container)
     }
 
@@ -73,9 +75,9 @@ extension PodConfigurationReader {
     mutating func readOptions(of image: BitnamiImage) {
         addAccessSettings(of: image)
         let name = image.layout.variable("EXTRA_FLAGS")
-        let hidden = choice.hiddenVariables(of: container, set.namespace).reveal("${\(name)}")
+        let hidden = finder.hiddenVariables(of: container, set.namespace).reveal("${\(name)}")
         if let flags = image["EXTRA_FLAGS"] ?? hidden, !flags.isEmpty {
-            let entry = choice.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
+            let entry = finder.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
             read(
                 options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.location ?? location,
                 origin: "variable \(name)", isHidden: image["EXTRA_FLAGS"] == nil)
@@ -107,7 +109,7 @@ extension PodConfigurationReader {
     private mutating func markUnknown(_ subject: String, _ why: String) {
         let clause = "the manifests don't show \(subject)"
         conf.markUnread(clause)
-        guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
+        guard !finder.directory.reports.contains(where: \.hasWholeConfig) else { return }
         notes.warn(at: location, clause, why, instead: Finding.askingServers)
     }
 
@@ -115,21 +117,22 @@ extension PodConfigurationReader {
     /// usually those of load balancers, which nodes.conf does not contain.
     package var refreshesPeers: Bool {
         guard let bitnami, bitnami.hasDynamicAddresses else { return false }
-        return choice.variables(of: container, set.namespace)[bitnami.layout.variable("NODES")] != nil
+        return finder.variables(of: container, set.namespace)[bitnami.layout.variable("NODES")] != nil
     }
 
     /// Nil unless the start script waits for the names of the cluster's pods.
     package func peerLookup(among roster: PodRoster) -> PeerLookup? {
+        // The pod names in entries of the form POD.SERVICE, where SERVICE is that of a StatefulSet.
         // A name without a dot, or with another domain, belongs to a Service and always resolves.
-        let listed = (bitnami?.peerNames ?? []).compactMap { name -> String? in
+        let listedPods = (bitnami?.peerNames ?? []).compactMap { name -> String? in
             let labels = name.split { $0 == "." || $0 == ":" }.map(String.init)
             return labels.count > 1 && roster.sets.contains { $0.serviceName == labels[1] } ? labels[0] : nil
         }
-        let written = choice.manifests.objects.statefulSets.filter { $0.namespace == roster.namespace }
+        let allPods = finder.manifests.objects.statefulSets.filter { $0.namespace == roster.namespace }
             .flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }
-        guard written.contains(where: Set(listed).contains) else { return nil }
+        guard allPods.contains(where: Set(listedPods).contains) else { return nil }
         return PeerLookup(
-            unlistedPods: Set(written).subtracting(listed),
+            unlistedPods: Set(allPods).subtracting(listedPods),
             needsReadiness: publishesUnreadyPods(service: set.serviceName) == false)
     }
 }

@@ -6,16 +6,16 @@ import SystemModel
 
 /// A redis.conf that the user passes with the manifests is used as the servers' configuration.
 extension PodConfigurationReader {
-    /// The pods' file locations are derived from their mounts, unless the file sets them. Returns true, because the
-    /// whole file is read.
-    mutating func readNamed(_ file: NamedConfiguration) -> Bool {
-        var mounted = self
-        mounted.conf = RedisConfReader(engine: engine, release: release, log: DiagnosticLog())
-        _ = mounted.readOwnConfiguration()
+    /// Reads the file in place of the manifests' configuration. Host-specific directives, such as `dir`, still come
+    /// from the manifests unless the file sets them. Returns true, meaning that the whole configuration is known.
+    mutating func readUserFile(_ file: NamedConfiguration) -> Bool {
+        var fromManifests = self
+        fromManifests.conf = RedisConfReader(engine: engine, release: release, log: DiagnosticLog())
+        _ = fromManifests.readOwnConfiguration()
         conf.isLiteral = true
         conf.read(file)
         conf.isLiteral = false
-        for directive in mounted.conf.given where RedisDirective.named(directive.name)?.isHostSpecific == true {
+        for directive in fromManifests.conf.given where RedisDirective.named(directive.name)?.isHostSpecific == true {
             guard !conf.given.contains(where: { $0.name == directive.name }) else { continue }
             conf.takePodPath(directive.name, directive.value, at: directive.location, origin: directive.origin)
         }

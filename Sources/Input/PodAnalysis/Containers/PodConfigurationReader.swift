@@ -12,7 +12,7 @@ package import SystemModel
 /// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
 /// looks like a redis.conf.
 package struct PodConfigurationReader {
-    @Indirect private(set) var choice: RedisSetFinder
+    @Indirect private(set) var finder: RedisSetFinder
     @Indirect package private(set) var set: StatefulSet
     @Indirect package private(set) var container: Container
     @Indirect package private(set) var start: ServerStart
@@ -28,7 +28,7 @@ package struct PodConfigurationReader {
     package private(set) var writtenConfiguration: WrittenConfiguration?
     package var notes = Notes()
     /// The manifests contain neither the configuration nor any file that resembles one.
-    private var isUnseen = false
+    private var lacksConfiguration = false
     let engine: Engine
     /// The version whose options the servers accept; nil if unknown.
     let release: ServerVersion?
@@ -36,19 +36,19 @@ package struct PodConfigurationReader {
     let count: Int
 
     package init(
-        _ choice: RedisSetFinder, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int
+        _ finder: RedisSetFinder, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int
     ) {
-        self.choice = choice
+        self.finder = finder
         self.set = set
         self.container = container
         self.engine = engine
         self.count = count
-        let start = choice.start(of: container, in: set)
+        let start = finder.start(of: container, in: set)
         self.start = start
-        variables = choice.variables(of: container, set.namespace)
+        variables = finder.variables(of: container, set.namespace)
         bitnami = BitnamiImage(container, start, variables)
-        release = ContainerServer(of: container, in: choice.manifests).release(under: engine)
-        conf = RedisConfReader(engine: engine, release: release, log: choice.log)
+        release = ContainerServer(of: container, in: finder.manifests).release(under: engine)
+        conf = RedisConfReader(engine: engine, release: release, log: finder.log)
     }
 
     /// The port that the other servers connect to.
@@ -65,38 +65,40 @@ package struct PodConfigurationReader {
     /// The display name of the text that scripts write.
     private static let scriptOrigin = "the start script"
 
-    var location: InputLocation { choice.location(of: set) }
+    var location: InputLocation { finder.location(of: set) }
     /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
     /// a file in a ConfigMap.
     var written: WrittenFile? {
-        guard let written = start.written, choice.directory.redisConf != nil else { return start.written }
-        let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
+        guard let written = start.written, finder.directory.redisConf != nil else { return start.written }
+        let first = written.original.flatMap { finder.configuration(at: $0.path, in: $0.container, of: set) }
         return first?.node == nil ? nil : written
     }
-    var commandLocation: InputLocation { choice.locationOfCommand(of: container, in: set) }
+    var commandLocation: InputLocation { finder.locationOfCommand(of: container, in: set) }
     /// The command that starts the server, unless the manifests show it or its rules are known.
     private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
     private var object: String { "statefulset/\(set.name)" }
 
     mutating func assume(_ text: String) { notes.assume("redis.conf", text) }
 
+    /// Fills `conf`. Later sources win: the image's defaults, the file, the image's variables, the command's options,
+    /// the replies of running servers, and `--set`.
     package mutating func read(_ overrides: [Override]) {
         // If the server's own command is visible, no image script reads these variables.
-        let isSeen = unknownCommand == nil
-        if !isSeen { apply(ImageConventions.defaults(variables)) }
+        let isCommandKnown = unknownCommand == nil
+        if !isCommandKnown { apply(ImageConventions.defaults(variables)) }
         conf.markComplete(.manifest)
         let isConfigKnown = readConfiguration()
-        if !isSeen { apply(ImageConventions.overrides(variables)) }
+        if !isCommandKnown { apply(ImageConventions.overrides(variables)) }
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         showsAllSettings = !conf.hasUnreadDirectives
         writtenConfiguration = WrittenConfiguration(
-            conf, access: access, aclFile: aclLines, isComplete: showsAllSettings && isSeen)
-        conf.read(choice.directory.reports)
+            conf, access: access, aclFile: aclLines, isComplete: showsAllSettings && isCommandKnown)
+        conf.read(finder.directory.reports)
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)
-        if start.unseen != nil { compareSize(variables) }
-        if isUnseen { warnOfDefaultTimeout() }
+        if start.unseen != nil { checkNodeList(variables) }
+        if lacksConfiguration { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not an assumed one.
         let isOptionsAlone = start.unseen == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || isOptionsAlone).all
@@ -114,15 +116,16 @@ package struct PodConfigurationReader {
     }
 
     /// Bitnami's images create the cluster from the servers that a variable lists.
-    private mutating func compareSize(_ variables: ContainerVariables) {
+    private mutating func checkNodeList(_ variables: ContainerVariables) {
         let names = ["REDIS_NODES", "VALKEY_NODES"]
         guard let name = names.first(where: { variables[$0] != nil }), let list = variables[name] else { return }
         let listed = list.split { $0.isWhitespace || $0 == "," || $0 == ";" }.count
         guard listed > 0, listed != count else { return }
+        let setsHave = count == set.replicas ? "set has" : "sets have"
         notes.findings.append(
             Finding(
                 .wrongNodeList, .warning, object,
-                "\(name) lists \(listed) nodes, and the set\(count == set.replicas ? " has" : "s have") \(count) pods: "
+                "\(name) lists \(listed) nodes, and the \(setsHave) \(count) pods: "
                     + "all of them are assumed to belong to the cluster",
                 advice: "compare with CLUSTER NODES, and write cluster: {masters: ..., replicasPerMaster: ...} under "
                     + "spec in environment.yaml"))
@@ -139,7 +142,7 @@ package struct PodConfigurationReader {
 
     /// True if the servers' actual configuration was read completely.
     private mutating func readConfiguration() -> Bool {
-        if let file = choice.directory.redisConf, file.isNamed { return readNamed(file) }
+        if let file = finder.directory.redisConf, file.isNamed { return readUserFile(file) }
         return readOwnConfiguration()
     }
 
@@ -166,12 +169,12 @@ package struct PodConfigurationReader {
         if let original = written.original {
             isConfigKnown = readFile(original.path, in: original.container) && isConfigKnown
         } else if let unseen = unknownCommand {
-            admit("what \(unseen) does", "the lines that the start script writes")
+            reportAssumption("what \(unseen) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
         read(
             RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
-        for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
+        for line in written.lines where !line.isKnown { skipRuntimeSetting(line.text.trimmed) }
         return isConfigKnown
     }
 
@@ -184,18 +187,23 @@ package struct PodConfigurationReader {
             }
     }
 
+    /// Reads the file that is mounted at a path, or else the best substitute. True if it is certainly the servers'
+    /// configuration.
+    ///
     /// - Parameter path: nil if no file is named.
     mutating func readFile(_ path: String?, in container: Container) -> Bool {
         let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
-        let found = named.flatMap { choice.configuration(at: $0, in: container, of: set) }
-        if let found, let text = choice.text(of: found) {
+        let found = named.flatMap { finder.configuration(at: $0, in: container, of: set) }
+        if let found, let text = finder.text(of: found) {
             conf.isLiteral = start.unseen == nil && written == nil
             read(text, found.map, found.key)
             conf.isLiteral = false
-            if let unseen = unknownCommand { admit("what \(unseen) does", "\(found.key) of \(found.object)") }
+            if let unseen = unknownCommand {
+                reportAssumption("what \(unseen) does", "\(found.key) of \(found.object)")
+            }
             return start.unseen == nil
         }
-        if let file = choice.directory.redisConf {
+        if let file = finder.directory.redisConf {
             conf.read(file.text)
             if let unseen = unknownCommand { conf.markUnread("the manifests don't show what \(unseen) does") }
             let reason =
@@ -204,12 +212,12 @@ package struct PodConfigurationReader {
             return start.unseen == nil
         }
         if let path = named, unknownCommand == nil, let found {
-            isUnseen = true
+            lacksConfiguration = true
             conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
             notes.warn(
                 at: location, "the configuration \(path) of StatefulSet \(set.name)",
                 "\(found.object) or its key is not among the manifests",
-                instead: choice.directory.isFolder
+                instead: finder.directory.isFolder
                     ? "add it, or put redis.conf into kubernetes/"
                     : "add cm to kubectl get, or pass a redis.conf as well")
             return false
@@ -225,26 +233,27 @@ package struct PodConfigurationReader {
     /// Reads the text that most looks like a redis.conf: from a ConfigMap that the pods mount, else from any.
     private mutating func readLikeliest(for path: String?) {
         let unknown = unknownCommand.map { "what \($0) does" } ?? "the contents of \(path ?? "")"
-        guard let likely = choice.likelyConfiguration(of: set, engine) else {
-            isUnseen = true
-            admit(unknown, "the defaults of \(engine.server), since no ConfigMap looks like a redis.conf")
+        guard let likely = finder.likelyConfiguration(of: set, engine) else {
+            lacksConfiguration = true
+            reportAssumption(unknown, "the defaults of \(engine.server), since no ConfigMap looks like a redis.conf")
             return
         }
-        read(choice.text(likely.node, ofConfigMap: likely.map), likely.map, likely.key)
-        admit(unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
+        read(finder.text(likely.node, ofConfigMap: likely.map), likely.map, likely.key)
+        reportAssumption(
+            unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
     }
 
     /// Reports an unknown value and the assumption that replaces it.
-    private mutating func admit(_ unknown: String, _ taken: String) {
+    private mutating func reportAssumption(_ unknown: String, _ assumption: String) {
         let unknown = PrintableText.line(of: unknown)
         conf.markUnread("the manifests don't show \(unknown)")
         // The configuration that the servers report replaces the assumption.
-        guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
-        assume("\(taken); the manifests don't show \(unknown)")
+        guard !finder.directory.reports.contains(where: \.hasWholeConfig) else { return }
+        assume("\(assumption); the manifests don't show \(unknown)")
         notes.findings.append(
             Finding(
                 .assumedConfiguration, .note, object,
-                "the manifests don't show \(unknown); its configuration is assumed to be \(taken)",
+                "the manifests don't show \(unknown); its configuration is assumed to be \(assumption)",
                 advice: Finding.askingServers))
     }
 
@@ -252,14 +261,14 @@ package struct PodConfigurationReader {
         let edits = written?.original?.edits ?? []
         let (text, unknown) = original.edited(by: edits, origin: Self.scriptOrigin)
         read(text, at: "\(map)/\(key)", from: map)
-        for line in unknown { leaveOut(line.trimmed) }
+        for line in unknown { skipRuntimeSetting(line.trimmed) }
     }
 
     /// - Parameter map: the ConfigMap that holds the text; empty if none does.
     private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
-        let whole = text.withIncludes(at: path, choice.log) { pattern in
+        let whole = text.withIncludes(at: path, finder.log) { pattern in
             guard start.writtenFile(pattern) != nil else {
-                return choice.included(pattern, from: map, in: container, of: set)
+                return finder.included(pattern, from: map, in: container, of: set)
             }
             return lines(ofFile: pattern).map { lines in
                 var text = RedisConfText(lines: lines, at: commandLocation, origin: Self.scriptOrigin)
@@ -283,7 +292,7 @@ package struct PodConfigurationReader {
         let server = release ?? engine.version
         let lines = ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server)
         if let file = misplacedFile(in: lines, server) {
-            choice.log.error(
+            finder.log.error(
                 at: commandLocation, "the file \(YAMLNode.shortened(file)) after options",
                 "redis-server takes a configuration file as its first argument only, and would not start",
                 instead: "write redis-server \(YAMLNode.shortened(file)) before the options")
@@ -303,7 +312,7 @@ package struct PodConfigurationReader {
         read(text, at: origin, from: "")
         for line in lines where !isHidden && !ShellText.isKnown(line) {
             let words = (RedisConfText.words(of: line) ?? []).map(\.text)
-            leaveOut("--" + words.joined(separator: " "))
+            skipRuntimeSetting("--" + words.joined(separator: " "))
             conf.checkValueCount(of: words, at: location)
             // A variable after an option's value may expand to further options.
             if words.first != "bind", let extra = words.dropFirst(2).first(where: { $0.hasPrefix("$") }) {
@@ -327,7 +336,7 @@ package struct PodConfigurationReader {
 
     /// Skips a setting whose value is known only inside the pod, and reports this if the model uses the directive. For
     /// a path, it is enough to know that each pod has its own.
-    private mutating func leaveOut(_ setting: String) {
+    private mutating func skipRuntimeSetting(_ setting: String) {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)
@@ -344,7 +353,7 @@ package struct PodConfigurationReader {
         if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
             return conf.takePodPath(name, words[1], at: commandLocation, origin: Self.scriptOrigin)
         }
-        if let line = choice.hiddenVariables(of: container, set.namespace).reveal(words.joined(separator: " ")) {
+        if let line = finder.hiddenVariables(of: container, set.namespace).reveal(words.joined(separator: " ")) {
             var text = RedisConfText(lines: [line], at: commandLocation, origin: "a Secret")
             text.lines[0].isHidden = true
             return conf.read(text)

@@ -16,7 +16,7 @@ struct PreStopHook {
     /// It ends with SHUTDOWN.
     private(set) var sendsShutdown = false
 
-    /// Why the server may refuse it.
+    /// Why the server may refuse the CLUSTER FAILOVER, if the input can't settle that.
     private(set) var loginDoubt: String?
     /// A program that the hook calls but that can't be run.
     private(set) var denied: ShellRun.Denial?
@@ -25,9 +25,10 @@ struct PreStopHook {
     /// Whether the hook has sent CLUSTER FAILOVER, or tried to.
     private var hasSentFailover = false
     /// Why the server refused an earlier query.
-    private var silence: AccessResult?
+    private var queryRefusal: AccessResult?
 
-    /// The server's answers so far. A loop sends the same command many times.
+    /// A cache of the server's answers, by the command's words, input and password. A loop repeats a command many
+    /// times.
     private var answers: [[String?]: (connection: AccessResult, reply: AccessResult)] = [:]
 
     /// Commands that take no time and change nothing.
@@ -74,11 +75,11 @@ struct PreStopHook {
             // A conditional sleep after the request runs on the master only.
             sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.mayNotRun && hasSentFailover)
         } else if !command.isIgnorable {
-            leave(command)
+            noteUnmodelled(command)
         }
     }
 
-    private mutating func leave(_ command: ShellRun.Command) {
+    private mutating func noteUnmodelled(_ command: ShellRun.Command) {
         unmodelled = unmodelled ?? RedactedCommand.text(command.words.prefix(20).map(ShellText.plain))
     }
 
@@ -90,7 +91,7 @@ struct PreStopHook {
         let refused = answer.isFailure ? answer : nil
         guard let failover = call.failover else {
             if call.isQuestion {
-                silence = silence ?? refused
+                queryRefusal = queryRefusal ?? refused
             } else if refused == nil {
                 read(order: call, command)
             }
@@ -101,7 +102,7 @@ struct PreStopHook {
         let isFirst = !hasSentFailover
         hasSentFailover = true
         // A hook that depends on the role and can't query it does no handover.
-        if let why = refused ?? (command.mayNotRun ? silence : nil) {
+        if let why = refused ?? (command.mayNotRun ? queryRefusal : nil) {
             refusal = refusal ?? why
             return
         }
@@ -115,14 +116,14 @@ struct PreStopHook {
 
     /// A command that changes something, other than CLUSTER FAILOVER.
     private mutating func read(order call: ClientCall, _ command: ShellRun.Command) {
-        guard isSentToItself(call, command), call.orders.count == 1 else { return leave(command) }
+        guard isSentToItself(call, command), call.orders.count == 1 else { return noteUnmodelled(command) }
         switch call.orders[0].map({ $0.lowercased() }) {
         case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
         case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
         case ["bgsave"], ["cluster", "saveconfig"], ["config", "set", "slave-priority", "0"]: break
         // SAVE blocks the server, which no longer matters after a handover.
         case ["save"] where actions.contains(.awaitTakeover): break
-        default: leave(command)
+        default: noteUnmodelled(command)
         }
     }
 
@@ -144,6 +145,7 @@ struct PreStopHook {
             return
         }
         let time = Int64(seconds * 1e9)
+        // Consecutive sleeps are merged, up to a day in nanoseconds.
         if case .sleep(let before, afterFailover) = actions.last, before + time <= 86_400_000_000_000 {
             actions[actions.count - 1] = .sleep(before + time, afterFailover: afterFailover)
         } else {

@@ -2,7 +2,8 @@ import ContainerScripts
 import Kubernetes
 import SavedText
 
-/// The check that a probe's command performs on the server.
+/// The check that a probe's command performs on the server. It is inferred from the programs that the command runs and
+/// from keywords in its text, such as `PONG` or `cluster_state`.
 struct ProbeCommand {
     private(set) var requirement = LivenessProbe.Requirement.answer
     /// The command has no timeout of its own.
@@ -67,6 +68,7 @@ struct ProbeCommand {
     /// Records what the command waits for as a readiness probe. A running server is assumed to pass any other check.
     func describe(_ probe: inout ReadinessProbe) {
         probe.waitsForLink = Self.checksLink(text)
+        // Such a probe looks up its own master in CLUSTER NODES, and passes if that master has failed.
         probe.passesWithoutMaster = probe.waitsForLink && text.contains("myself") && text.contains("fail")
         probe.waitsForState = text.contains("cluster_state")
         let ignoresAnswer = Self.asksServer(text) && !Self.checksReply(text)
@@ -96,7 +98,7 @@ struct ProbeCommand {
             && !["known_nodes", "slots_assigned:0", "cluster_size", "nodes.conf"].contains(where: text.contains)
     }
 
-    /// The first thing that it does and that is not simulated, as a verb with its object.
+    /// The probe's first action that is not simulated, worded for a message: "runs curl". Nil if there is none.
     var unknownAction: String? {
         if let other = commands.first(where: { !Self.isUnderstood($0) }) {
             guard let call = other.clientCall else { return "runs \(YAMLNode.shortened(ShellText.plain(other.name)))" }

@@ -10,7 +10,7 @@ package struct ProbeReader {
     package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
         container = pods.container
         func read(_ name: String) -> ProbeCommand? {
-            guard let node = pods.choice.node(of: pods.container, in: pods.set)?[name], !node.isBlank else {
+            guard let node = pods.finder.node(of: pods.container, in: pods.set)?[name], !node.isBlank else {
                 return nil
             }
             let command = Self.command(of: name, pods)
@@ -31,12 +31,12 @@ package struct ProbeReader {
     /// Nil if the probe's handler is not exec.
     private static func command(of name: String, _ pods: PodConfigurationReader) -> ProbeCommand? {
         let set = pods.set
-        let choice = pods.choice
-        let words = choice.node(of: pods.container, in: set)?[name]?["exec"]?["command"]?.elements
+        let finder = pods.finder
+        let words = finder.node(of: pods.container, in: set)?[name]?["exec"]?["command"]?.elements
         guard let command = words?.compactMap(\.text) else { return nil }
         return ProbeCommand(
-            command, image: pods.container.image, variables: choice.variables(of: pods.container, set.namespace)
-        ) { choice.script(at: $0, in: pods.container, of: set) }
+            command, image: pods.container.image, variables: finder.variables(of: pods.container, set.namespace)
+        ) { finder.script(at: $0, in: pods.container, of: set) }
     }
 
 }
@@ -44,7 +44,7 @@ package struct ProbeReader {
 extension LivenessProbe {
     /// The probe as `check` describes it: what it checks, and how long it tolerates failures.
     package var displayName: String {
-        let asked =
+        let check =
             switch requirement {
             case .nothing: "does not check the server"
             case .connection: "needs a TCP connection"
@@ -55,6 +55,6 @@ extension LivenessProbe {
             }
         let delay = initialDelaySeconds > 0 ? "initialDelay \(initialDelaySeconds) s, " : ""
         let failures = failureThreshold == 1 ? "one failure stops" : "\(failureThreshold) failures in a row stop"
-        return "\(delay)period \(periodSeconds) s, timeout \(timeoutSeconds) s; \(asked); \(failures) the container"
+        return "\(delay)period \(periodSeconds) s, timeout \(timeoutSeconds) s; \(check); \(failures) the container"
     }
 }

@@ -16,18 +16,20 @@ extension WrittenFile {
         // A line whose first word is unknown could be any directive.
         let unknown = lines.filter { !$0.isKnown }.map(\.text.trimmed)
         let nameless = unknown.first { line in !ShellText.isKnown(line.prefix { $0 != " " }) }
-        let added = nameless.map { ["it adds \(YAMLNode.shortened($0))"] } ?? []
-        return (unsupportedEdits + added).map { command in
+        var unmodelled = unsupportedEdits
+        if let nameless { unmodelled.append("it adds \(YAMLNode.shortened(nameless))") }
+        let unmodelledFindings = unmodelled.map { command in
             Finding(
                 .unmodelledEdit, .warning, object,
                 "the start script changes \(path) in a way that is not modelled: \(command)",
                 advice: Finding.askingServers)
         }
-            + refused.map { command in
-                Finding(
-                    .readOnlyEdit, .warning, object,
-                    "the start script can't change \(path), which is mounted read-only from a ConfigMap: \(command)",
-                    advice: "copy the file to another volume first, change the copy, and start the server with it")
-            }
+        let refusedFindings = refused.map { command in
+            Finding(
+                .readOnlyEdit, .warning, object,
+                "the start script can't change \(path), which is mounted read-only from a ConfigMap: \(command)",
+                advice: "copy the file to another volume first, change the copy, and start the server with it")
+        }
+        return unmodelledFindings + refusedFindings
     }
 }

@@ -62,12 +62,12 @@ struct ContainerRights {
     /// A field that the Pod Security level restricted requires, and that is not set.
     var missingRestriction: String? {
         let hasProfile = [node, pod].contains { $0["securityContext"]?["seccompProfile"] != nil }
-        let fields = [
+        let fields: [(name: String, isSet: Bool)] = [
             ("runAsNonRoot", Self.isTrue(setting("runAsNonRoot"))), ("seccompProfile", hasProfile),
             ("allowPrivilegeEscalation: false", !Self.isTrue(setting("allowPrivilegeEscalation") ?? "true")),
             ("capabilities.drop: [ALL]", drops("ALL")),
         ]
-        return fields.first { !$0.1 }?.0
+        return fields.first { !$0.isSet }?.name
     }
 
     // MARK: Paths
@@ -78,6 +78,7 @@ struct ContainerRights {
         return Self.imageDirectories.contains(directory) || created.contains { $0.isPath(within: directory) }
     }
 
+    /// Why a write would fail in this container; nil if it succeeds or if that can't be determined.
     func obstacle(to write: FileWrite) -> WriteObstacle? {
         guard write.path.hasPrefix("/") else { return nil }
         let path = PathText.joined("/", write.path)
@@ -87,6 +88,7 @@ struct ContainerRights {
         switch write.kind {
         case .file: return found
         case .directory where container.hasOfficialImage: return found
+        // The directory may exist already, or the file may be absent, and then the command has nothing to do.
         case .directory, .removal: return found.map { WriteObstacle($0.clause, isCertain: false) }
         case .owner:
             let isRefused = isRoot == false || drops("CHOWN")
@@ -120,8 +122,12 @@ struct ContainerRights {
             return nil
         }
         let user = setting("runAsUser")
-        if isData { return user ?? "999" == "999" ? nil : WriteObstacle("it belongs to user 999", isCertain: false) }
-        return WriteObstacle("only root may write there", isCertain: user ?? "0" != "0")
+        if isData {
+            // The official images give /data to the server's user, 999.
+            let isOwner = user == nil || user == "999"
+            return isOwner ? nil : WriteObstacle("it belongs to user 999", isCertain: false)
+        }
+        return WriteObstacle("only root may write there", isCertain: user != nil && user != "0")
     }
 }
 

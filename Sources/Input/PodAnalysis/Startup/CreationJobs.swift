@@ -25,7 +25,7 @@ package struct CreationJobs {
 
     package func notes(for scripts: [ManifestScripts.Script]) -> Notes {
         var notes = Notes()
-        let directory = pods.choice.directory
+        let directory = pods.finder.directory
         // CLUSTER NODES shows that the cluster has been created.
         guard directory.listing == nil, !directory.context.ignoresServers else { return notes }
         let jobs = scripts.filter(isForThisCluster).compactMap { script in
@@ -36,7 +36,7 @@ package struct CreationJobs {
         let isCertain = !isRunning && jobs.allSatisfy(\.result.isFailure)
         for job in jobs {
             let name = job.owner.key.reference
-            switch isCertain ? job.result : job.result.doubted {
+            switch isCertain ? job.result : job.result.withoutCertainty {
             case .works: break
             case .unknown(let reason):
                 notes.doubt(name, "\(name) may be unable to create the cluster: \(reason)", of: name, at: job.location)
@@ -51,14 +51,15 @@ package struct CreationJobs {
         return notes
     }
 
-    /// False if the script names only the pods of another StatefulSet, or is beside one in another namespace.
+    /// Whether the script creates the modelled cluster and not another one in the same input. Its targets are the
+    /// StatefulSets whose pods it names, or else all. Among these, those in the script's namespace take precedence.
     private func isForThisCluster(_ script: ManifestScripts.Script) -> Bool {
         let words = script.run.commands.flatMap(\.words)
-        let sets = pods.choice.manifests.objects.statefulSets
+        let sets = pods.finder.manifests.objects.statefulSets
         var targets = sets.filter { set in words.contains { $0.hasPrefix(set.podName(ordinal: 0)) } }
         if targets.isEmpty { targets = sets }
-        let neighbours = targets.filter { $0.namespace == script.owner?.key.namespace }
-        return (neighbours.isEmpty ? targets : neighbours).contains { target in
+        let inSameNamespace = targets.filter { $0.namespace == script.owner?.key.namespace }
+        return (inSameNamespace.isEmpty ? targets : inSameNamespace).contains { target in
             deployment.roster.sets.contains { ($0.namespace, $0.name) == (target.namespace, target.name) }
         }
     }
@@ -75,8 +76,8 @@ package struct CreationJobs {
             of: owner.container, variables: script.run.environment, script: owner.script, obstacle: rights.obstacle)
         if let fatal = outcome.fatal {
             let result = AccessResult.fails(PrintableText.line(of: fatal.clause), advice: "fix that command")
-            let isEarly = outcome.commands.allSatisfy { $0.clientCall?.isQuestion ?? true }
-            results.append(fatal.isCertain && isEarly ? result : result.doubted)
+            let failsBeforeAnyChange = outcome.commands.allSatisfy { $0.clientCall?.isQuestion ?? true }
+            results.append(fatal.isCertain && failsBeforeAnyChange ? result : result.withoutCertainty)
         }
         // kubectl exec runs a command in a server's own pod.
         let commands = script.run.commands.filter { $0.pod == nil && $0.clientCall?.isQuestion == false }
@@ -100,7 +101,7 @@ package struct CreationJobs {
             port: call.usesTLS ? pods.access.tlsPort : pods.access.plainPort,
             needsDNS: hosts.contains { $0.first?.isNumber == false && !$0.contains("kubectl") })
         // Network plugins differ in how they treat the worker's own network.
-        return owner.template["spec"]?["hostNetwork"]?.text == "true" ? result.doubted : result
+        return owner.template["spec"]?["hostNetwork"]?.text == "true" ? result.withoutCertainty : result
     }
 
     private func login(of command: ShellRun.Command, _ variables: ContainerVariables) -> AccessResult {
@@ -116,6 +117,6 @@ package struct CreationJobs {
         }
         // An unknown word may expand to options.
         let isKnown = pods.showsAllSettings && variables.isComplete && !call.manager.contains { $0.hasPrefix("$") }
-        return isKnown ? result : result.doubted
+        return isKnown ? result : result.withoutCertainty
     }
 }

@@ -21,23 +21,23 @@ package struct ServerStartup {
 
     package init(_ pods: PodConfigurationReader, isOnOpenShift: Bool) {
         self.pods = pods
-        guard pods.set.replicas > 0, let pod = pods.choice.podSpec(of: pods.set) else { return }
+        guard pods.set.replicas > 0, let pod = pods.finder.podSpec(of: pods.set) else { return }
         func rights(_ containers: [Container], _ key: String) -> [ContainerRights] {
             zip(containers, pod[key]?.elements ?? []).map {
                 ContainerRights(container: $0, node: $1, pod: pod, isOnOpenShift: isOnOpenShift)
             }
         }
         let spec = pods.set.template.spec
-        let first = rights(spec.initContainers, "initContainers")
-        let main = rights(spec.containers, "containers")
-        if !isOnOpenShift { checkAdmission(of: first + main) }
-        for container in first { run(container) }
-        for container in main {
+        let initContainers = rights(spec.initContainers, "initContainers")
+        let mainContainers = rights(spec.containers, "containers")
+        if !isOnOpenShift { checkAdmission(of: initContainers + mainContainers) }
+        for container in initContainers { run(container) }
+        for container in mainContainers {
             if container.container.name == pods.container.name {
                 start(container)
             } else {
                 // Without its sidecar, a pod is never Ready.
-                add(container.creation.doubted, at: container.node.location)
+                add(container.creation.withoutCertainty, at: container.node.location)
             }
         }
     }
@@ -62,9 +62,10 @@ package struct ServerStartup {
 
     // MARK: Containers
 
-    /// A webhook may add the missing fields, or the namespace may be exempt.
+    /// Checks the Pod Security level. A violation is not certain, because a webhook may add the missing fields, or the
+    /// namespace may be exempt.
     private mutating func checkAdmission(of containers: [ContainerRights]) {
-        let namespace = pods.choice.manifests.objects.namespaces.first { $0.name == pods.set.namespace }
+        let namespace = pods.finder.manifests.objects.namespaces.first { $0.name == pods.set.namespace }
         guard namespace?.labels["pod-security.kubernetes.io/enforce"] == "restricted", pods.operatorKind == nil,
             let field = containers.compactMap(\.missingRestriction).first
         else { return }
@@ -74,12 +75,12 @@ package struct ServerStartup {
     @discardableResult
     private mutating func run(_ rights: ContainerRights) -> ScriptOutcome {
         let container = rights.container
-        let choice = pods.choice
+        let finder = pods.finder
         let set = pods.set
         add(rights.creation, at: rights.node.location)
         let outcome = ScriptOutcome(
-            of: container, variables: choice.variables(of: container, set.namespace),
-            script: { choice.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
+            of: container, variables: finder.variables(of: container, set.namespace),
+            script: { finder.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
         commands += outcome.commands
         if let fatal = outcome.fatal {
             let result = AccessResult.fails(
@@ -87,7 +88,7 @@ package struct ServerStartup {
                 advice: fatal.path == nil
                     ? "run the script with sh, or give its volume defaultMode: 0755"
                     : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
-            add(fatal.isCertain ? result : result.doubted, rule: .failedScript, at: rights.node.location)
+            add(fatal.isCertain ? result : result.withoutCertainty, rule: .failedScript, at: rights.node.location)
         }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
             add(.unknown(refusal.clause), at: rights.node.location)
@@ -97,7 +98,7 @@ package struct ServerStartup {
 
     /// Whether the configuration was read as if a write to this path had succeeded.
     private func isConfiguration(_ path: String?, in container: Container) -> Bool {
-        guard let path, pods.choice.script(at: path, in: container, of: pods.set) == nil else { return false }
+        guard let path, pods.finder.script(at: path, in: container, of: pods.set) == nil else { return false }
         if pods.includesFiles, path.hasSuffix(".conf") { return true }
         let target = RedisSetFinder.identity(of: path, in: container).split(separator: "/")
         return [pods.start.file, pods.conf.settings["aclfile"]?.value].compactMap(\.self).contains { file in
@@ -140,7 +141,7 @@ package struct ServerStartup {
                     advice: "for \(name), \(Self.writeAdvice)")
                 // Without an AOF, the server starts, and fails at its first snapshot or full resync.
                 let isCertain = obstacle.isCertain && pods.showsAllSettings && (name != "dir" || conf.appendOnly)
-                add(isCertain ? result : result.doubted, id: id, at: location)
+                add(isCertain ? result : result.withoutCertainty, id: id, at: location)
             } else if mayLackDirectory(of: path, server) {
                 add(.unknown("nothing creates the directory for \(name)"), id: id, at: location)
             }
@@ -174,10 +175,11 @@ package struct ServerStartup {
         }
     }
 
+    /// A non-root server can't write to a new disk, unless fsGroup, OpenShift or a script changes its permissions.
     private mutating func checkOwner(of mount: VolumeMount, _ container: ContainerRights) {
         guard container.setting("runAsUser") ?? "0" != "0", container.setting("fsGroup") == nil,
             !container.isOnOpenShift, !commands.contains(where: { ["chown", "chmod"].contains($0.name) }),
-            let storage = VolumeLookup(set: pods.set, objects: pods.choice.manifests.objects).storageClass(
+            let storage = VolumeLookup(set: pods.set, objects: pods.finder.manifests.objects).storageClass(
                 mount.volume),
             Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
         else { return }

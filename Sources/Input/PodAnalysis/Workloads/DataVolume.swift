@@ -5,7 +5,8 @@ package import RedisCluster
 import RedisText
 package import SystemModel
 
-/// The volume on which a pod's server keeps nodes.conf, and its properties.
+/// The volume on which a pod's server keeps nodes.conf, and its properties. "Identity" means that file, which holds the
+/// node ID, and "dataset" means the AOF and the snapshots.
 package struct DataVolume {
     /// Nil if the file is not on a volume, and so is lost with the container.
     package let volume: String?
@@ -14,7 +15,7 @@ package struct DataVolume {
     /// The claim and the path of nodes.conf on it, if the template names a claim directly. Pods with the same value
     /// share one file.
     let shared: (claim: String, path: String)?
-    /// The same for the AOF and snapshots, if each server has its own nodes.conf next to them.
+    /// The claim on which pods share one directory for the AOF and snapshots, although each has its own nodes.conf.
     let sharedData: String?
     /// The host directory of nodes.conf, if pods on one worker share it.
     let hostPath: String?
@@ -61,8 +62,10 @@ package struct DataVolume {
         } else {
             hostPath = nil
         }
-        let found = volumes.behind(mounted).compactMap { $0.nfs?.server }
-        servers = found.enumerated().filter { found.firstIndex(of: $0.element) == $0.offset }.map(\.element)
+        var seenServers: Set<String> = []
+        servers = volumes.persistentVolumes(mounted).compactMap { $0.nfs?.server }.filter {
+            seenServers.insert($0).inserted
+        }
         kind = volumes.kind(mounted)
         nfsProduct = kind == .nfs ? volumes.nfsProduct(mounted) : nil
         var files = ServerFiles(
@@ -78,12 +81,12 @@ package struct DataVolume {
 
     /// How long nodes.conf survives if scripts delete it before the server starts: for one container, or for one pod.
     package func identity(after deleted: WrittenFiles.Deletions, in container: Container) -> ServerFiles.Survival {
-        let own = RedisSetFinder.identity(of: identityPath, in: container)
-        func isHit(_ patterns: [String]) -> Bool {
-            patterns.contains { $0 == own || RedisConfText.matches(own, $0) || own.hasPrefix($0 + "/") }
+        let fileKey = RedisSetFinder.identity(of: identityPath, in: container)
+        func isDeleted(_ patterns: [String]) -> Bool {
+            patterns.contains { $0 == fileKey || RedisConfText.matches(fileKey, $0) || fileKey.hasPrefix($0 + "/") }
         }
-        if isHit(deleted.own) { return .container }
-        return isHit(deleted.before) ? min(files.identity, .pod) : files.identity
+        if isDeleted(deleted.own) { return .container }
+        return isDeleted(deleted.before) ? min(files.identity, .pod) : files.identity
     }
 
     /// Describes one StatefulSet of the roster, whose file paths may differ from those of the others.
@@ -126,21 +129,22 @@ struct ServerPaths {
 
     init(of container: Container?, _ set: StatefulSet, _ conf: RedisConf) {
         let mounts = container?.mounts ?? []
-        let start = container?.workingDirectory ?? container.flatMap { ServerPaths.home(of: $0.image) }
-        dataset = PathText.joined(start ?? "/data", conf.directory)
+        let workingDirectory =
+            container?.workingDirectory ?? container.flatMap { ServerPaths.defaultWorkingDirectory(of: $0.image) }
+        dataset = PathText.joined(workingDirectory ?? "/data", conf.directory)
         identity = PathText.joined(dataset, conf.clusterConfigFile)
         // An unknown image is assumed to work in the pod's own volume.
-        let isUnknown = start == nil && !conf.directory.hasPrefix("/")
+        let isUnknown = workingDirectory == nil && !conf.directory.hasPrefix("/")
         knowsDirectory = !isUnknown
-        let own =
+        let fallbackMount =
             isUnknown ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
-        datasetMount = ServerPaths.mount(at: dataset, mounts) ?? own
-        let isBeside = !conf.clusterConfigFile.hasPrefix("/")
-        identityMount = isBeside ? datasetMount : ServerPaths.mount(at: identity, mounts)
+        datasetMount = ServerPaths.mount(at: dataset, mounts) ?? fallbackMount
+        let isInDataDirectory = !conf.clusterConfigFile.hasPrefix("/")
+        identityMount = isInDataDirectory ? datasetMount : ServerPaths.mount(at: identity, mounts)
     }
 
     /// The working directory of well-known images.
-    private static func home(of image: String) -> String? {
+    private static func defaultWorkingDirectory(of image: String) -> String? {
         let path = (image.split(separator: "@").first ?? "").split(separator: "/")
         let name = path.last?.split(separator: ":").first ?? ""
         let owner = path.dropLast().last ?? "library"

@@ -5,7 +5,7 @@ import SavedText
 
 /// Pods of the cluster that are not running, according to their objects.
 package struct DownPods {
-    /// Each pod's number and the reason, such as `CrashLoopBackOff`.
+    /// Each pod's index in the roster (the list of all server pods) and the reason, such as `CrashLoopBackOff`.
     package private(set) var pods: [(number: Int, why: String)] = []
     /// Pods whose server runs and fails its readiness probe.
     package private(set) var notReady: [Int] = []
@@ -23,6 +23,7 @@ package struct DownPods {
             if let why = Self.reason(pod, status, container, unreadyNodes) {
                 pods.append((number, why))
             } else if source["metadata"]?["deletionTimestamp"]?.text?.contains("T") == true {
+                // The "T" tells a timestamp from an explicit null.
                 pods.append((number, "Terminating"))
             } else if Self.status(of: container, in: status)?["ready"]?.text == "false" {
                 notReady.append(number)
@@ -69,10 +70,12 @@ package struct DownPods {
             }
         }
         return reasons.map { reason in
-            Finding(
+            let isSingle = reason.pods.count == 1
+            let subject = isSingle ? "it is" : "they are"
+            let object = isSingle ? "it" : "them"
+            return Finding(
                 .podsNotRunning, .problem, "pod/\(reason.pods.joined(separator: ", "))",
-                "\(reason.pods.count == 1 ? "it is" : "they are") not running (\(reason.why)): every forecast begins "
-                    + "without \(reason.pods.count == 1 ? "it" : "them")",
+                "\(subject) not running (\(reason.why)): every forecast begins without \(object)",
                 advice: "fix that first (kubectl describe pod \(reason.pods[0])), and save a new dump",
                 isFundamental: true)
         }

@@ -5,40 +5,42 @@ import SavedText
 
 /// Explains why the manifests contain no servers, and which command prints them.
 struct MissingServers {
-    let choice: RedisSetFinder
+    let finder: RedisSetFinder
 
-    private var directory: ModelDirectory { choice.directory }
-    private var log: DiagnosticLog { choice.log }
+    private var directory: ModelDirectory { finder.directory }
+    private var log: DiagnosticLog { finder.log }
 
-    /// False if there is a StatefulSet and no explanation applies.
-    func refuse() -> Bool {
+    /// Logs the first explanation that applies as an error. False if there is a StatefulSet and none applies.
+    func logExplanation() -> Bool {
         if !directory.unrendered.isEmpty {
             // There are usually many templates, and one command renders them all.
             let templates = directory.unrendered.filter { $0.name.hasPrefix("template") }
             let others = directory.unrendered.filter { !$0.name.hasPrefix("template") }
-            (others.isEmpty ? Array(templates.prefix(1)) : others).forEach { log.add($0.refusal) }
+            let reported = others.isEmpty ? Array(templates.prefix(1)) : others
+            for input in reported { log.add(input.refusal) }
             return true
         }
         if let object = operatorObject {
             let release = GitOpsRelease(object)
             let namespace =
                 (release == nil ? object["metadata"]?["namespace"]?.text : release?.namespace) ?? "NAMESPACE"
+            let chartAdvice = release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or "
             log.error(
                 at: object.location, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
                 "its operator creates them in the Kubernetes cluster",
-                instead: (release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or ")
+                instead: chartAdvice
                     + "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
                     + "which includes the objects that the operator created")
             return true
         }
-        if let pod = ServerWorkloads(manifests: choice.manifests).barePods.first {
+        if let pod = ServerWorkloads(manifests: finder.manifests).barePods.first {
             log.error(
                 at: pod.node.location, "pod \(pod.name) runs Redis, and nothing owns it",
                 "nothing recreates it, so each loss is permanent",
                 instead: "write a StatefulSet with volumeClaimTemplates for such pods")
             return true
         }
-        let workloads = ServerWorkloads(manifests: choice.manifests)
+        let workloads = ServerWorkloads(manifests: finder.manifests)
         if let set = objects.first(where: { $0["kind"]?.text == "DaemonSet" && workloads.makesServers($0) }) {
             log.error(
                 at: set.location, "a DaemonSet that runs the servers",
@@ -50,10 +52,10 @@ struct MissingServers {
             return true
         }
         if !workloads.deploymentsOfServers.isEmpty {
-            log.add(choice.refusal(of: workloads.deploymentsOfServers))
+            log.add(finder.refusal(of: workloads.deploymentsOfServers))
             return true
         }
-        guard choice.manifests.objects.statefulSets.isEmpty else { return false }
+        guard finder.manifests.objects.statefulSets.isEmpty else { return false }
         if objects.isEmpty, let listing = directory.manifests.first {
             log.error(
                 at: listing.location, "an empty listing", "kubectl found no objects",
@@ -72,6 +74,7 @@ struct MissingServers {
 
     private static let kinds = "pods,pvc,svc,cm,netpol,sts,deploy,pdb"
 
+    /// The end of the suggested command, which saves its output in a new file.
     private var target: String { directory.newFile("cluster", "objects", "running") }
 
     /// An object from which an operator or controller creates the servers: `RedisCluster`, `ValkeyCluster`,
@@ -83,7 +86,7 @@ struct MissingServers {
             if ["redis", "valkey"].contains(where: kind.contains) { return true }
             return ["helmrelease", "helmchart", "application", "cluster"].contains(kind)
                 && ["redis", "valkey"].contains { mentions($0, object) }
-        } ?? objects.first { choice.manifests.objects.statefulSets.isEmpty && GitOpsRelease($0) != nil }
+        } ?? objects.first { finder.manifests.objects.statefulSets.isEmpty && GitOpsRelease($0) != nil }
     }
 
     private func mentions(_ word: String, _ node: YAMLNode) -> Bool {

@@ -18,17 +18,18 @@ extension ManifestSet {
 
     /// The Pod objects, with a role annotation copied to a label.
     package var podsWithRoles: [Pod] {
-        var noted: [String: YAMLNode.Entry] = [:]
+        var roleAnnotations: [String: YAMLNode.Entry] = [:]
         for source in sources where source.kind == "Pod" {
             let annotations = source.node["metadata"]?["annotations"]?.entries ?? []
             let role = annotations.first { entry in
                 entry.key.contains("role") && entry.value.text.flatMap { SetRole(word: $0) } != nil
             }
-            if let role { noted["\(source.namespace)/\(source.name)"] = role }
+            if let role { roleAnnotations["\(source.namespace)/\(source.name)"] = role }
         }
-        guard !noted.isEmpty else { return objects.pods }
+        guard !roleAnnotations.isEmpty else { return objects.pods }
         return objects.pods.map { pod in
-            guard let role = noted["\(pod.namespace)/\(pod.name)"], SetRole.roleHint(by: pod.labels) == nil else {
+            guard let role = roleAnnotations["\(pod.namespace)/\(pod.name)"], SetRole.roleHint(by: pod.labels) == nil
+            else {
                 return pod
             }
             var pod = pod

@@ -23,7 +23,8 @@ package struct RedisSetFinder {
     package func statefulSets(named names: [(name: String, location: InputLocation)]) -> [StatefulSet] {
         if let first = names.first { return statefulSets(listed: names, at: first.location) }
         let all = manifests.objects.statefulSets
-        // The list includes Deployments only if they run the servers.
+        // Deployments that run the servers have been converted to StatefulSets (`adoptServerWorkloads`), and take
+        // precedence.
         var sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
         let others = setsOutsideCluster(among: sets)
         sets.removeAll(where: others.contains)
@@ -31,10 +32,10 @@ package struct RedisSetFinder {
             log.add(refusal(of: others.compactMap(source(of:))))
             return []
         }
-        let likely = sets.map { (set: $0, matchScore: matchScore($0)) }
-        let best = likely.map(\.matchScore).max() ?? 0
-        let candidates = likely.filter { $0.matchScore == best }.map(\.set)
-        if !sets.contains(where: Self.runsRedis), MissingServers(choice: self).refuse() { return [] }
+        let scored = sets.map { (set: $0, matchScore: matchScore($0)) }
+        let best = scored.map(\.matchScore).max() ?? 0
+        let candidates = scored.filter { $0.matchScore == best }.map(\.set)
+        if !sets.contains(where: Self.runsRedis), MissingServers(finder: self).refuse() { return [] }
         if let first = candidates.first, best > 0 || sets.count == 1 {
             let family = family(of: first)?.sets ?? [first]
             if candidates.allSatisfy(family.contains) { return family }
@@ -97,7 +98,7 @@ package struct RedisSetFinder {
             return nil
         }
         if let set = found.first { return set }
-        if sets.isEmpty, MissingServers(choice: self).refuse() { return nil }
+        if sets.isEmpty, MissingServers(finder: self).refuse() { return nil }
         log.error(
             at: location, "no StatefulSet \(YAMLNode.shortened(name))", "kubernetes/ doesn't describe it",
             instead: Suggestion.sentence(for: name, among: sets.map(displayName), noun: "StatefulSet"))

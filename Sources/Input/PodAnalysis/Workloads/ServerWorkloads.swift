@@ -18,8 +18,8 @@ struct ServerWorkloads {
             func isNamed(_ namespace: String, _ name: String) -> (String) -> Bool {
                 { $0 == name || $0 == "\(namespace)/\(name)" }
             }
-            let open = names.filter { name in !sets.contains { isNamed($0.namespace, $0.name)(name) } }
-            return workloads.filter { open.contains(where: isNamed($0.namespace, $0.name)) }
+            let unmatchedNames = names.filter { name in !sets.contains { isNamed($0.namespace, $0.name)(name) } }
+            return workloads.filter { unmatchedNames.contains(where: isNamed($0.namespace, $0.name)) }
         }
         return hasServers ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
     }
@@ -35,13 +35,16 @@ struct ServerWorkloads {
     /// Workloads that own server pods but are missing from the manifests.
     func implied(named names: [String]) -> [ImpliedSets.Implied] {
         let sets = manifests.objects.statefulSets
-        guard names.isEmpty ? !hasServers && !sets.contains(where: RedisSetFinder.runsRedis) : true else { return [] }
+        if names.isEmpty, hasServers || sets.contains(where: RedisSetFinder.runsRedis) { return [] }
         let missing = names.filter { name in !sets.contains { name == $0.name || name == "\($0.namespace)/\($0.name)" }
         }
         guard names.isEmpty || !missing.isEmpty else { return [] }
         let found = ImpliedSets(manifests) { isServerOfCluster($0.node, $0.namespace) }.sets
-        return found.filter { one in
-            names.isEmpty || missing.contains { $0 == one.set.name || $0 == "\(one.set.namespace)/\(one.set.name)" }
+        return found.filter { workload in
+            names.isEmpty
+                || missing.contains {
+                    $0 == workload.set.name || $0 == "\(workload.set.namespace)/\(workload.set.name)"
+                }
         }
     }
 
@@ -74,13 +77,19 @@ struct ServerWorkloads {
     private func isServerOfCluster(_ pod: YAMLNode?, _ namespace: String) -> Bool {
         let containers = (pod?["spec"]?["containers"]?.elements ?? []).filter(Self.runsServer)
         guard !containers.isEmpty else { return false }
-        let configured = Self.enablesCluster(containers.flatMap { Self.words(in: $0) }) ?? maps(of: pod, namespace)
+        let configured =
+            Self.enablesCluster(containers.flatMap { Self.words(in: $0) })
+            ?? configMapsEnableCluster(of: pod, namespace)
         if let configured { return configured }
+        // Without a setting, look for hints in the image's name, the ports and the variables.
         return containers.contains { container in
             let image = Self.imageName(of: container)
             let ports = container["ports"]?.elements ?? []
-            return image.contains("cluster")
-                || ports.contains { Int($0["containerPort"]?.text ?? "").map { $0 > 10_000 && $0 != 26_379 } ?? false }
+            // A bus port is the client port plus 10000, but 26379 is Sentinel's.
+            let hasBusPort = ports.compactMap { Int($0["containerPort"]?.text ?? "") }.contains {
+                $0 > 10_000 && $0 != 26_379
+            }
+            return image.contains("cluster") || hasBusPort
                 || (container["env"]?.elements ?? []).contains { $0["name"]?.text?.contains("_CLUSTER_") ?? false }
         }
     }
@@ -90,9 +99,9 @@ struct ServerWorkloads {
         if words.contains(where: { $0.contains("sentinel") }) { return false }
         if words.contains(where: ServerStart.isServer) { return true }
         let image = imageName(of: container)
-        let others = ["exporter", "commander", "insight", "sentinel", "operator", "proxy", "ui", "admin", "shake"]
+        let toolNames = ["exporter", "commander", "insight", "sentinel", "operator", "proxy", "ui", "admin", "shake"]
         return ["redis", "valkey"].contains(where: image.hasPrefix) && !words.contains { $0.hasSuffix("-cli") }
-            && !image.split(whereSeparator: { "-_".contains($0) }).contains { others.contains(String($0)) }
+            && !image.split(whereSeparator: { "-_".contains($0) }).contains { toolNames.contains(String($0)) }
     }
 
     /// The image's base name: `redis-cluster` for `docker.io/bitnami/redis-cluster:7.0`.
@@ -114,7 +123,7 @@ struct ServerWorkloads {
     }
 
     /// Whether the pod's ConfigMaps enable cluster mode; nil if none of them sets it.
-    private func maps(of pod: YAMLNode?, _ namespace: String) -> Bool? {
+    private func configMapsEnableCluster(of pod: YAMLNode?, _ namespace: String) -> Bool? {
         let volumes = pod?["spec"]?["volumes"]?.elements ?? []
         let projected = volumes.flatMap { $0["projected"]?["sources"]?.elements ?? [] }
         let names =
@@ -140,7 +149,7 @@ extension ManifestSet {
             adopt(DeploymentManifest.servers(workload, source.node, notes), source.node)
         }
         let implied = ServerWorkloads(manifests: self).implied(named: names)
-        for one in implied { adopt(one.set, one.node) }
+        for workload in implied { adopt(workload.set, workload.node) }
         return implied.map(\.owner)
     }
 }

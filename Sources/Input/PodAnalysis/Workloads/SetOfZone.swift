@@ -3,6 +3,7 @@ import SystemModel
 
 /// StatefulSets that each run in their own zone, so that a shard has servers in several of them.
 extension StatefulSet {
+    /// Whether each has a different zone, judged by their scheduling constraints or else by their labels and names.
     package static func areZonal(_ sets: [StatefulSet]) -> Bool {
         guard sets.count > 1 else { return false }
         for zonePath in [\StatefulSet.boundZone, \.namedZone] {
@@ -36,7 +37,8 @@ extension StatefulSet {
         for (index, word) in words.enumerated() {
             let kind = word.prefix { !$0.isNumber }
             guard kind == "zone" || kind == "az" else { continue }
-            return kind.count < word.count ? String(word) : words.dropFirst(index + 1).first.map(String.init)
+            let includesNumber = kind.count < word.count
+            return includesNumber ? String(word) : words.dropFirst(index + 1).first.map(String.init)
         }
         return nil
     }

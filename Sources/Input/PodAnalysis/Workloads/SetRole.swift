@@ -38,14 +38,14 @@ package enum SetRole: Equatable {
 }
 
 extension StatefulSet {
-    /// The words of its name without roles, numbers, letters and words such as "shard". The StatefulSets of one cluster
-    /// share them.
+    /// The words of its name that the StatefulSets of one cluster share: `cache` for `cache-shard0-replica`. Roles,
+    /// numbers, single letters and words such as "shard" are left out.
     var stem: [Substring] {
         name.split(separator: "-").filter { word in
-            let letters = word.drop { $0.isNumber }
-            let kind = word.reversed().drop { $0.isNumber }.reversed()
-            return SetRole(word: word) == nil && letters.count > 1
-                && !["shard", "zone", "az", "group"].contains(String(kind))
+            let withoutLeadingDigits = word.drop { $0.isNumber }
+            let withoutTrailingDigits = word.reversed().drop { $0.isNumber }.reversed()
+            return SetRole(word: word) == nil && withoutLeadingDigits.count > 1
+                && !["shard", "zone", "az", "group"].contains(String(withoutTrailingDigits))
         }
     }
 
@@ -62,13 +62,13 @@ extension StatefulSet {
 
     /// Like `stem`, for single-server StatefulSets, whose names are numbered and lettered in more ways: `redis-node3`,
     /// `redis-b`.
-    var plainStem: [Substring] {
+    var singleServerStem: [Substring] {
         name.split(separator: "-").compactMap { word in
             let letters = word.drop { $0.isNumber }.reversed().drop { $0.isNumber }.reversed()
             let isIndex = letters.isEmpty || word.count == 1
             let kinds = ["shard", "zone", "az", "group", "node", "pod", "server", "instance"]
-            return isIndex || SetRole(word: String(letters)) != nil || kinds.contains(String(letters))
-                ? nil : Substring(String(letters))
+            if isIndex || SetRole(word: String(letters)) != nil || kinds.contains(String(letters)) { return nil }
+            return Substring(String(letters))
         }
     }
 

@@ -4,7 +4,8 @@ import Manifests
 package import RedisCluster
 package import SystemModel
 
-/// Servers that share a directory although each has its own nodes.conf, or each worker has one.
+/// Finds servers that would use the same files: nodes.conf in a hostPath directory of their worker, or the AOF and
+/// snapshots on a shared claim.
 package struct SharedDirectories {
     package let deployment: KubernetesDeployment
     package let conf: RedisConf
@@ -16,19 +17,19 @@ package struct SharedDirectories {
 
     package var findings: [Finding] {
         let data = deployment.roster.sets.map { (set: $0, data: DataVolume(of: $0, in: deployment, conf)) }
-        return onWorkers(data) + oneDataset(data)
+        return sharedHostPaths(data) + sharedDatasets(data)
     }
 
     /// All pods on a worker share a hostPath directory.
-    private func onWorkers(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
+    private func sharedHostPaths(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
         let paths = Set(all.compactMap(\.data.hostPath))
         return paths.sorted().compactMap { path in
             let sets = all.filter { $0.data.hostPath == path }.map(\.set)
             let pods = sets.reduce(0) { $0 + $1.replicas }
-            let areApart = sets.allSatisfy { set in
+            let haveAntiAffinity = sets.allSatisfy { set in
                 set.template.spec.affinity.podAnti.required.contains { $0.topologyKey == "kubernetes.io/hostname" }
             }
-            guard pods > 1, !areApart else { return nil }
+            guard pods > 1, !haveAntiAffinity else { return nil }
             let workers = deployment.objects.nodes.count { !$0.isControlPlane && !$0.unschedulable }
             let isCertain = pods > workers
             return Finding(
@@ -41,7 +42,7 @@ package struct SharedDirectories {
     }
 
     /// An AOF is not locked: each server appends to it, and reads the writes of all servers.
-    private func oneDataset(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
+    private func sharedDatasets(_ all: [(set: StatefulSet, data: DataVolume)]) -> [Finding] {
         guard conf.appendOnly || conf.savePoints else { return [] }
         let claims = Set(all.compactMap(\.data.sharedData))
         return claims.sorted().compactMap { claim in

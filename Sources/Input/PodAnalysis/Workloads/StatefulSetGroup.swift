@@ -9,49 +9,59 @@ struct StatefulSetGroup {
     let manifests: ManifestSet
 
     /// The pod count of the smallest cluster that has a replica for each master.
-    private static let wholeCluster = 6
+    private static let smallestReplicatedCluster = 6
 
-    /// All StatefulSets of this one's cluster, masters first, with the evidence; nil if there are no others.
+    /// All StatefulSets of this one's cluster, masters first; nil if there are no others. `tie` is the reason to group
+    /// them, worded for a message.
     func members(of set: StatefulSet, among others: [StatefulSet]) -> (sets: [StatefulSet], tie: String)? {
         guard suggestsClusterMode(set) else { return nil }
-        let numbers = numbering([set] + others.filter { $0.name != set.name })
-        var ties = others.compactMap { other in tie(set, other, except: numbers).map { (set: other, tie: $0) } }
-        if ties.isEmpty { ties = others.compactMap { other in application(set, other).map { (set: other, tie: $0) } } }
-        guard let first = ties.first else { return nil }
-        let sets = ([set] + ties.map(\.set)).sorted { one, other in
-            let isLater = [one, other].map { SetRole.roleHint(by: $0)?.role == .replica }
-            return isLater[0] == isLater[1] ? one.precedes(other) : isLater[1]
+        let ignoredLabels = numberingLabels([set] + others.filter { $0.name != set.name })
+        var related = others.compactMap { other in
+            reasonToGroup(set, other, except: ignoredLabels).map { (set: other, tie: $0) }
+        }
+        if related.isEmpty {
+            related = others.compactMap { other in sharedAppLabel(set, other).map { (set: other, tie: $0) } }
+        }
+        guard let first = related.first else { return nil }
+        let sets = ([set] + related.map(\.set)).sorted { one, other in
+            let oneHasReplicas = SetRole.roleHint(by: one)?.role == .replica
+            let otherHasReplicas = SetRole.roleHint(by: other)?.role == .replica
+            return oneHasReplicas == otherHasReplicas ? one.precedes(other) : otherHasReplicas
         }
         return (sets, first.tie)
     }
 
-    /// The reason why two StatefulSets belong to one cluster; nil if they don't.
-    private func tie(_ one: StatefulSet, _ other: StatefulSet, except numbers: [String]) -> String? {
+    /// The reason why two StatefulSets belong to one cluster; nil if they don't. Their owners decide, else a label that
+    /// names the cluster, else their names.
+    private func reasonToGroup(_ one: StatefulSet, _ other: StatefulSet, except ignoredLabels: [String]) -> String? {
         guard one.namespace == other.namespace, one.name != other.name, suggestsClusterMode(other) else { return nil }
-        let isOfServers = one.isOneServer && other.isOneServer
+        let areSingleServers = one.isOneServer && other.isOneServer
         let owners = [one, other].map(owner)
         if let owner = owners[0] ?? owners[1] {
             if owners[0] == owners[1] { return "\(owner) owns them" }
             // valkey-operator also has an object for each server, which owns the server's StatefulSet.
             let kinds = owners.map { $0?.split(separator: "/").first }
-            guard isOfServers, kinds[0] == kinds[1] else { return nil }
+            guard areSingleServers, kinds[0] == kinds[1] else { return nil }
         }
-        for label in one.template.labels.entries where isClusterLabel(label.key) && !numbers.contains(label.key) {
+        for label in one.template.labels.entries where isClusterLabel(label.key) && !ignoredLabels.contains(label.key) {
             guard let value = other.template.labels[label.key] else { continue }
             return value == label.value ? "they have \(label.key): \(value)" : nil
         }
-        if isOfServers { return !one.plainStem.isEmpty && one.plainStem == other.plainStem ? Self.alike : nil }
-        // Two clusters may be called redis-1 and redis-2.
-        let mayBeAlone = [one, other].contains {
-            $0.replicas >= StatefulSetGroup.wholeCluster && SetRole.roleHint(by: $0) == nil
+        if areSingleServers {
+            return !one.singleServerStem.isEmpty && one.singleServerStem == other.singleServerStem
+                ? Self.similarNames : nil
         }
-        return !mayBeAlone && !one.stem.isEmpty && one.stem == other.stem ? Self.alike : nil
+        // Two clusters may be called redis-1 and redis-2.
+        let mayBeWholeCluster = [one, other].contains {
+            $0.replicas >= StatefulSetGroup.smallestReplicatedCluster && SetRole.roleHint(by: $0) == nil
+        }
+        return !mayBeWholeCluster && !one.stem.isEmpty && one.stem == other.stem ? Self.similarNames : nil
     }
 
-    private static let alike = "their names are similar"
+    private static let similarNames = "their names are similar"
 
     /// A single server is not a cluster, so as a last resort its pods' application label links it to other servers.
-    private func application(_ one: StatefulSet, _ other: StatefulSet) -> String? {
+    private func sharedAppLabel(_ one: StatefulSet, _ other: StatefulSet) -> String? {
         guard one.isOneServer, other.isOneServer, one.namespace == other.namespace, one.name != other.name,
             owner(one) == nil, owner(other) == nil, suggestsClusterMode(other)
         else { return nil }
@@ -61,7 +71,7 @@ struct StatefulSetGroup {
     }
 
     /// Labels that only number the servers: each has its own value, although the label's name mentions a cluster.
-    private func numbering(_ sets: [StatefulSet]) -> [String] {
+    private func numberingLabels(_ sets: [StatefulSet]) -> [String] {
         let servers = sets.filter(\.isOneServer)
         guard servers.count > 1 else { return [] }
         let keys = Set(servers.flatMap { $0.template.labels.entries.map(\.key) }).filter(isClusterLabel)
@@ -95,7 +105,7 @@ struct StatefulSetGroup {
             let map = manifests.objects.configMaps.first { $0.name == name && $0.namespace == set.namespace }
             return map?.data.entries.map(\.value) ?? []
         }
-        if let said = Self.enablesCluster(mounted) { return said }
+        if let setting = Self.enablesCluster(mounted) { return setting }
         let metadata = source(set)?["metadata"]
         let template = source(set)?["spec"]?["template"]
         return [
@@ -110,8 +120,8 @@ struct StatefulSetGroup {
         let name = "cluster-enabled"
         let lines = texts.filter { TextBytes.has(name, in: $0) }.flatMap(TextBytes.lines)
             .filter { TextBytes.has(name, in: String($0)) }.flatMap { $0.split(whereSeparator: \.isNewline) }
-        let said = lines.map { $0.split(whereSeparator: \.isWhitespace) }.last { $0.first == name[...] }
-        return said.map { $0.dropFirst().first == "yes" }
+        let setting = lines.map { $0.split(whereSeparator: \.isWhitespace) }.last { $0.first == name[...] }
+        return setting.map { $0.dropFirst().first == "yes" }
     }
 
     private func mentionsCluster(_ node: YAMLNode) -> Bool {

@@ -12,6 +12,8 @@ import SystemModel
 extension RedisSetFinder {
     private static let remedy = "write cluster-enabled yes, or pass the servers' redis.conf on the command line"
 
+    /// The error for workloads that are not in cluster mode. It names the topology that they seem to have.
+    ///
     /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
     func refusal(of workloads: [ManifestSet.Source], at location: InputLocation? = nil) -> Diagnostic {
         var topology = OtherTopology(suggestedBy: workloads.flatMap(texts(of:)))
@@ -64,13 +66,13 @@ extension RedisSetFinder {
 extension PodConfigurationReader {
     /// Refuses servers that are not in cluster mode. If their configuration is not visible, they may be a cluster.
     mutating func resolveClusterMode(isConfigKnown: Bool) {
-        guard !conf.conf.clusterEnabled else { return refuseMaster() }
-        guard let source = choice.source(of: set) else { return }
+        guard !conf.conf.clusterEnabled else { return rejectReplicaOf() }
+        guard let source = finder.source(of: set) else { return }
         let stated = conf.given.first { $0.name == "cluster-enabled" }
-        let texts = choice.texts(of: source)
-        let isSuggested = StatefulSetGroup(manifests: choice.manifests).suggestsClusterMode(set)
+        let texts = finder.texts(of: source)
+        let isSuggested = StatefulSetGroup(manifests: finder.manifests).suggestsClusterMode(set)
         if isConfigKnown || stated != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
-            return choice.log.add(choice.refusal(of: [source], at: stated?.location))
+            return finder.log.add(finder.refusal(of: [source], at: stated?.location))
         }
         assume("cluster-enabled is yes, set by the image")
         conf.enableCluster()
@@ -84,10 +86,10 @@ extension PodConfigurationReader {
 
     /// - Parameter isSuggested: a name, a label or a port mentions a cluster.
     private func isOutsideCluster(_ texts: [String], isSuggested: Bool) -> Bool {
-        if choice.directory.listing != nil || OtherTopology.enableCluster(texts) { return false }
+        if finder.directory.listing != nil || OtherTopology.enableCluster(texts) { return false }
         if conf.origin.isKnown || OtherTopology(suggestedBy: texts) != .standalone { return true }
-        let isCreated = ClusterCreation.find(in: choice.directory.manifests) != nil
-        guard !isSuggested, !isCreated, choice.directory.environment?["spec"]?["cluster"] == nil else { return false }
+        let isCreated = ClusterCreation.find(in: finder.directory.manifests) != nil
+        guard !isSuggested, !isCreated, finder.directory.environment?["spec"]?["cluster"] == nil else { return false }
         // redis-cli needs at least three servers to create a cluster. Six or more pods without any configuration are
         // more likely a shortened manifest of a cluster, whose configuration is then unknown.
         return count < 3 || count < 6 && runsPlainImage
@@ -99,17 +101,17 @@ extension PodConfigurationReader {
         let name = path.joined(separator: "/").prefix { $0 != ":" }
         let isOfficial = ["redis", "library/redis", "valkey/valkey"].contains(name)
         let isBitnami = name.hasPrefix("bitnami") && (name.hasSuffix("/redis") || name.hasSuffix("/valkey"))
-        let hasSettings = !choice.variables(of: container, set.namespace).isComplete || container.mounts.count > 1
+        let hasSettings = !finder.variables(of: container, set.namespace).isComplete || container.mounts.count > 1
         return container.words.isEmpty && (isOfficial || isBitnami && !hasSettings)
     }
 
     /// `replicaof` is not allowed in a cluster, which assigns masters itself.
-    private func refuseMaster() {
-        guard let order = conf.others.last(where: { ["replicaof", "slaveof"].contains($0.name) }),
-            order.arguments.joined(separator: " ").lowercased() != "no one"
+    private func rejectReplicaOf() {
+        guard let directive = conf.others.last(where: { ["replicaof", "slaveof"].contains($0.name) }),
+            directive.arguments.joined(separator: " ").lowercased() != "no one"
         else { return }
-        choice.log.error(
-            at: order.location, order.name, "with cluster-enabled yes redis-server would not start",
+        finder.log.error(
+            at: directive.location, directive.name, "with cluster-enabled yes redis-server would not start",
             instead: "delete the line: CLUSTER REPLICATE sets a server's master")
     }
 }

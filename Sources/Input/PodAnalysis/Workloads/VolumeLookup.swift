@@ -2,13 +2,16 @@ import InputFields
 import Kubernetes
 import SystemModel
 
-/// Finds the storage behind the volumes that a StatefulSet's template names.
+/// Finds the storage behind the volumes that a StatefulSet's template names. Each `name` is that of a pod's volume, or
+/// nil for the container's own file system.
 struct VolumeLookup {
     let set: StatefulSet
     let objects: ClusterObjects
 
     /// Classes whose volumes are host directories that don't pin the pod to its worker.
-    private static let loose = ["k8s.io/minikube-hostpath", "docker.io/hostpath", "microk8s.io/hostpath"]
+    private static let hostPathProvisioners = [
+        "k8s.io/minikube-hostpath", "docker.io/hostpath", "microk8s.io/hostpath",
+    ]
 
     func source(_ name: String?) -> PodVolume.Source? {
         set.template.spec.volumes.first { $0.name == name }?.source
@@ -23,7 +26,7 @@ struct VolumeLookup {
     }
 
     /// The volumes that serve the claim or could serve it.
-    func behind(_ name: String?) -> [PersistentVolume] {
+    func persistentVolumes(_ name: String?) -> [PersistentVolume] {
         guard let claim = claim(name) else { return [] }
         return objects.persistentVolumes.filter { volume in
             if claim.volumeName == volume.name { return true }
@@ -44,7 +47,7 @@ struct VolumeLookup {
 
     func kind(_ name: String?) -> StorageKind {
         if case .other(let kind) = source(name) { return StorageKind(driver: kind) }
-        let volumes = behind(name)
+        let volumes = persistentVolumes(name)
         if volumes.contains(where: { $0.nfs != nil }) { return .nfs }
         if let driver = volumes.lazy.map(\.driver).first(where: { !$0.isEmpty }) { return StorageKind(driver: driver) }
         guard let storage = storageClass(name) else { return .disk }
@@ -58,7 +61,7 @@ struct VolumeLookup {
         let ofClass: String? = storageClass(name).flatMap { storage in
             NFSProduct.name(of: storage.provisioner) ?? storage.parameters["server"].flatMap(NFSProduct.name(of:))
         }
-        let ofVolumes: [String?] = behind(name).map { volume in
+        let ofVolumes: [String?] = persistentVolumes(name).map { volume in
             NFSProduct.name(of: volume.driver) ?? volume.nfs.flatMap { NFSProduct.name(of: $0.server) }
         }
         return NFSProduct.common(to: ofVolumes) ?? ofClass
@@ -94,9 +97,9 @@ struct VolumeLookup {
 
     /// A host directory does not pin a pod by itself: on another worker the pod finds a different directory, or none.
     private func survivalOfClaim(_ name: String?) -> ServerFiles.Survival {
-        let isLoose =
-            behind(name).contains { $0.driver == "hostPath" && $0.nodeAffinity == nil }
-            || storageClass(name).map { VolumeLookup.loose.contains($0.provisioner) } ?? false
-        return isLoose && objects.nodes.count > 1 ? .worker : .volume
+        let isUnpinnedHostPath =
+            persistentVolumes(name).contains { $0.driver == "hostPath" && $0.nodeAffinity == nil }
+            || storageClass(name).map { VolumeLookup.hostPathProvisioners.contains($0.provisioner) } ?? false
+        return isUnpinnedHostPath && objects.nodes.count > 1 ? .worker : .volume
     }
 }
