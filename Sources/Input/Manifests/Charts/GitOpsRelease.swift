@@ -13,17 +13,18 @@ package struct GitOpsRelease: Sendable {
     /// Nil for any other object.
     package init?(_ object: YAMLNode, among others: [YAMLNode] = []) {
         let spec = object["spec"]
-        let own = object["metadata"]?["name"]?.text ?? ""
+        let objectName = object["metadata"]?["name"]?.text ?? ""
         self.object = object
         self.others = others
         kind = object["kind"]?.text ?? ""
         switch (kind, object["apiVersion"]?.text ?? "") {
         case ("HelmRelease", let group) where group.contains("fluxcd.io/"):
             let target = spec?["targetNamespace"]?.text
-            name = spec?["releaseName"]?.text ?? target.map { "\($0)-\(own)" } ?? own
+            // Flux's default release name is [TARGET_NAMESPACE-]NAME.
+            name = spec?["releaseName"]?.text ?? target.map { "\($0)-\(objectName)" } ?? objectName
             namespace = target ?? object["metadata"]?["namespace"]?.text
         case ("Application", let group) where group.hasPrefix("argoproj.io/"):
-            name = Self.sources(of: object).first?["helm"]?["releaseName"]?.text ?? own
+            name = Self.sources(of: object).first?["helm"]?["releaseName"]?.text ?? objectName
             namespace = spec?["destination"]?["namespace"]?.text
         default: return nil
         }
@@ -73,11 +74,11 @@ package struct GitOpsRelease: Sendable {
         let spec = object["spec"]
         let sources = Self.sources(of: object)
         let helm = sources.first?["helm"]
-        let unread = [
+        let unsupported = [
             ("postRenderers", spec?["postRenderers"]), ("fileParameters", helm?["fileParameters"]),
             ("a plugin", sources.first?["plugin"]), ("a second source", sources.dropFirst().first),
         ]
-        for case (let name, let node?) in unread where !node.isBlank {
+        for case (let name, let node?) in unsupported where !node.isBlank {
             throw Self.refusal(
                 node, "\(name) can't be applied",
                 instead: "pass the output of helm get manifest or argocd app manifests, without --chart")
@@ -111,14 +112,15 @@ package struct GitOpsRelease: Sendable {
         do { return try YAMLReader.documents(of: SourceFile.read(path)) } catch { throw ModelError([error]) }
     }
 
+    /// The values that an entry of Flux's `valuesFrom` takes from a ConfigMap or a Secret.
     private func values(from reference: YAMLNode) throws(ModelError) -> [YAMLNode] {
         let kind = reference["kind"]?.text ?? ""
         let name = reference["name"]?.text ?? ""
         let key = reference["valuesKey"]?.text ?? "values.yaml"
         let holder = others.last { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name }
-        let home = holder?["metadata"]?["namespace"]?.text ?? ""
+        let holderNamespace = holder?["metadata"]?["namespace"]?.text ?? ""
         let found = holder.flatMap {
-            kind == "Secret" ? SecretKeys([$0]).configuration(key, of: name, home) : $0["data"]?[key]
+            kind == "Secret" ? SecretKeys([$0]).configuration(key, of: name, holderNamespace) : $0["data"]?[key]
         }
         // The text of a password changes nothing that is simulated.
         if let path = reference["targetPath"], path.text?.lowercased().hasSuffix("password") == true {
@@ -147,6 +149,7 @@ package struct GitOpsRelease: Sendable {
         guard let name = path.text, !name.contains("["), let text = value.text, !text.hasPrefix("{") else {
             throw refusal(path, "a parameter that sets a list, or has no value", instead: "move it into the values")
         }
+        // Split at dots, except those that a backslash escapes.
         let keys = name.matches(of: /(?:\\.|[^.\\])+/).map { String($0.output.filter { $0 != "\\" }) }
         let isTyped = !isText && (["true", "false", "null"].contains(text) || Int(text).map(String.init) == text)
         var values = Fragment.map([])

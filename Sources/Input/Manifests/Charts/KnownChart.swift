@@ -5,7 +5,8 @@ package enum KnownChart: Sendable {
     case bitnami(product: String)
     case cloudPirates
 
-    /// Charts are recognized by their objects, because anyone may name a chart redis or redis-cluster.
+    /// The chart that rendered a workload. It is recognized by the pod template, because anyone may name a chart redis
+    /// or redis-cluster.
     package static func rendering(_ workload: YAMLNode) -> KnownChart? {
         let pod = workload.value(at: WorkloadPath.podSpec)
         let variables = (pod?["containers"]?.elements ?? []).flatMap { $0["env"]?.elements ?? [] }.map {

@@ -94,7 +94,8 @@ package struct ImageVersion {
 }
 
 extension SystemModel {
-    /// The rules of early releases are named after the last of them, which need not be the one that the user runs.
+    /// The simulated version's name in reports. An engine that covers several patch releases is named after the last of
+    /// them, so the version in the user's image tag is shown instead.
     package var engineName: String {
         let image = ImageVersion(of: versionName)
         guard engine.version.lastRelease != nil, image.agrees(with: engine), let written = image.written else {

@@ -1,6 +1,8 @@
 package import SavedText
 
 /// A way to run Redis or Valkey that is not Redis Cluster. Rehearse refuses it.
+///
+/// The cases are ordered so that the most specific evidence wins.
 package enum OtherTopology: Comparable {
     case standalone
     /// A master with replicas.

@@ -21,7 +21,8 @@ package struct ImpliedClaims {
                 volumeName: "of-\(name)", phase: .bound)
         }
         let names = missing.prefix(3).joined(separator: ", ") + (missing.count > 3 ? ", ..." : "")
-        let (claim, them) = missing.count == 1 ? ("a claim that is", "it") : ("claims that are", "them")
+        let claim = missing.count == 1 ? "a claim that is" : "claims that are"
+        let them = missing.count == 1 ? "it" : "them"
         notes.findings.append(
             Finding(
                 .missingClaims, present.isEmpty ? .note : .warning, "persistentvolumeclaim/\(first)",
@@ -30,8 +31,8 @@ package struct ImpliedClaims {
                 advice: "run \(command)"))
     }
 
-    /// Users who may not list volumes have none in their manifests. A volume that was provisioned where its pod first
-    /// ran can't move, so the claim is bound again at that location.
+    /// A dump has no PersistentVolumes if its author may not list them. Such claims are reset to Pending if their class
+    /// waits for a consumer, so that the simulated scheduler provisions a volume where the pod runs.
     private mutating func rebindClaimsWithoutVolumes(_ objects: ClusterObjects) {
         let names = Set(objects.persistentVolumes.map(\.name))
         for index in claims.indices where claims[index].phase == .bound {

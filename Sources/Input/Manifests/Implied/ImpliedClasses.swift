@@ -8,12 +8,12 @@ package struct ImpliedClasses {
     private var objects: ClusterObjects { manifests.objects }
 
     /// The annotation in which CSI drivers record their node ids.
-    private static let drivers = "csi.volume.kubernetes.io/nodeid"
+    private static let driversAnnotation = "csi.volume.kubernetes.io/nodeid"
 
     package init(_ manifests: ManifestSet) { self.manifests = manifests }
 
     /// The provisioners of the class names that charts, clouds and guides commonly use.
-    private static let usual: [(part: String, provisioner: String)] = [
+    private static let commonProvisioners: [(part: String, provisioner: String)] = [
         ("juicefs", "csi.juicefs.com"), ("azurefile-csi-nfs", "nfs.csi.k8s.io"), ("efs", "efs.csi.aws.com"),
         ("azurefile", "file.csi.azure.com"), ("filestore", "filestore.csi.storage.gke.io"),
         ("standard-rwx", "filestore.csi.storage.gke.io"), ("premium-rwx", "filestore.csi.storage.gke.io"),
@@ -29,8 +29,8 @@ package struct ImpliedClasses {
         ("managed-premium", "disk.csi.azure.com"), ("longhorn", "driver.longhorn.io"),
     ]
 
-    private static func usual(_ name: String) -> String? {
-        usual.first { name.lowercased().contains($0.part) }?.provisioner
+    private static func commonProvisioner(_ name: String) -> String? {
+        commonProvisioners.first { name.lowercased().contains($0.part) }?.provisioner
     }
 
     /// The classes that claims name but the manifests lack. Volume binding waits for the pod, as it now does on all
@@ -42,7 +42,7 @@ package struct ImpliedClasses {
             guard !found.contains(where: { $0.name == name }) else { continue }
             found.append(
                 StorageClass(
-                    name: name, provisioner: provisioner(of: name) ?? Self.usual(name) ?? "unknown",
+                    name: name, provisioner: provisioner(of: name) ?? Self.commonProvisioners(name) ?? "unknown",
                     bindingMode: .waitForFirstConsumer,
                     isDefault: claim.storageClass == nil))
         }
@@ -52,16 +52,16 @@ package struct ImpliedClasses {
     /// Reports claims for a missing class when other classes are listed: probably a typo, so no volume is provisioned.
     package func findings(of claims: [PersistentVolumeClaim]) -> [Finding] {
         let known = objects.storageClasses.map(\.name)
-        var named: [String] = []
+        var unusedNames: [String] = []
         for claim in claims where isMissing(claim) {
-            guard let name = claim.storageClass, !named.contains(name) else { continue }
+            guard let name = claim.storageClass, !unusedNames.contains(name) else { continue }
             let isUsed =
                 objects.persistentVolumes.contains { $0.storageClass == name }
                 || objects.persistentVolumeClaims.contains { $0.storageClass == name && $0.phase == .bound }
-            if !isUsed { named.append(name) }
+            if !isUsed { unusedNames.append(name) }
         }
         guard !known.isEmpty else { return [] }
-        return named.map { name in
+        return unusedNames.map { name in
             Finding(
                 .missingStorageClass, .problem, "storageclass/\(name)",
                 "claims request it, but it is not among the StorageClasses of the manifests: without it their pods "
@@ -83,47 +83,56 @@ package struct ImpliedClasses {
     /// The provisioner of the class's existing volumes, or else the only disk driver on the workers.
     private func provisioner(of name: String) -> String? {
         let volumes = manifests.sources.lazy.filter { $0.kind == "PersistentVolume" }.map(\.node)
-        let made = volumes.first { $0["spec"]?["storageClassName"]?.text == name }
-        if let text = made?["metadata"]?["annotations"]?["pv.kubernetes.io/provisioned-by"]?.text { return text }
+        let volume = volumes.first { $0["spec"]?["storageClassName"]?.text == name }
+        if let text = volume?["metadata"]?["annotations"]?["pv.kubernetes.io/provisioned-by"]?.text { return text }
         // The controller records the provisioner in an annotation on the claim.
-        let notes = ["volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner"]
+        let annotationKeys = [
+            "volume.kubernetes.io/storage-provisioner", "volume.beta.kubernetes.io/storage-provisioner",
+        ]
         for source in manifests.sources
         where source.kind == "PersistentVolumeClaim" && source.node["spec"]?["storageClassName"]?.text == name {
             let annotations = source.node["metadata"]?["annotations"]
-            if let text = notes.lazy.compactMap({ annotations?[$0]?.text }).first { return text }
+            if let text = annotationKeys.lazy.compactMap({ annotations?[$0]?.text }).first { return text }
         }
-        let known = objects.nodes.lazy.compactMap { $0.annotations[Self.drivers] }.first ?? ""
-        return known.split(separator: "\"").map(String.init).first { VolumeTopology(provisioner: $0) != .everywhere }
+        let driversJSON = objects.nodes.lazy.compactMap { $0.annotations[Self.driversAnnotation] }.first ?? ""
+        // The annotation is a JSON object whose keys are the drivers' names.
+        return driversJSON.split(separator: "\"").map(String.init).first {
+            VolumeTopology(provisioner: $0) != .everywhere
+        }
     }
+
     /// Describes which workers can mount the volumes of a claim, if that had to be inferred.
     ///
     /// - Parameter objects: the objects, including the implied classes.
     package func reach(of claim: PersistentVolumeClaim, _ objects: ClusterObjects) -> ModelStatement? {
-        guard let made = VolumeBinder.storageClass(of: claim, in: objects), made.provisions else { return nil }
-        let isShown = self.objects.storageClasses.contains { $0.name == made.name }
+        guard let storageClass = VolumeBinder.storageClass(of: claim, in: objects), storageClass.provisions else {
+            return nil
+        }
+        let isListed = self.objects.storageClasses.contains { $0.name == storageClass.name }
         let name = claim.storageClass.map { "StorageClass \($0)" } ?? "the default StorageClass"
         let location: String
-        switch made.reach {
+        switch storageClass.reach {
         case .everywhere:
-            if isShown { return nil }
-            return line(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
+            if isListed { return nil }
+            return statement(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
         case .node: location = "on the worker where it is first placed"
         case .zone:
-            let isKnown = objects.nodes.contains { made.reach.affinity(to: $0) != nil }
+            let isKnown = objects.nodes.contains { storageClass.reach.affinity(to: $0) != nil }
             location =
                 isKnown
                 ? "in the zone where it is first placed"
                 : "in its first zone (but no node has a zone label, so it can move anywhere)"
         }
-        let kept = "its volumes keep a pod \(location)"
-        guard isShown else {
-            return line(
-                claim, "\(name) is not among the manifests, and is assumed to use \(made.provisioner): \(kept)")
+        let effect = "its volumes keep a pod \(location)"
+        guard isListed else {
+            return statement(
+                claim,
+                "\(name) is not among the manifests, and is assumed to use \(storageClass.provisioner): \(effect)")
         }
-        return line(claim, "\(name) uses \(made.provisioner): \(kept)")
+        return statement(claim, "\(name) uses \(storageClass.provisioner): \(effect)")
     }
 
-    private func line(_ claim: PersistentVolumeClaim, _ text: String) -> ModelStatement {
+    private func statement(_ claim: PersistentVolumeClaim, _ text: String) -> ModelStatement {
         ModelStatement("persistentvolumeclaim/\(claim.name)", text)
     }
 }

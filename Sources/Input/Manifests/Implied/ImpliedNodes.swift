@@ -18,45 +18,50 @@ package struct ImpliedNodes {
 
     private static let hostname = "kubernetes.io/hostname"
     /// The fewest workers that can spread three masters.
-    private static let fewest = 3
+    private static let minWorkers = 3
 
     /// - Parameter pins: the worker of each pod that environment.yaml pins, by name.
     package init(_ objects: ClusterObjects, _ roster: PodRoster, pins: [String: String], _ version: KubernetesVersion) {
         self.objects = objects
         self.roster = roster
         pods = roster.seats.indices.map { roster.pod($0, version: version) }
-        var homes: [String: [Pod]] = [:]
+        var podsByWorker: [String: [Pod]] = [:]
         for pod in objects.pods {
-            if let node = pins[pod.name] ?? pod.nodeName, !node.isEmpty { homes[node, default: []].append(pod) }
+            if let node = pins[pod.name] ?? pod.nodeName, !node.isEmpty { podsByWorker[node, default: []].append(pod) }
         }
         for pod in pods {
-            let own = objects.pods.first { $0.name == pod.name && $0.namespace == pod.namespace }
-            if own == nil, let node = pins[pod.name] { homes[node, default: []].append(pod) }
+            let running = objects.pods.first { $0.name == pod.name && $0.namespace == pod.namespace }
+            if running == nil, let node = pins[pod.name] { podsByWorker[node, default: []].append(pod) }
         }
-        for name in namedByRules where homes[name] == nil { homes[name] = [] }
-        let placed = Set(homes.values.flatMap { $0.map(\.name) })
+        for name in namedByRules where podsByWorker[name] == nil { podsByWorker[name] = [] }
+        let placed = Set(podsByWorker.values.flatMap { $0.map(\.name) })
         let isPlaced = pods.allSatisfy { placed.contains($0.name) }
-        var names = homes.keys.sorted().sorted { $0.precedesNumerically($1) }
+        var names = podsByWorker.keys.sorted().sorted { $0.precedesNumerically($1) }
         if !isPlaced {
-            let needed = max(Self.fewest, topologies.map { self.needed(by: $0) }.max() ?? 0, minWorkersForTopology)
-            let free = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { homes[$0] == nil }
+            let needed = max(
+                Self.minWorkers, topologyKeys.map { self.needed(by: $0) }.max() ?? 0, minWorkersForTopology)
+            let unusedNames = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { podsByWorker[$0] == nil }
             let missing = max(0, needed - names.count)
-            names += free.prefix(missing)
+            names += unusedNames.prefix(missing)
             assumedCount = missing
         }
-        let (room, demands) = (Self.room(objects, roster, version), demands)
+        let capacity = Self.room(objects, roster, version)
+        let representatives = representativePods
         nodes = names.enumerated().map { index, name in
             var node = KubernetesNode(
                 name: name, labels: [Self.hostname: name], annotations: [KubernetesNode.assumedMark: "true"])
-            node.allocatable = room
+            node.allocatable = capacity
             node.allocatablePods = max(node.allocatablePods, pods.count + objects.pods.count)
-            let residents = homes[name] ?? []
+            let residents = podsByWorker[name] ?? []
             for pod in residents { addLabels(of: volumes(of: pod), to: &node) }
-            let guests = residents.isEmpty ? demands[(index % max(1, demands.count))...] + demands : residents[...]
-            for pod in guests { addLabels(for: pod.spec, turn: index, to: &node) }
+            // A worker gets the labels that its pods require. Empty workers take turns in which template they suit
+            // first, because an earlier label is never overwritten.
+            let first = index % max(1, representatives.count)
+            let podsToSuit = residents.isEmpty ? Array(representatives[first...]) + representatives : residents
+            for pod in podsToSuit { addLabels(for: pod.spec, workerIndex: index, to: &node) }
             return node
         }
-        spread()
+        addTopologyLabels()
     }
 
     /// The first pod of each StatefulSet.
@@ -65,7 +70,7 @@ package struct ImpliedNodes {
     }
 
     /// One pod for each kind of worker that the templates require.
-    private var demands: [Pod] {
+    private var representativePods: [Pod] {
         var found: [Pod] = []
         for pod in firstPods where !found.contains(where: { Self.haveSameConstraints($0.spec, pod.spec) }) {
             found.append(pod)
@@ -79,10 +84,10 @@ package struct ImpliedNodes {
 
     /// Each kind of worker must exist, and there must be several if a StatefulSet's pods avoid each other.
     private var minWorkersForTopology: Int {
-        let kinds = demands.count
+        let kinds = representativePods.count
         guard kinds > 1 else { return 1 }
-        let isApart = firstPods.contains { !$0.spec.affinity.podAnti.required.isEmpty }
-        return kinds * (isApart ? roster.sets.map(\.replicas).max() ?? 1 : 1)
+        let hasAntiAffinity = firstPods.contains { !$0.spec.affinity.podAnti.required.isEmpty }
+        return kinds * (hasAntiAffinity ? roster.sets.map(\.replicas).max() ?? 1 : 1)
     }
 
     /// Workers to which volumes and templates tie pods by name.
@@ -105,10 +110,12 @@ package struct ImpliedNodes {
         let pods = roster.seats.indices.map { roster.pod($0, version: version) }
         var room = Resources(cpuMilli: 1000, memoryBytes: 1 << 30)
         for pod in objects.pods.filter({ !$0.isFinished && !roster.owns($0) }) + pods {
-            let asked = pod.spec.requests(version)
-            room.cpuMilli &+= asked.cpuMilli
-            room.memoryBytes &+= asked.memoryBytes
-            for entry in asked.others.entries { room.others[entry.key] = (room.others[entry.key] ?? 0) &+ entry.value }
+            let requests = pod.spec.requests(version)
+            room.cpuMilli &+= requests.cpuMilli
+            room.memoryBytes &+= requests.memoryBytes
+            for entry in requests.others.entries {
+                room.others[entry.key] = (room.others[entry.key] ?? 0) &+ entry.value
+            }
         }
         room.others[ResourceAmounts.ephemeralStorage] = .max
         return room
@@ -118,7 +125,8 @@ package struct ImpliedNodes {
     package func remark(at location: InputLocation, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
-        let turns = assumedKeys.isEmpty ? "" : "; \(assumedKeys.joined(separator: " and ")) assigned round-robin"
+        let assumedLabels =
+            assumedKeys.isEmpty ? "" : "; \(assumedKeys.joined(separator: " and ")) assigned round-robin"
         if assumedCount > 0 {
             let kind =
                 assumedCount == nodes.count
@@ -126,7 +134,7 @@ package struct ImpliedNodes {
             return Notes(warnings: [
                 Diagnostic(
                     at: location, "no Node objects describe the workers",
-                    "\(assumedCount) \(kind) assumed, \(room)\(turns)",
+                    "\(assumedCount) \(kind) assumed, \(room)\(assumedLabels)",
                     instead: "run \(command); if you lack permission, dump the running pods, which name their workers")
             ])
         }
@@ -137,7 +145,7 @@ package struct ImpliedNodes {
                 .inferredWorkers, .note, "nodes",
                 "no Node object is among the manifests: the workers are inferred from pods and volumes "
                     + "(\(names)), "
-                    + "\(room)\(turns); their \(unknown) are unknown",
+                    + "\(room)\(assumedLabels); their \(unknown) are unknown",
                 advice: "run \(command) if you have permission")
         ])
     }
@@ -157,8 +165,9 @@ package struct ImpliedNodes {
     /// A pod runs where its volumes are.
     private func addLabels(of volumes: [PersistentVolume], to node: inout KubernetesNode) {
         for volume in volumes {
-            if let term = volume.nodeAffinity?.first { add(term.matchExpressions, turn: 0, to: &node) }
+            if let term = volume.nodeAffinity?.first { add(term.matchExpressions, workerIndex: 0, to: &node) }
             for label in volume.labels.entries where label.key.hasSuffix("/zone") || label.key.hasSuffix("/region") {
+                // A regional disk lists several zones, as `a__b`.
                 let value = label.value.split(separator: "_").first.map(String.init)
                 node.labels[label.key] = node.labels[label.key] ?? value
             }
@@ -168,18 +177,18 @@ package struct ImpliedNodes {
         if node.zone == nil, let zone { node.labels["topology.kubernetes.io/zone"] = zone.value }
     }
 
-    private func addLabels(for spec: PodSpec, turn: Int, to node: inout KubernetesNode) {
+    private func addLabels(for spec: PodSpec, workerIndex: Int, to node: inout KubernetesNode) {
         for label in spec.nodeSelector.entries where node.labels[label.key] == nil {
             node.labels[label.key] = label.value
         }
-        add(spec.affinity.node.required?.first?.matchExpressions ?? [], turn: turn, to: &node)
+        add(spec.affinity.node.required?.first?.matchExpressions ?? [], workerIndex: workerIndex, to: &node)
     }
 
-    private func add(_ requirements: [LabelRequirement], turn: Int, to node: inout KubernetesNode) {
+    private func add(_ requirements: [LabelRequirement], workerIndex: Int, to node: inout KubernetesNode) {
         for requirement in requirements where node.labels[requirement.key] == nil {
             switch requirement.operator {
             case .isIn where !requirement.values.isEmpty:
-                node.labels[requirement.key] = requirement.values[turn % requirement.values.count]
+                node.labels[requirement.key] = requirement.values[workerIndex % requirement.values.count]
             case .exists: node.labels[requirement.key] = "true"
             case .greaterThan:
                 node.labels[requirement.key] = requirement.values.first.flatMap { Int($0) }.map { "\($0 &+ 1)" }
@@ -193,7 +202,7 @@ package struct ImpliedNodes {
     // MARK: Rules that need several workers
 
     /// Labels that a worker must have for pods to be scheduled.
-    private var topologies: [String] {
+    private var topologyKeys: [String] {
         var keys = [Self.hostname]
         for spec in roster.sets.map(\.template.spec) {
             let terms = spec.affinity.podAnti.required + spec.affinity.pod.required
@@ -206,9 +215,10 @@ package struct ImpliedNodes {
     }
 
     /// How many values a label needs to satisfy the rules that keep pods apart.
-    private func needed(by key: String) -> Int {
+    private func domainsNeeded(by key: String) -> Int {
         firstPods.map { pod in
             let apart = pod.spec.affinity.podAnti.required.filter { $0.topologyKey == key }.map { term in
+                // A term against the pod's own kind needs a domain for each pod; one against other pods needs two.
                 term.matches(pod, ofOwnerIn: pod.namespace)
                     ? pods.count { term.matches($0, ofOwnerIn: pod.namespace) } : 2
             }
@@ -222,10 +232,10 @@ package struct ImpliedNodes {
     }
 
     /// Adds the missing labels that the pods' rules use, assigning values round-robin.
-    private mutating func spread() {
-        for key in topologies where key != Self.hostname && nodes.contains(where: { $0.labels[key] == nil }) {
+    private mutating func addTopologyLabels() {
+        for key in topologyKeys where key != Self.hostname && nodes.contains(where: { $0.labels[key] == nil }) {
             assumedKeys.append(key)
-            let count = max(Self.fewest, needed(by: key))
+            let count = max(Self.minWorkers, domainsNeeded(by: key))
             let kind = key.split(separator: "/").last.map(String.init) ?? key
             for index in nodes.indices where nodes[index].labels[key] == nil {
                 nodes[index].labels[key] = "\(kind)-\(index % count + 1)"

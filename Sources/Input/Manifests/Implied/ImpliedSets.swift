@@ -15,7 +15,7 @@ package struct ImpliedSets {
     package private(set) var sets: [Implied] = []
 
     /// Labels that differ from pod to pod.
-    private static let ownLabels = [
+    private static let perPodLabels = [
         "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash",
         "pod-template-hash",
     ]
@@ -27,22 +27,24 @@ package struct ImpliedSets {
                 ("\($0.namespace)/\($0.name)", $0.node)
             }
         ) { first, _ in first }
-        var groups: [(base: String, namespace: String, owner: OwnerReference, pods: [Pod])] = []
+        var groups: [(workload: String, namespace: String, owner: OwnerReference, pods: [Pod])] = []
         for pod in manifests.objects.pods where !pod.isFinished && nodes["\(pod.namespace)/\(pod.name)"] != nil {
             guard let owner = pod.controller else { continue }
+            // A Deployment's ReplicaSet is named DEPLOYMENT-HASH.
             let isReplicaSet = owner.kind == "ReplicaSet" && pod.labels["pod-template-hash"] != nil
-            let base = isReplicaSet ? owner.name.split(separator: "-").dropLast().joined(separator: "-") : owner.name
-            if let index = groups.firstIndex(where: { ($0.base, $0.namespace) == (base, pod.namespace) }) {
+            let workload =
+                isReplicaSet ? owner.name.split(separator: "-").dropLast().joined(separator: "-") : owner.name
+            if let index = groups.firstIndex(where: { ($0.workload, $0.namespace) == (workload, pod.namespace) }) {
                 groups[index].pods.append(pod)
             } else {
-                groups.append((base, pod.namespace, owner, [pod]))
+                groups.append((workload, pod.namespace, owner, [pod]))
             }
         }
         for group in groups {
             let first = group.pods[0]
             guard let node = nodes["\(first.namespace)/\(first.name)"] else { continue }
-            var set = StatefulSet(namespace: group.namespace, name: group.base)
-            let labels = first.labels.entries.filter { !Self.ownLabels.contains($0.key) }
+            var set = StatefulSet(namespace: group.namespace, name: group.workload)
+            let labels = first.labels.entries.filter { !Self.perPodLabels.contains($0.key) }
             set.template.labels = Labels(labels.map { (key: $0.key, value: $0.value) })
             set.selector.matchLabels = set.template.labels
             set.template.spec = first.spec
@@ -57,7 +59,8 @@ package struct ImpliedSets {
                 set.replicas = last + 1
                 Self.restoreClaims(of: first, in: &set, manifests.objects)
             }
-            sets.append(Implied(set: set, node: Self.manifest(of: node), owner: "\(group.owner.kind) \(group.base)"))
+            sets.append(
+                Implied(set: set, node: Self.manifest(of: node), owner: "\(group.owner.kind) \(group.workload)"))
         }
     }
 
@@ -82,7 +85,8 @@ package struct ImpliedSets {
     private static func manifest(of pod: YAMLNode) -> YAMLNode {
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
-                content: .mapping(entries.map { YAMLNode.Entry(key: $0.0, keyLocation: $0.1.location, value: $0.1) }),
+                content: .mapping(
+                    entries.map { key, value in YAMLNode.Entry(key: key, keyLocation: value.location, value: value) }),
                 location: pod.location)
         }
         let parts = ["metadata", "spec"].compactMap { key in pod[key].map { (key, $0) } }

@@ -8,9 +8,9 @@ enum AffinityManifest {
     static func read(_ fields: ManifestFields) -> Affinity {
         var affinity = Affinity()
         if let node = fields.child("nodeAffinity") {
-            if let demanded = node.child(required) {
-                affinity.node.required = demanded.nodeSelectorTerms("nodeSelectorTerms")
-                demanded.finish()
+            if let requiredTerms = node.child(required) {
+                affinity.node.required = requiredTerms.nodeSelectorTerms("nodeSelectorTerms")
+                requiredTerms.finish()
             }
             affinity.node.preferred = node.children(preferred).map { term in
                 defer { term.finish() }
@@ -27,16 +27,17 @@ enum AffinityManifest {
     }
 
     private static func podAffinity(_ fields: ManifestFields) -> PodAffinity {
-        let demanded = fields.children(required).map(podTerm)
-        let preferredTerms = fields.children(preferred).map { wish in
-            defer { wish.finish() }
+        let requiredTerms = fields.children(required).map(podTerm)
+        let preferredTerms = fields.children(preferred).map { weighted in
+            defer { weighted.finish() }
             return WeightedPodAffinityTerm(
-                weight: wish.integer("weight", in: 1...100) ?? 1,
-                term: wish.child("podAffinityTerm").map(podTerm) ?? PodAffinityTerm(labelSelector: nil, topologyKey: "")
+                weight: weighted.integer("weight", in: 1...100) ?? 1,
+                term: weighted.child("podAffinityTerm").map(podTerm)
+                    ?? PodAffinityTerm(labelSelector: nil, topologyKey: "")
             )
         }
         fields.finish()
-        return PodAffinity(required: demanded, preferred: preferredTerms)
+        return PodAffinity(required: requiredTerms, preferred: preferredTerms)
     }
 
     private static func podTerm(_ fields: ManifestFields) -> PodAffinityTerm {

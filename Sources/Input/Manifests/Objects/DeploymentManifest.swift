@@ -37,15 +37,20 @@ package struct DeploymentStrategy {
     package init(_ spec: YAMLNode?, replicas: Int) {
         let strategy = spec?["strategy"]
         isRecreate = strategy?["type"]?.text == "Recreate"
-        func amount(_ key: String, roundingUp: Int) -> Int {
+        func amount(_ key: String, roundsUp: Bool) -> Int {
             let text = strategy?["rollingUpdate"]?[key]?.kubectlText ?? "25%"
             guard text.hasSuffix("%") else { return Int(text) ?? 0 }
-            let share = min(max(Int(text.dropLast()) ?? 25, 0), 100)
-            return (replicas * share + roundingUp) / 100
+            let percent = min(max(Int(text.dropLast()) ?? 25, 0), 100)
+            return (replicas * percent + (roundsUp ? 99 : 0)) / 100
         }
-        let away = amount("maxUnavailable", roundingUp: 0)
-        lazy var whileRolling = away == 0 && amount("maxSurge", roundingUp: 99) == 0 ? 1 : away
-        unavailable = isRecreate ? replicas : whileRolling
+        let maxUnavailable = amount("maxUnavailable", roundsUp: false)
+        if isRecreate {
+            unavailable = replicas
+        } else if maxUnavailable == 0, amount("maxSurge", roundsUp: true) == 0 {
+            unavailable = 1
+        } else {
+            unavailable = maxUnavailable
+        }
     }
 }
 
@@ -54,11 +59,12 @@ extension StatefulSet {
     /// NAME-RANDOM, and its owner is NAME-HASH or NAME.
     package func ownsPod(_ pod: Pod) -> Bool {
         guard controller == .deployment, pod.namespace == namespace else { return false }
-        let made = pod.controller?.name ?? pod.name
-        if made == name { return true }
-        guard made.hasPrefix(name + "-") else { return false }
-        let rest = made.dropFirst(name.count + 1).split(separator: "-", omittingEmptySubsequences: false)
+        let generatedName = pod.controller?.name ?? pod.name
+        if generatedName == name { return true }
+        guard generatedName.hasPrefix(name + "-") else { return false }
+        let rest = generatedName.dropFirst(name.count + 1).split(separator: "-", omittingEmptySubsequences: false)
         if let owner = pod.controller { return rest.count == 1 && owner.kind == "ReplicaSet" }
+        // Kubernetes draws five characters from this alphabet for a generated name.
         return rest.count <= 2 && rest.last?.count == 5
             && rest.joined().allSatisfy { "bcdfghjklmnpqrstvwxz2456789".contains($0) }
     }

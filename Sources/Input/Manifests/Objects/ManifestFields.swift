@@ -7,7 +7,7 @@ package final class ManifestNotes {
     let log: DiagnosticLog
     /// Fields that the model ignores, and warnings about those that look like a misspelling.
     private(set) var all = Notes()
-    private var positions: [String: Int] = [:]
+    private var ignoredIndexByPath: [String: Int] = [:]
     /// Ensures that DeploymentConfigs are reported once.
     var hasDeploymentConfig = false
 
@@ -36,18 +36,18 @@ package final class ManifestNotes {
     /// Returns whether this is the first ignored field at that path.
     @discardableResult
     func ignore(_ path: String, at location: InputLocation) -> Bool {
-        if let position = positions[path] {
+        if let position = ignoredIndexByPath[path] {
             all.ignored[position].count += 1
             return false
         }
-        positions[path] = all.ignored.count
+        ignoredIndexByPath[path] = all.ignored.count
         all.ignored.append(IgnoredField(path: path, count: 1, first: location))
         return true
     }
 
     /// Warns once per path, however many objects have the same typo.
-    func suspect(_ path: String, of meant: String, at location: InputLocation) {
-        guard positions[path].map({ all.ignored[$0].count }) == 1 else { return }
+    func warnOfTypo(_ path: String, of meant: String, at location: InputLocation) {
+        guard ignoredIndexByPath[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
         let isSameWord = written.count == meant.count && written.lowercased() == meant.lowercased()
         all.warnings.append(
@@ -68,11 +68,11 @@ package final class ManifestNotes {
     /// Records an object of a kind that is not read, and warns once if the kind looks misspelt.
     func ignore(kind: String, at location: InputLocation) {
         let path = "\(kind) objects"
-        if positions[path] == nil { suspectKind(kind, at: location) }
+        if ignoredIndexByPath[path] == nil { warnOfMisspeltKind(kind, at: location) }
         ignore(path, at: location)
     }
 
-    private func suspectKind(_ kind: String, at location: InputLocation) {
+    private func warnOfMisspeltKind(_ kind: String, at location: InputLocation) {
         guard
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
                 ?? Suggestion.typoCorrection(kind, of: Self.kinds)
@@ -91,7 +91,7 @@ package final class ManifestFields {
     let path: String
     let notes: ManifestNotes
     private let entries: [YAMLNode.Entry]
-    private var asked: Set<String> = []
+    private var knownKeys: Set<String> = []
 
     /// Nil, with an error logged, if the node is not a mapping.
     package init?(_ node: YAMLNode, _ path: String, _ notes: ManifestNotes) {
@@ -109,7 +109,7 @@ package final class ManifestFields {
     }
 
     private func take(_ key: String) -> YAMLNode? {
-        asked.insert(key)
+        knownKeys.insert(key)
         // A plain loop: closures are slow in unoptimised builds, and a listing has thousands of pods.
         for index in entries.indices where entries[index].key == key {
             return entries[index].value.isNull ? nil : entries[index].value
@@ -118,17 +118,17 @@ package final class ManifestFields {
     }
 
     /// Marks fields as known although nothing depends on them.
-    func skip(_ keys: String...) { asked.formUnion(keys) }
+    func skip(_ keys: String...) { knownKeys.formUnion(keys) }
 
     /// Notes every field that was not read.
     func finish() {
-        for entry in entries where !asked.contains(entry.key) {
+        for entry in entries where !knownKeys.contains(entry.key) {
             // A likely typo is reported once, however many objects have it.
             guard notes.ignore("\(path).\(entry.key)", at: entry.keyLocation) else { continue }
-            let absent = asked.filter { name in !entries.contains { $0.key == name } }
+            let absent = knownKeys.filter { name in !entries.contains { $0.key == name } }
             let alike = absent.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
             if let meant = alike.min() ?? Suggestion.typoCorrection(entry.key, of: absent.sorted()) {
-                notes.suspect("\(path).\(entry.key)", of: meant, at: entry.keyLocation)
+                notes.warnOfTypo("\(path).\(entry.key)", of: meant, at: entry.keyLocation)
             }
         }
     }

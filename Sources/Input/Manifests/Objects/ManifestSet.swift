@@ -15,7 +15,7 @@ package struct ManifestSet {
     package private(set) var objects = ClusterObjects()
     package private(set) var sources: [Source] = []
     package private(set) var operatorResources: [OperatorResource] = []
-    private var known: [String: YAMLNode] = [:]
+    private var nodesByKey: [String: YAMLNode] = [:]
     package let notes: ManifestNotes
 
     package init(notes: ManifestNotes) { self.notes = notes }
@@ -26,6 +26,7 @@ package struct ManifestSet {
         sources.first { $0.kind == kind && $0.namespace == namespace && $0.name == name }
     }
 
+    /// Adds a StatefulSet that stands for another kind of workload, or that was inferred from its pods.
     package mutating func adopt(_ set: StatefulSet, _ node: YAMLNode) {
         objects.statefulSets.append(set)
         sources.append(Source(kind: "StatefulSet", namespace: set.namespace, name: set.name, node: node))
@@ -41,11 +42,12 @@ package struct ManifestSet {
     /// A Deployment's pods get random names. This gives them stable names, in the order of their real ones.
     private mutating func namePods(of set: StatefulSet) {
         func isGone(_ pod: Pod) -> Bool { pod.isFinished || pod.isTerminating }
-        let own = objects.pods.indices.filter { set.ownsPod(objects.pods[$0]) }.sorted { one, other in
+        let podIndices = objects.pods.indices.filter { set.ownsPod(objects.pods[$0]) }.sorted { one, other in
             let (one, other) = (objects.pods[one], objects.pods[other])
+            // Live pods come first.
             return isGone(one) == isGone(other) ? one.name < other.name : isGone(other)
         }
-        for (ordinal, index) in own.prefix(set.replicas).enumerated() {
+        for (ordinal, index) in podIndices.prefix(set.replicas).enumerated() {
             let name = set.podName(ordinal: ordinal)
             if let source = source("Pod", set.namespace, objects.pods[index].name) {
                 sources.append(Source(kind: "Pod", namespace: set.namespace, name: name, node: source.node))
@@ -66,9 +68,11 @@ package struct ManifestSet {
         let pods = objects.pods.filter { pod in
             pod.namespace != "default" && workloads.contains { pod.name.hasPrefix($0 + "-") }
         }
-        guard let home = pods.first?.namespace, pods.allSatisfy({ $0.namespace == home }) else { return nil }
+        guard let podNamespace = pods.first?.namespace, pods.allSatisfy({ $0.namespace == podNamespace }) else {
+            return nil
+        }
         let moved = Set(withoutNamespace.map { "\($0.kind)/\($0.name)" })
-        let listed = Set(sources.filter { $0.namespace == home }.map { "\($0.kind)/\($0.name)" })
+        let listed = Set(sources.filter { $0.namespace == podNamespace }.map { "\($0.kind)/\($0.name)" })
         func fillNamespace<Object>(
             _ list: inout [Object], _ namespace: WritableKeyPath<Object, String>, _ name: (Object) -> String
         ) {
@@ -77,7 +81,7 @@ package struct ManifestSet {
                 return object[keyPath: namespace] == "default" && moved.contains(name) && listed.contains(name)
             }
             for index in list.indices where list[index][keyPath: namespace] == "default" {
-                if moved.contains(name(list[index])) { list[index][keyPath: namespace] = home }
+                if moved.contains(name(list[index])) { list[index][keyPath: namespace] = podNamespace }
             }
         }
         fillNamespace(&sources, \.namespace) { "\($0.kind)/\($0.name)" }
@@ -88,7 +92,7 @@ package struct ManifestSet {
         fillNamespace(&objects.persistentVolumeClaims, \.namespace) { "PersistentVolumeClaim/\($0.name)" }
         fillNamespace(&objects.podDisruptionBudgets, \.namespace) { "PodDisruptionBudget/\($0.name)" }
         fillNamespace(&objects.otherWorkloads, \.namespace) { "\($0.kind.rawValue)/\($0.name)" }
-        return home
+        return podNamespace
     }
 
     /// Adds a model's documents, with operators' custom resources expanded into their objects.
@@ -137,7 +141,7 @@ package struct ManifestSet {
             return
         }
         if kind.hasSuffix("List"), let items = node["items"] {
-            addItems(items, kind: String(kind.dropLast(4)))
+            addItems(items, kind: String(kind.dropLast("List".count)))
             return
         }
         if isKnown(node, kind) { return }
@@ -155,7 +159,7 @@ package struct ManifestSet {
     private func isKnown(_ node: YAMLNode, _ kind: String) -> Bool {
         guard let metadata = node["metadata"], let name = metadata["name"]?.text else { return false }
         let namespace = metadata["namespace"]?.text ?? "default"
-        return known["\(kind)/\(namespace)/\(name)"]?.hasSameContent(as: node) ?? false
+        return nodesByKey["\(kind)/\(namespace)/\(name)"]?.hasSameContent(as: node) ?? false
     }
 
     private mutating func addItems(_ items: YAMLNode, kind: String) {
@@ -200,15 +204,16 @@ package struct ManifestSet {
     private mutating func register(kind: String, name: (namespace: String, name: String), _ node: YAMLNode) {
         let source = Source(kind: kind, namespace: name.namespace, name: name.name, node: node)
         let key = "\(kind)/\(name.namespace)/\(name.name)"
-        guard known[key] == nil || kind == "Namespace" else {
+        guard nodesByKey[key] == nil || kind == "Namespace" else {
             let first = self.source(kind, name.namespace, name.name)?.node.location
+            let otherDefinition = first.map { ", and \($0.fileAndLine) also defines it" } ?? ""
             notes.log.error(
                 at: node.location, "\(kind) \(name.name) is defined twice",
-                "a cluster can have only one\(first.map { ", and \($0.fileAndLine) also defines it" } ?? "")",
+                "a cluster can have only one\(otherDefinition)",
                 instead: "delete one of the two")
             return
         }
-        known[key] = node
+        nodesByKey[key] = node
         sources.append(source)
     }
 }

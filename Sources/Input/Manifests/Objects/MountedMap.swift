@@ -25,7 +25,7 @@ package struct MountedMap {
 
     /// Files of ConfigMaps and Secrets have mode 0644 by default.
     package func isExecutable(_ file: String) -> Bool {
-        let text = items.first { $0["path"]?.text == file }?["mode"]?.text ?? mode ?? "420"
+        let text = items.first { $0["path"]?.text == file }?["mode"]?.text ?? mode ?? "0644"
         let isOctal = text.hasPrefix("0") && text.count > 1
         let digits = text.hasPrefix("0o") ? text.dropFirst(2) : text[...]
         return Int(digits, radix: isOctal ? 8 : 10).map { $0 & 0o111 != 0 } ?? true

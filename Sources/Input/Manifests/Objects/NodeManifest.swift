@@ -92,6 +92,7 @@ enum NodeManifest {
         node.allocatable = Resources(
             cpuMilli: resources.quantity("cpu")?.milli ?? 0, memoryBytes: resources.quantity("memory")?.units ?? 0,
             others: resources.amounts())
+        // 110 is the kubelet's default for maxPods.
         node.allocatablePods = resources.quantity("pods")?.units ?? 110
         resources.finish()
     }

@@ -16,9 +16,9 @@ enum ObjectConversions {
     /// Moves text from `binaryData` to `data`. A single legacy-encoded character in a comment makes kubectl put the
     /// whole file there.
     private static func withTexts(_ node: YAMLNode) -> YAMLNode {
-        let own = node["data"]?.entries ?? []
+        let existing = node["data"]?.entries ?? []
         let texts = (node["binaryData"]?.entries ?? []).compactMap { entry -> YAMLNode.Entry? in
-            guard !own.contains(where: { $0.key == entry.key }), let encoded = entry.value.text,
+            guard !existing.contains(where: { $0.key == entry.key }), let encoded = entry.value.text,
                 let bytes = Data(base64Encoded: encoded, options: .ignoreUnknownCharacters),
                 let text = try? DecodedText.of(Array(bytes), path: "")
             else { return nil }
@@ -27,7 +27,8 @@ enum ObjectConversions {
             return found
         }
         guard !texts.isEmpty else { return node }
-        let data = YAMLNode(content: .mapping(own + texts), location: node["data"]?.location ?? texts[0].keyLocation)
+        let data = YAMLNode(
+            content: .mapping(existing + texts), location: node["data"]?.location ?? texts[0].keyLocation)
         return node.replacing(["data"], by: data) ?? node
     }
 

@@ -33,11 +33,11 @@ package enum PodManifest {
         }
         for container in status.children("containerStatuses") + status.children("initContainerStatuses") {
             guard let resources = container.child("resources"), let name = container.text("name") else { continue }
-            let held = [resources.child("requests"), container.child("allocatedResources")].compactMap(\.self)
+            let actual = [resources.child("requests"), container.child("allocatedResources")].compactMap(\.self)
                 .map(amounts).reduce(ContainerResources()) { $0.raised(to: $1) }
             func resize(_ containers: inout [Container]) {
                 guard let index = containers.firstIndex(where: { $0.name == name }) else { return }
-                containers[index].requests = isInfeasible ? held : held.raised(to: containers[index].requests)
+                containers[index].requests = isInfeasible ? actual : actual.raised(to: containers[index].requests)
             }
             resize(&spec.containers)
             resize(&spec.initContainers)

@@ -11,7 +11,7 @@ package struct SecretKeys {
             // Items of a plain List state their kind; items of a SecretList need not.
             let kind = document["kind"]?.text ?? ""
             let items = kind.hasSuffix("List") ? document["items"]?.elements ?? [] : [document]
-            for item in items where (item["kind"]?.text ?? String(kind.dropLast(4))) == "Secret" {
+            for item in items where (item["kind"]?.text ?? String(kind.dropLast("List".count))) == "Secret" {
                 let metadata = item["metadata"]
                 secrets["\(metadata?["namespace"]?.text ?? "")/\(metadata?["name"]?.text ?? "")"] = item
             }

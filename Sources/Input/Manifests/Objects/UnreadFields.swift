@@ -18,17 +18,18 @@ extension YAMLReader {
 /// only their use of worker resources matters.
 enum UnreadFields {
     /// Shorter texts are parsed completely.
-    private static let shortest = 100_000
+    private static let minimumBytes = 100_000
 
     /// Nil for a short text.
     static func of(_ text: String) -> YAMLSkippedKeys? {
-        guard text.utf8.count >= shortest else { return nil }
+        guard text.utf8.count >= minimumBytes else { return nil }
         return YAMLSkippedKeys(
             everywhere: ["metadata": ["managedFields"]], inItems: otherPodFields, ofKind: "Pod",
             without: serverKeywords, text)
     }
 
-    /// A pod that contains one of these words may be a server, or manage servers.
+    /// A pod that contains one of these may be a server, or manage servers. First letters are left out, so that "edis"
+    /// matches both "Redis" and "redis".
     private static let serverKeywords = ["edis", "EDIS", "alkey", "ALKEY", "6379", "luster", "keydb"]
 
     private static let otherPodFields: [String: Set<String>] = [

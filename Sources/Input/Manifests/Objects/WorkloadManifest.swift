@@ -39,10 +39,11 @@ enum WorkloadManifest {
         let partition = rolling?.integer("partition") ?? 0
         if let written = rolling?.value("maxUnavailable")?.kubectlText {
             // A percentage of the pods is rounded down, but not to zero (getStatefulSetMaxUnavailable).
-            let share =
-                written.hasSuffix("%")
-                ? Int(written.dropLast()).map { set.replicas * min(max($0, 0), 100) / 100 } : Int(written)
-            set.maxUnavailable = max(1, share ?? 1)
+            var count = Int(written)
+            if written.hasSuffix("%"), let percent = Int(written.dropLast()) {
+                count = set.replicas * min(max(percent, 0), 100) / 100
+            }
+            set.maxUnavailable = max(1, count ?? 1)
         }
         rolling?.finish()
         fields.finish()

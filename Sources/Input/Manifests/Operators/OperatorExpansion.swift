@@ -35,10 +35,12 @@ package struct OperatorExpansion {
         guard kind != "List" else { return items }
         return items.map { item in
             guard item["kind"] == nil else { return item }
-            return item.setting(["kind"], to: YAMLDraft.text(String(kind.dropLast(4))).node(at: item.location))
+            let itemKind = String(kind.dropLast("List".count))
+            return item.setting(["kind"], to: YAMLDraft.text(itemKind).node(at: item.location))
         }
     }
 
+    /// Adds a resource, or lets it replace the dumped version of itself.
     private mutating func choose(_ resource: OperatorResource) {
         guard let index = resources.firstIndex(where: resource.isSame) else { return resources.append(resource) }
         let first = resources[index]
@@ -69,7 +71,7 @@ package struct OperatorExpansion {
             notes.assume(
                 resource.reference, "\(subject) are as \(resource.operatorVersion) creates them",
                 at: resource.node.location)
-            if !workloads.isEmpty, Self.size(workloads) < Self.size(generated) {
+            if !workloads.isEmpty, Self.podCount(workloads) < Self.podCount(generated) {
                 notes.warn(
                     Diagnostic(
                         at: resource.node.location, "\(name) has more pods than are running",
@@ -78,7 +80,7 @@ package struct OperatorExpansion {
             }
             replace(running, by: generated, of: resource)
         }
-        if resource.kind == .redisCluster { showStart(of: resource, running: workloads) }
+        if resource.kind == .redisCluster { addStartupConfiguration(of: resource, running: workloads) }
     }
 
     private func generate(_ resource: OperatorResource, running: [YAMLNode]) -> [YAMLNode] {
@@ -102,7 +104,8 @@ package struct OperatorExpansion {
         let kept = ["Service", "PersistentVolumeClaim"]
         let namespace = running.first?["metadata"]?["namespace"]
         let hasConfigMap = generated.contains { $0["kind"]?.text == "ConfigMap" }
-        let replaced = Self.workloadKinds + ["PodDisruptionBudget"] + (hasConfigMap ? ["ConfigMap"] : [])
+        var replaced = Self.workloadKinds + ["PodDisruptionBudget"]
+        if hasConfigMap { replaced.append("ConfigMap") }
         documents.removeAll { resource.owns($0) && replaced.contains($0["kind"]?.text ?? "") }
         for var object in generated {
             func isSame(_ other: YAMLNode) -> Bool {
@@ -111,7 +114,7 @@ package struct OperatorExpansion {
             }
             if kept.contains(object["kind"]?.text ?? ""), documents.contains(where: isSame) { continue }
             if let old = running.first(where: isSame), Self.isWorkload(old) {
-                refuseOtherClaims(in: object, running: old, of: resource)
+                rejectChangedClaims(in: object, running: old, of: resource)
                 for path in Self.immutable { object = object.setting(path, to: old.value(at: path)) }
             }
             if let namespace { object = object.setting(["metadata", "namespace"], to: namespace) }
@@ -119,7 +122,7 @@ package struct OperatorExpansion {
         }
     }
 
-    private func refuseOtherClaims(in set: YAMLNode, running: YAMLNode, of resource: OperatorResource) {
+    private func rejectChangedClaims(in set: YAMLNode, running: YAMLNode, of resource: OperatorResource) {
         func claims(_ set: YAMLNode) -> Set<String?> {
             Set((set["spec"]?["volumeClaimTemplates"]?.elements ?? []).map { $0["metadata"]?["name"]?.text })
         }
@@ -138,7 +141,7 @@ package struct OperatorExpansion {
         ["spec", "template", "metadata", "labels"],
     ]
 
-    private mutating func showStart(of resource: OperatorResource, running: [YAMLNode]) {
+    private mutating func addStartupConfiguration(of resource: OperatorResource, running: [YAMLNode]) {
         let maps = documents.filter { $0["kind"]?.text == "ConfigMap" && resource.sharesNamespace(with: $0) }
         for index in documents.indices where Self.isWorkload(documents[index]) && resource.owns(documents[index]) {
             guard let start = RedisClusterStart(resource, set: documents[index], running: running.first, maps: maps)
@@ -151,7 +154,7 @@ package struct OperatorExpansion {
 
     private static func isWorkload(_ object: YAMLNode) -> Bool { workloadKinds.contains(object["kind"]?.text ?? "") }
 
-    private static func size(_ objects: [YAMLNode]) -> Int {
+    private static func podCount(_ objects: [YAMLNode]) -> Int {
         objects.filter(isWorkload).reduce(0) { $0 + Int(Int32($1["spec"]?["replicas"]?.text ?? "") ?? 1) }
     }
 }

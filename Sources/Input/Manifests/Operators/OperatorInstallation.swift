@@ -18,20 +18,27 @@ struct OperatorInstallation {
                 Self.nameAndTag($0).first?.hasSuffix(kind.imageName) == true
             }
         }
-        func own(_ kind: String) -> [YAMLNode] { objects.filter { $0["kind"]?.text == kind && image($0) != nil } }
-        let pods = own("Pod")
-        let deployments = own("Deployment")
+        func operatorObjects(_ kind: String) -> [YAMLNode] {
+            objects.filter { $0["kind"]?.text == kind && image($0) != nil }
+        }
+        let pods = operatorObjects("Pod")
+        let deployments = operatorObjects("Deployment")
         let ready = pods.filter { pod in
             let conditions = pod["status"]?["conditions"]?.elements ?? []
             return conditions.contains { $0["type"]?.text == "Ready" && $0["status"]?.text == "True" }
         }
+        // The pods that are Ready show best which version is in charge.
         let images = ((ready.isEmpty ? pods : ready) + deployments).compactMap(image)
         let tags = Set(images.map { String(Self.nameAndTag($0).dropFirst().first ?? "untagged") }).sorted()
-        // Several versions give a tag that is not known.
+        // Several versions are joined as "A or B", which then counts as an unknown release.
         let tag = YAMLNode.shortened(PrintableText.line(of: tags.joined(separator: " or ")))
         release = OperatorRelease(kind.controller, tag: tags.isEmpty ? nil : tag)
         location = images.first?.location
-        isRunning = pods.isEmpty ? deployments.first?["spec"]?["replicas"]?.text != "0" : !ready.isEmpty
+        if pods.isEmpty {
+            isRunning = deployments.first?["spec"]?["replicas"]?.text != "0"
+        } else {
+            isRunning = !ready.isEmpty
+        }
         worker = ready.count == 1 ? ready[0]["spec"]?["nodeName"]?.text : nil
     }
 

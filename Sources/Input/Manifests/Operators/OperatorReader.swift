@@ -44,7 +44,7 @@ package struct OperatorReader {
                 instead: "expect results for the servers alone, without the operator")
             return
         }
-        if installation.release.has(.flushesServers), deployment.announced.contains(.podAddress) { flushingOperator() }
+        if installation.release.has(.flushesServers), deployment.announced.contains(.podAddress) { reportFlushing() }
         let settings = settings(kind, installation, engine)
         clusterOperator = settings
         let subject = kind.operatorName
@@ -56,7 +56,7 @@ package struct OperatorReader {
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
     }
 
-    private mutating func flushingOperator() {
+    private mutating func reportFlushing() {
         flushesServers = true
         notes.findings.append(
             Finding(

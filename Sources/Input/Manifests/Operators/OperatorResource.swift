@@ -37,7 +37,7 @@ package struct OperatorResource {
     let kind: Kind
     package private(set) var node: YAMLNode
     private(set) var release: OperatorRelease
-    /// The input has none of its workloads.
+    /// The input has none of its workloads, so its pods are derived from the resource alone.
     var hasDerivedPods = false
 
     /// Nil if the object is not such a resource.
@@ -122,11 +122,11 @@ package struct OperatorResource {
     /// Creates an object for this resource, with the resource's source location.
     func object(_ kind: String, name: String, _ body: [(key: String, value: YAMLDraft)]) -> YAMLNode {
         let owner: YAMLDraft = [
-            "apiVersion": .taken(node["apiVersion"]), "kind": .text(self.kind.rawValue), "name": .text(self.name),
+            "apiVersion": .copied(node["apiVersion"]), "kind": .text(self.kind.rawValue), "name": .text(self.name),
             "controller": "true",
         ]
         let metadata: YAMLDraft = [
-            "name": .text(name), "namespace": .taken(node["metadata"]?["namespace"]), "ownerReferences": [owner],
+            "name": .text(name), "namespace": .copied(node["metadata"]?["namespace"]), "ownerReferences": [owner],
         ]
         return YAMLDraft.mapping([("kind", .text(kind)), ("metadata", metadata)] + body).node(at: node.location)
     }

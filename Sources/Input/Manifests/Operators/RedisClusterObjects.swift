@@ -1,8 +1,8 @@
 import SavedText
 import SystemModel
 
-/// The objects that OT-Container-Kit's redis-operator creates for a RedisCluster. Files and functions are those of
-/// internal/k8sutils in version 0.26.
+/// The objects that OT-Container-Kit's redis-operator creates for a RedisCluster. Comments name the Go files and
+/// functions that each part mirrors, in internal/k8sutils of version 0.26.
 struct RedisClusterObjects {
     private let resource: OperatorResource
     private let spec: ManifestFields
@@ -29,7 +29,7 @@ struct RedisClusterObjects {
         // rediscluster_types.go, GetReplicaCounts.
         let leaders = leader?.integer("replicas", in: 1...WorkloadManifest.replicaLimit) ?? size
         let followers = follower?.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? size
-        if (1..<max(1, leaders)).contains(followers) {
+        if followers > 0, followers < leaders {
             // redis.go, ExecuteRedisReplicationCommand: followers / leaders is 0, and its loop never advances.
             spec.notes.log.error(
                 at: (follower?.value("replicas") ?? leader?.value("replicas") ?? spec.node).location,
@@ -53,20 +53,21 @@ struct RedisClusterObjects {
             ("app", .text(name)), ("redis_setup_type", "cluster"), ("role", .text(role)),
         ]
         var labels = YAMLDraft.mapping(stable).node(at: resource.node.location)
-        let own = resource.node["metadata"]?["labels"]?.entries ?? []
+        let resourceLabels = resource.node["metadata"]?["labels"]?.entries ?? []
         labels.content = .mapping(
-            (labels.entries ?? []).filter { entry in !own.contains { $0.key == entry.key } } + own)
+            (labels.entries ?? []).filter { entry in !resourceLabels.contains { $0.key == entry.key } } + resourceLabels
+        )
         if resource.release.has(.clusterLabel) {
             labels = labels.setting(["cluster"], to: YAMLDraft.text(resource.name).node(at: labels.location))
         }
-        let selector = YAMLDraft.mapping(stable.map { (key: $0.key, value: .taken(labels[$0.key])) })
+        let selector = YAMLDraft.mapping(stable.map { (key: $0.key, value: .copied(labels[$0.key])) })
         // statefulset.go, generateStatefulSetsDef.
         let set: YAMLDraft = [
             "replicas": .number(count), "serviceName": "\(name)-headless", "selector": ["matchLabels": selector],
-            "podManagementPolicy": .taken(spec.value("podManagementPolicy")),
-            "updateStrategy": .taken(kubernetes?.value("updateStrategy")),
-            "minReadySeconds": .taken(kubernetes?.value("minReadySeconds")),
-            "template": ["metadata": ["labels": .taken(labels)], "spec": pod.spec(name: name, fields)],
+            "podManagementPolicy": .copied(spec.value("podManagementPolicy")),
+            "updateStrategy": .copied(kubernetes?.value("updateStrategy")),
+            "minReadySeconds": .copied(kubernetes?.value("minReadySeconds")),
+            "template": ["metadata": ["labels": .copied(labels)], "spec": pod.spec(name: name, fields)],
             "volumeClaimTemplates": pod.claimTemplates(name: name),
         ]
         let budget = budget(name, role, fields?.child("pdb"))
@@ -83,11 +84,13 @@ struct RedisClusterObjects {
     private func budget(_ name: String, _ role: String, _ fields: ManifestFields?) -> [YAMLNode] {
         guard let fields else { return [] }
         defer { fields.finishResource() }
-        let most = fields.integer("maxUnavailable")
-        let least = fields.integer("minAvailable")
+        let maxUnavailable = fields.integer("maxUnavailable")
+        let minAvailable = fields.integer("minAvailable")
         guard fields.boolean("enabled") else { return [] }
         let limit: (key: String, value: YAMLDraft) =
-            if let most { ("maxUnavailable", .number(most)) } else { ("minAvailable", .number(least ?? size / 2 + 1)) }
+            if let maxUnavailable { ("maxUnavailable", .number(maxUnavailable)) } else {
+                ("minAvailable", .number(minAvailable ?? size / 2 + 1))
+            }
         let selector: YAMLDraft = ["matchLabels": ["app": .text(name), "role": .text(role)]]
         let body = YAMLDraft.mapping([limit, ("selector", selector)]).placed(at: fields.node)
         var budget = resource.object("PodDisruptionBudget", name: name, [("spec", body)])

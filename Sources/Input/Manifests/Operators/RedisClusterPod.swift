@@ -2,7 +2,8 @@ import Kubernetes
 import SavedText
 import SystemModel
 
-/// The pods of a RedisCluster. Functions are those of internal/k8sutils/statefulset.go in redis-operator 0.26.
+/// Builds the pod spec that redis-operator creates for a RedisCluster. Comments name the Go functions that each part
+/// mirrors, in internal/k8sutils/statefulset.go of version 0.26.
 struct RedisClusterPod {
     let port: Int
     private let cluster: ManifestFields
@@ -42,7 +43,7 @@ struct RedisClusterPod {
         if service?.text("serviceType") == "NodePort" {
             variables += [.variable("NODEPORT", "true"), .variable("HOST_IP", field: "status.hostIP")]
         }
-        variables += YAMLDraft.each(cluster.elements("env"))
+        variables += YAMLDraft.copies(cluster.elements("env"))
     }
 
     /// generateStatefulSetsDef, getVolumeMount.
@@ -69,10 +70,10 @@ struct RedisClusterPod {
             nodeConfClaim = Self.claim("nodeConfVolumeClaimTemplate", of: storage)
             mounts.append(.mount("node-conf", at: "/node-conf"))
         }
-        let more = storage.child("volumeMount")
-        volumes += YAMLDraft.each(more?.elements("volume") ?? [])
-        mounts += YAMLDraft.each(more?.elements("mountPath") ?? [])
-        more?.finishResource()
+        let extraMounts = storage.child("volumeMount")
+        volumes += YAMLDraft.copies(extraMounts?.elements("volume") ?? [])
+        mounts += YAMLDraft.copies(extraMounts?.elements("mountPath") ?? [])
+        extraMounts?.finishResource()
         storage.skip("keepAfterDelete", "nodeConfVolumeClaimTemplate")
         storage.finishResource()
     }
@@ -84,8 +85,8 @@ struct RedisClusterPod {
         let template = storage.child(key)
         template?.require("spec", example: example)
         guard let spec = template?.value("spec") else { return nil }
-        guard spec["accessModes"] == nil else { return .taken(spec) }
-        return .taken(spec.appending(["ReadWriteOnce"], to: ["accessModes"]))
+        guard spec["accessModes"] == nil else { return .copied(spec) }
+        return .copied(spec.appending(["ReadWriteOnce"], to: ["accessModes"]))
     }
 
     /// getEnvironmentVariables, GenerateTLSEnvironmentVariables; tls_keys.go, getTLSSecretKeys.
@@ -106,7 +107,7 @@ struct RedisClusterPod {
             if let authority = tls.text("ca") ?? (release.has(.optionalAuthority) ? nil : "ca.crt") {
                 variables.append(.variable("REDIS_TLS_CA_CERT", "/tls/\(authority)"))
             }
-            volumes.append(["name": "tls-certs", "secret": .taken(tls.value("secret"))])
+            volumes.append(["name": "tls-certs", "secret": .copied(tls.value("secret"))])
             mounts.append(.mount("tls-certs", at: "/tls"))
             tls.finishResource()
         }
@@ -114,10 +115,10 @@ struct RedisClusterPod {
         variables.append(.variable("ACL_MODE", "true"))
         if let claim = acl.value("persistentVolumeClaim") {
             variables.append(.variable("ACL_FILE_PATH", "/data/redis/user.acl"))
-            volumes.append(["name": "acl-pvc", "persistentVolumeClaim": ["claimName": .taken(claim)]])
+            volumes.append(["name": "acl-pvc", "persistentVolumeClaim": ["claimName": .copied(claim)]])
             mounts.append(.mount("acl-pvc", at: "/data/redis"))
         } else {
-            volumes.append(["name": "acl-secret", "secret": .taken(acl.value("secret"))])
+            volumes.append(["name": "acl-secret", "secret": .copied(acl.value("secret"))])
             mounts.append(["name": "acl-secret", "mountPath": "/etc/redis/user.acl", "subPath": "user.acl"])
         }
         acl.finishResource()
@@ -145,11 +146,12 @@ struct RedisClusterPod {
 
     /// - Parameter role: redisLeader or redisFollower.
     func spec(name: String, _ role: ManifestFields?) -> YAMLDraft {
-        var (mounts, volumes) = (mounts, volumes)
+        var mounts = self.mounts
+        var volumes = self.volumes
         if dataClaim != nil { mounts.append(.mount(name, at: "/data")) }
         if let config = role?.child("redisConfig") {
             if config.text("additionalRedisConfig") != nil {
-                let map: YAMLDraft = ["name": .taken(config.value("additionalRedisConfig"))]
+                let map: YAMLDraft = ["name": .copied(config.value("additionalRedisConfig"))]
                 volumes.append(["name": "external-config", "configMap": map])
                 mounts.append(.mount("external-config", at: "/etc/redis/external.conf.d"))
             }
@@ -159,15 +161,15 @@ struct RedisClusterPod {
             config.finishResource()
         }
         role?.skip("securityContext")
-        let passed = [
+        let copiedKeys = [
             "affinity", "nodeSelector", "tolerations", "topologySpreadConstraints", "terminationGracePeriodSeconds",
         ]
-        let own: [(key: String, value: YAMLDraft)] = [
+        let generated: [(key: String, value: YAMLDraft)] = [
             ("containers", .list([server(name, role, mounts: mounts), exporter] + sidecars)),
             ("initContainers", [initContainer(name)]), ("volumes", .list(volumes)),
-            ("hostNetwork", .taken(cluster.value("hostNetwork"))),
+            ("hostNetwork", .copied(cluster.value("hostNetwork"))),
         ]
-        return .mapping(own + passed.map { (key: $0, value: .taken(role?.value($0))) })
+        return .mapping(generated + copiedKeys.map { (key: $0, value: .copied(role?.value($0))) })
     }
 
     /// generateContainerDef.
@@ -175,10 +177,10 @@ struct RedisClusterPod {
         let common = kubernetes?.value("resources")
         let resources = role?.value("resources") ?? common
         let hostPort = cluster.value("hostPort")
-        let ports: YAMLDraft = [["containerPort": .number(port), "hostPort": .taken(hostPort)]]
+        let ports: YAMLDraft = [["containerPort": .number(port), "hostPort": .copied(hostPort)]]
         return [
-            "name": .text(name), "image": .taken(kubernetes?.value("image")),
-            "imagePullPolicy": .taken(kubernetes?.value("imagePullPolicy")), "resources": .taken(resources),
+            "name": .text(name), "image": .copied(kubernetes?.value("image")),
+            "imagePullPolicy": .copied(kubernetes?.value("imagePullPolicy")), "resources": .copied(resources),
             "env": .list(variables + [maxMemory(resources)]), "volumeMounts": .list(mounts),
             "ports": hostPort == nil ? .absent : ports, "lifecycle": lifecycle,
             "readinessProbe": probe(role?.value("readinessProbe")),
@@ -198,8 +200,10 @@ struct RedisClusterPod {
 
     /// The redis-cli call of the simulated probe and hook. They differ from the operator's, so no patch may use them.
     private var client: String {
-        "redis-cli -p \(port)" + (hasPassword ? " -a $REDIS_PASSWORD" : "")
-            + (hasTLS ? " --tls --cacert /tls/ca.crt" : "")
+        var command = "redis-cli -p \(port)"
+        if hasPassword { command += " -a $REDIS_PASSWORD" }
+        if hasTLS { command += " --tls --cacert /tls/ca.crt" }
+        return command
     }
 
     /// getProbeInfo: a probe without a handler sends PING.
@@ -207,14 +211,15 @@ struct RedisClusterPod {
         let script = release.has(.probeNeedsPong) ? "[ \"$(\(client) ping)\" = PONG ]" : "\(client) ping"
         let exec: YAMLDraft = ["command": ["sh", "-ec", .text(script)]]
         guard let written else { return ["exec": exec] }
-        if ["exec", "httpGet", "tcpSocket", "grpc"].contains(where: { written[$0] != nil }) { return .taken(written) }
-        return .taken(written.setting(["exec"], to: exec.node(at: written.location)))
+        if ["exec", "httpGet", "tcpSocket", "grpc"].contains(where: { written[$0] != nil }) { return .copied(written) }
+        return .copied(written.setting(["exec"], to: exec.node(at: written.location)))
     }
 
     /// Equivalent to generateClusterPreStop: a master asks a replica to take over, and does not wait for it.
     private var lifecycle: YAMLDraft {
         if let running {
-            return .taken(running.value(at: ["spec", "template", "spec", "containers"])?.elements?.first?["lifecycle"])
+            return .copied(
+                running.value(at: ["spec", "template", "spec", "containers"])?.elements?.first?["lifecycle"])
         }
         guard release.has(.preStopHook) else { return .absent }
         let script = """
@@ -247,10 +252,10 @@ struct RedisClusterPod {
     private static func container(
         _ name: String, _ written: ManifestFields, fields: [String], mounts: YAMLDraft? = nil
     ) -> YAMLDraft {
-        let own: [(key: String, value: YAMLDraft)] = [
-            ("name", .text(name)), ("volumeMounts", mounts ?? .taken(written.value("mountPath"))),
+        let generated: [(key: String, value: YAMLDraft)] = [
+            ("name", .text(name)), ("volumeMounts", mounts ?? .copied(written.value("mountPath"))),
         ]
-        return YAMLDraft.mapping(own + fields.map { (key: $0, value: .taken(written.value($0))) })
+        return YAMLDraft.mapping(generated + fields.map { (key: $0, value: .copied(written.value($0))) })
             .placed(at: written.node)
     }
 }

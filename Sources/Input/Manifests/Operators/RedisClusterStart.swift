@@ -49,7 +49,8 @@ struct RedisClusterStart {
         (set.value(at: podSpec)?["initContainers"]?.elements ?? []).contains { $0["name"]?.text == "init-config" }
     }
 
-    /// Other images than OT-Container-Kit's only work with the feature gate. Mirrors keep the tag: v7.0.15.
+    /// Whether the image is not OT-Container-Kit's, and so lacks its entrypoint.sh. A mirror of that image is
+    /// recognized by the "v" in its tag, as in v7.0.15.
     private static func lacksScript(_ server: YAMLNode) -> Bool {
         let image = server["image"]?.text ?? ""
         return !image.contains("opstree") && image.split(separator: "/").last?.contains(":v") != true
@@ -115,7 +116,7 @@ struct RedisClusterStart {
         return [YAMLDraft.text("\(directive) \(text)").placed(at: variable)]
     }
 
-    /// redis_mode_setup, persistence_setup.
+    /// The lines of redis_mode_setup and persistence_setup in entrypoint.sh.
     private var scriptLines: [YAMLDraft] {
         var lines: [YAMLDraft] = [
             "cluster-enabled yes", "cluster-require-full-coverage no", "cluster-migration-barrier 1",
@@ -133,7 +134,7 @@ struct RedisClusterStart {
         return lines + line("maxmemory", "REDIS_MAX_MEMORY")
     }
 
-    /// set_redis_password, tls_setup, acl_setup, port_setup.
+    /// The lines of set_redis_password, tls_setup, acl_setup and port_setup in entrypoint.sh.
     private var accessLines: [YAMLDraft] {
         var lines: [YAMLDraft] = has("REDIS_PASSWORD") ? [] : ["protected-mode no"]
         if value("ACL_MODE") == "true" { lines += line("aclfile", "ACL_FILE_PATH", otherwise: "/etc/redis/user.acl") }

@@ -1,8 +1,8 @@
 import SavedText
 import SystemModel
 
-/// The objects that valkey-operator creates for a ValkeyCluster. Files and functions are those of internal/controller
-/// in version 0.5.
+/// The objects that valkey-operator creates for a ValkeyCluster. Comments name the Go files and functions that each
+/// part mirrors, in internal/controller of version 0.5.
 struct ValkeyClusterObjects {
     private enum WorkloadType: String, CaseIterable {
         case statefulSet = "StatefulSet"
@@ -52,8 +52,8 @@ struct ValkeyClusterObjects {
     private static func claim(_ persistence: ManifestFields) -> YAMLDraft {
         persistence.require("size", example: "10Gi")
         let claim: YAMLDraft = [
-            "accessModes": ["ReadWriteOnce"], "storageClassName": .taken(persistence.value("storageClassName")),
-            "resources": ["requests": ["storage": .taken(persistence.value("size"))]],
+            "accessModes": ["ReadWriteOnce"], "storageClassName": .copied(persistence.value("storageClassName")),
+            "resources": ["requests": ["storage": .copied(persistence.value("size"))]],
         ]
         persistence.skip("reclaimPolicy")
         persistence.finishResource()
@@ -108,6 +108,7 @@ struct ValkeyClusterObjects {
         guard resource.release.has(.gracePeriod) else { return 30 }
         if let given = spec.integer("terminationGracePeriodSeconds", in: 1...Int(Int32.max)) { return given }
         let timeout = spec.node["config"]?["cluster-manual-failover-timeout"]?.text.flatMap { Int32($0) } ?? 5000
+        // The timeout is in milliseconds. It is rounded up to seconds, plus a margin of 10 s.
         return max(30, (Int(timeout) + 999) / 1000 + 10)
     }
 
@@ -128,7 +129,7 @@ struct ValkeyClusterObjects {
     /// valkeynode_resources.go: valkeyNodeLabels, buildValkeyNodePodTemplateSpec, buildValkeyNodeStatefulSet and
     /// buildValkeyNodeDeployment.
     private func server(shard: Int, node: Int, grace: Int) -> [YAMLNode] {
-        let own = "\(name)-\(shard)-\(node)"
+        let serverName = "\(name)-\(shard)-\(node)"
         let labels: YAMLDraft = [
             "app.kubernetes.io/name": "valkey", "app.kubernetes.io/instance": "\(resource.name)-\(shard)-\(node)",
             "app.kubernetes.io/component": "valkey-node", "app.kubernetes.io/part-of": "valkey",
@@ -140,38 +141,40 @@ struct ValkeyClusterObjects {
             ["name": "valkey-conf", "configMap": ["name": .text(name)]],
             ["name": "users-acl", "secret": ["secretName": "internal-\(resource.name)-acl"]],
         ]
-        if let tlsSecret { volumes.append(["name": "tls-certs", "secret": ["secretName": .taken(tlsSecret)]]) }
+        if let tlsSecret { volumes.append(["name": "tls-certs", "secret": ["secretName": .copied(tlsSecret)]]) }
         var claims: [YAMLNode] = []
         if let claim {
-            volumes.append(["name": "data", "persistentVolumeClaim": ["claimName": "\(own)-data"]])
-            claims.append(resource.object("PersistentVolumeClaim", name: "\(own)-data", [("spec", claim)]))
+            volumes.append(["name": "data", "persistentVolumeClaim": ["claimName": "\(serverName)-data"]])
+            claims.append(resource.object("PersistentVolumeClaim", name: "\(serverName)-data", [("spec", claim)]))
         } else {
             volumes.append(["name": "data", "emptyDir": [:]])
         }
         let pod = scheduling.podSpec(
             [
-                ("containers", .list(YAMLDraft.each(containers.all))), ("volumes", .list(volumes)),
+                ("containers", .list(YAMLDraft.copies(containers.all))), ("volumes", .list(volumes)),
                 ("terminationGracePeriodSeconds", .number(grace)),
-                ("securityContext", .taken(spec.node["podSecurityContext"])),
+                ("securityContext", .copied(spec.node["podSecurityContext"])),
             ], shard: shard, node: node, at: resource.node.location)
-        let isSet = workloadType == .statefulSet
+        let isStatefulSet = workloadType == .statefulSet
         let workload: YAMLDraft = [
-            "replicas": "1", "selector": ["matchLabels": labels], "serviceName": isSet ? .text(own) : .absent,
-            "strategy": isSet ? .absent : ["type": "Recreate"],
-            "template": ["metadata": ["labels": labels], "spec": .taken(pod)],
+            "replicas": "1", "selector": ["matchLabels": labels],
+            "serviceName": isStatefulSet ? .text(serverName) : .absent,
+            "strategy": isStatefulSet ? .absent : ["type": "Recreate"],
+            "template": ["metadata": ["labels": labels], "spec": .copied(pod)],
         ]
-        return claims + [resource.object(workloadType.rawValue, name: own, [("spec", workload)])]
+        return claims + [resource.object(workloadType.rawValue, name: serverName, [("spec", workload)])]
     }
 
     /// config.go, renderServerConfig: the operator's directives come last, so they win.
     private func configMap() -> YAMLNode {
         let base = baseConfig
         var lines: [YAMLDraft] = []
+        // Validates the field, and marks it as read.
         _ = spec.labels("config")
         for entry in (spec.node["config"]?.entries ?? []).sorted(by: { $0.key < $1.key }) {
             let line = "\(entry.key) \(entry.value.text ?? "")"
             guard let fixed = base.first(where: { $0.hasPrefix(entry.key.lowercased() + " ") }) else {
-                lines.append(.taken(YAMLDraft.text(line).node(at: entry.keyLocation)))
+                lines.append(.copied(YAMLDraft.text(line).node(at: entry.keyLocation)))
                 continue
             }
             guard fixed != line else { continue }

@@ -1,7 +1,8 @@
 import SavedText
 import SystemModel
 
-/// The containers of a ValkeyCluster's pods. Functions are those of internal/controller/valkeynode_resources.go.
+/// The containers of a ValkeyCluster's pods. Comments name the Go functions that each part mirrors, in
+/// valkey-operator's internal/controller/valkeynode_resources.go.
 struct ValkeyContainers {
     /// Equivalent to the scripts in internal/controller/scripts.
     static var scripts: [(key: String, value: YAMLDraft)] {
@@ -54,7 +55,7 @@ struct ValkeyContainers {
         let image = spec.text("image").flatMap { $0.isEmpty ? nil : $0 } ?? "valkey/valkey:9.0.0"
         return [
             "name": "server", "image": YAMLDraft.text(image).placed(at: spec.value("image")),
-            "resources": .taken(spec.value("resources")), "command": .texts(command), "env": .list(variables),
+            "resources": .copied(spec.value("resources")), "command": .texts(command), "env": .list(variables),
             "ports": ports, "volumeMounts": .list(mounts), "startupProbe": probe("liveness", timeout: 5, failures: 20),
             "livenessProbe": probe("liveness", timeout: 5, failures: 5),
             "readinessProbe": probe("readiness", timeout: 2, failures: 5),
@@ -75,7 +76,7 @@ struct ValkeyContainers {
         guard fields?.boolean("enabled") ?? true else { return [] }
         let exporter: YAMLDraft = [
             "name": "metrics-exporter", "image": .text(fields?.text("image") ?? "oliver006/redis_exporter:v1.80.0"),
-            "resources": .taken(fields?.value("resources")),
+            "resources": .copied(fields?.value("resources")),
         ]
         return [exporter]
     }

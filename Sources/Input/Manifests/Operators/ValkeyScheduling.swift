@@ -1,7 +1,8 @@
 import SavedText
 import SystemModel
 
-/// `spec.scheduling` of a ValkeyCluster. Functions are those of internal/controller/scheduling.go in valkey-operator.
+/// Turns `spec.scheduling` of a ValkeyCluster into the scheduling rules of its pods. Comments name the Go functions
+/// that each part mirrors, in valkey-operator's internal/controller/scheduling.go.
 struct ValkeyScheduling {
     private enum Mode: String, CaseIterable {
         case disabled = "Disabled"
@@ -29,7 +30,7 @@ struct ValkeyScheduling {
 
     private let cluster: String
     /// The fields that go into each pod unchanged.
-    private let passed: [(key: String, value: YAMLDraft)]
+    private let copiedFields: [(key: String, value: YAMLDraft)]
     private var spreads: [Spread] = []
     private var pinnedZones: [YAMLNode] = []
 
@@ -38,12 +39,12 @@ struct ValkeyScheduling {
         let hasSection = resource.release.has(.schedulingSection)
         let fields = hasSection ? spec.child("scheduling") : spec
         let key = "topologySpreadConstraints"
-        var constraints = YAMLDraft.taken(hasSection ? fields?.value(key) : nil)
+        var constraints = YAMLDraft.copied(hasSection ? fields?.value(key) : nil)
         if resource.release.has(.spreadsByShard) {
-            constraints = .list(YAMLDraft.each(spec.elements(key).map { Self.withinShard($0, of: resource.name) }))
+            constraints = .list(YAMLDraft.copies(spec.elements(key).map { Self.withinShard($0, of: resource.name) }))
         }
-        passed =
-            ["affinity", "nodeSelector", "tolerations"].map { (key: $0, value: .taken(fields?.value($0))) }
+        copiedFields =
+            ["affinity", "nodeSelector", "tolerations"].map { (key: $0, value: .copied(fields?.value($0))) }
             + [(key: key, value: constraints)]
         guard let fields, hasSection else { return }
         let node = fields.child("node")
@@ -84,18 +85,18 @@ struct ValkeyScheduling {
 
     /// The validation rules of ValkeyClusterSpec (api/v1alpha1/valkeycluster_types.go).
     private func refuseConflicts(_ fields: ManifestFields) {
-        var taken = (fields.node["topologySpreadConstraints"]?.elements ?? []).map {
+        var usedPairs = (fields.node["topologySpreadConstraints"]?.elements ?? []).map {
             [$0["topologyKey"]?.text, $0["whenUnsatisfiable"]?.text]
         }
         for spread in spreads where !spread.isAntiAffinity {
-            if taken.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
+            if usedPairs.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
                 fields.notes.log.error(
                     at: spread.field.location,
                     "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
                     "the API server rejects two constraints with the same topologyKey and whenUnsatisfiable",
                     instead: "set one of the two to another mode, or delete it")
             }
-            taken.append([spread.topologyKey, spread.whenUnsatisfiable])
+            usedPairs.append([spread.topologyKey, spread.whenUnsatisfiable])
         }
         let hasZoneRule =
             spreads.contains { $0.topologyKey == Self.zone } || fields.node["nodeSelector"]?[Self.zone] != nil
@@ -110,7 +111,7 @@ struct ValkeyScheduling {
     func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at location: InputLocation)
         -> YAMLNode
     {
-        var spec = YAMLDraft.mapping(others + passed).node(at: location)
+        var spec = YAMLDraft.mapping(others + copiedFields).node(at: location)
         for spread in spreads where spread.group != .primaries || node == 0 {
             let (rule, path) = rule(spread, shard: shard)
             spec = spec.appending([rule.placed(at: spread.field)], to: path)

@@ -6,16 +6,16 @@ enum YAMLDraft {
     case list([YAMLDraft])
     case mapping([(key: String, value: YAMLDraft)])
     /// A value from the user's file. Nil is left out of lists and mappings.
-    case taken(YAMLNode?)
+    case copied(YAMLNode?)
 
-    static var absent: YAMLDraft { .taken(nil) }
+    static var absent: YAMLDraft { .copied(nil) }
 
     static func number(_ number: Int) -> YAMLDraft { .text(String(number)) }
 
     static func texts(_ texts: [String]) -> YAMLDraft { .list(texts.map(YAMLDraft.text)) }
 
     /// The elements of a list from the user's file.
-    static func each(_ nodes: [YAMLNode]) -> [YAMLDraft] { nodes.map(YAMLDraft.taken) }
+    static func copies(_ nodes: [YAMLNode]) -> [YAMLDraft] { nodes.map(YAMLDraft.copied) }
 
     /// An entry of a container's `env`.
     static func variable(_ name: String, _ value: String) -> YAMLDraft { ["name": .text(name), "value": .text(value)] }
@@ -46,7 +46,7 @@ enum YAMLDraft {
                 return YAMLNode.Entry(key: key, keyLocation: value.location, value: value)
             }
             return YAMLNode(content: .mapping(entries), location: location)
-        case .taken(let node):
+        case .copied(let node):
             return node ?? YAMLNode(content: .scalar("", .plain), location: location)
         }
     }
@@ -54,11 +54,11 @@ enum YAMLDraft {
     /// The value with the source location of the field that it is derived from, if that field exists.
     func placed(at field: YAMLNode?) -> YAMLDraft {
         guard let field else { return self }
-        return .taken(node(at: field.location))
+        return .copied(node(at: field.location))
     }
 
     private var isPresent: Bool {
-        if case .taken(nil) = self { false } else { true }
+        if case .copied(nil) = self { false } else { true }
     }
 }
 
@@ -89,6 +89,6 @@ extension YAMLNode {
         let list = value(at: path)
         // A value that is not a list stays, so that its reader reports it.
         if let list, list.elements == nil, !list.isNull { return self }
-        return setting(path, to: YAMLDraft.list(YAMLDraft.each(list?.elements ?? []) + drafts).node(at: location))
+        return setting(path, to: YAMLDraft.list(YAMLDraft.copies(list?.elements ?? []) + drafts).node(at: location))
     }
 }

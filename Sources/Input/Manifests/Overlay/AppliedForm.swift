@@ -30,8 +30,11 @@ package enum AppliedForm {
 
     /// An apply keeps the annotation of `kubectl rollout restart`, unless the manifest has one of its own.
     package static func changesTemplate(from old: YAMLNode, to new: YAMLNode) -> Bool {
-        let restarts = [old, new].map { $0.value(at: WorkloadPath.restartAnnotation)?.text }
-        return restarts[1] ?? restarts[0] != restarts[0] || !isSame("template", in: old["spec"], new["spec"])
+        let oldRestart = old.value(at: WorkloadPath.restartAnnotation)?.text
+        if let newRestart = new.value(at: WorkloadPath.restartAnnotation)?.text, newRestart != oldRestart {
+            return true
+        }
+        return !isSame("template", in: old["spec"], new["spec"])
     }
 
     /// Whether both have the same value under a key.
@@ -73,6 +76,7 @@ package enum AppliedForm {
         guard let unit = units.first(where: { text.hasSuffix($0.suffix) }),
             let value = Double(text.dropLast(unit.suffix.count))
         else { return nil }
+        // Whole thousandths compare exactly.
         return (value * unit.factor * 1000).rounded()
     }
 }

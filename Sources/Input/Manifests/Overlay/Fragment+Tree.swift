@@ -1,7 +1,7 @@
 package import SavedText
 package import SystemModel
 
-/// Fragments as trees that are read from manifests, compared and changed.
+/// Tree operations on `Fragment`, the YAML value without source locations that Rehearse uses to write manifests.
 extension Fragment {
     package static let null = Fragment.plain("null")
 
@@ -38,15 +38,18 @@ extension Fragment {
         get { path.reduce(self) { fragment, key in fragment?[key] } }
         set {
             guard let key = path.first else { return self = newValue ?? .null }
-            var (entries, child) = (entries ?? [], newValue)
+            var entries = self.entries ?? []
+            var child = newValue
             if path.count > 1 {
                 guard newValue != nil || self[key] != nil else { return }
                 child = self[key] ?? .map([])
                 child?[at: Array(path.dropFirst())] = newValue
             }
-            let index = entries.firstIndex { $0.key == key }
-            entries.replaceSubrange(
-                index.map { $0..<$0 + 1 } ?? entries.count..<entries.count, with: child.map { [Entry(key, $0)] } ?? [])
+            if let index = entries.firstIndex(where: { $0.key == key }) {
+                if let child { entries[index] = Entry(key, child) } else { entries.remove(at: index) }
+            } else if let child {
+                entries.append(Entry(key, child))
+            }
             self = .map(entries)
         }
     }
@@ -69,7 +72,11 @@ extension Fragment {
     }
 
     /// Every scalar, in order.
-    package var texts: [String] { text.map { [$0] } ?? (entries?.map(\.value) ?? items ?? []).flatMap(\.texts) }
+    package var texts: [String] {
+        if let text { return [text] }
+        let children = entries?.map(\.value) ?? items ?? []
+        return children.flatMap(\.texts)
+    }
 
     /// Returns a copy that uses block scalars for multi-line texts if possible.
     package var readable: Fragment {

@@ -1,8 +1,8 @@
 package import SavedText
 package import SystemModel
 
-/// The edits that words such as `storage=local` make while a model is read. They come after the user's patch folders,
-/// and before a patch that the planner evaluates.
+/// The changes that a what-if argument such as `storage=local` makes to the input while a model is read. They apply
+/// after the user's patch folders, and before a patch that the planner evaluates.
 package struct InputEdits: Sendable {
     /// Merge patches of objects.
     package var patches: [Fragment] = []
@@ -23,11 +23,13 @@ package struct InputEdits: Sendable {
         let patchesByName = Dictionary(grouping: patches.map { $0.node(at: location) }) { ObjectKey($0)?.name }
         var edits: [ListedObject.Position: YAMLNode?] = [:]
         for object in ListedObject.all(in: documents) {
-            let own = patchesByName[object.key.name, default: []].filter { ObjectKey($0)?.matches(object.key) == true }
+            let matchingPatches = patchesByName[object.key.name, default: []].filter {
+                ObjectKey($0)?.matches(object.key) == true
+            }
             if removed.contains(object.key) {
                 edits.updateValue(nil, forKey: object.position)
-            } else if !own.isEmpty {
-                edits[object.position] = own.reduce(object.node) { MergePatch.apply($1, to: $0) }
+            } else if !matchingPatches.isEmpty {
+                edits[object.position] = matchingPatches.reduce(object.node) { MergePatch.apply($1, to: $0) }
             }
         }
         return ListedObject.editing(documents, edits)

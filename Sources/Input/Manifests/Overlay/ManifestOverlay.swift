@@ -34,7 +34,8 @@ package struct ManifestOverlay {
             }
         }
 
-        /// The cluster fills in many fields of other kinds, so a live object's are not compared.
+        /// Whether applying the manifest changes the object. The whole spec is compared only for operators' resources,
+        /// PodDisruptionBudgets and objects without a uid, because the cluster fills in many fields of the others.
         package var changesAnything: Bool {
             if changesData || changesTemplate || scaling != nil { return true }
             if OperatorResource(written) != nil { return !AppliedForm.isSame("spec", in: live, written) }
@@ -72,19 +73,22 @@ package struct ManifestOverlay {
         }
         let live = objects.filter(\.isLive)
         let written = objects.filter { !$0.isLive }
-        let home = Self.namespace(for: written, in: live)
+        let defaultNamespace = Self.namespace(for: written, in: live)
+        // `.some(nil)` removes the object at that position.
         var edits: [ListedObject.Position: YAMLNode?] = [:]
         for object in written {
             var key = object.key
             var node = object.node
-            if key.isNamespaced, key.namespace == nil, let home {
-                key.namespace = home
-                node = node.setting(["metadata", "namespace"], to: home)
+            if key.isNamespaced, key.namespace == nil, let defaultNamespace {
+                key.namespace = defaultNamespace
+                node = node.setting(["metadata", "namespace"], to: defaultNamespace)
                 edits[object.position] = node
             }
-            let twins = live.filter { $0.key.matches(key) }
+            let counterparts = live.filter { $0.key.matches(key) }
             // A second written copy stays, and is reported as a duplicate when the objects are read.
-            guard let twin = twins.first, twins.allSatisfy({ $0.key == twin.key }), edits[twin.position] == nil else {
+            guard let counterpart = counterparts.first, counterparts.allSatisfy({ $0.key == counterpart.key }),
+                edits[counterpart.position] == nil
+            else {
                 continue
             }
             edits[object.position] = .some(nil)
@@ -92,9 +96,9 @@ package struct ManifestOverlay {
                 if key.kind != "Namespace" { ignored.append(key) }
                 continue
             }
-            for other in twins { edits[other.position] = .some(nil) }
-            edits[twin.position] = Self.applying(node, to: twin.node)
-            replacements.append(Replacement(key: twin.key, live: twin.node, written: node))
+            for other in counterparts { edits[other.position] = .some(nil) }
+            edits[counterpart.position] = Self.applying(node, to: counterpart.node)
+            replacements.append(Replacement(key: counterpart.key, live: counterpart.node, written: node))
         }
         for pod in live where pod.key.kind == "Pod" && isScaledAway(pod.key) {
             edits[pod.position] = .some(nil)
@@ -108,8 +112,10 @@ package struct ManifestOverlay {
     private static func namespace(for written: [ListedObject], in live: [ListedObject]) -> String? {
         let withoutNamespace = written.filter { $0.key.isNamespaced && $0.key.namespace == nil }
         guard !withoutNamespace.isEmpty else { return nil }
-        let twins = live.filter { object in withoutNamespace.contains { $0.key.matches(object.key) } }
-        let candidates = [twins.filter(\.key.isWorkload), twins, live.filter { $0.key.kind == "StatefulSet" }]
+        let counterparts = live.filter { object in withoutNamespace.contains { $0.key.matches(object.key) } }
+        let candidates = [
+            counterparts.filter(\.key.isWorkload), counterparts, live.filter { $0.key.kind == "StatefulSet" },
+        ]
         let namespaces = Set(candidates.first { !$0.isEmpty }?.compactMap(\.key.namespace) ?? [])
         return namespaces.count == 1 ? namespaces.first : nil
     }

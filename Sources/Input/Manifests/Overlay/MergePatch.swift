@@ -85,14 +85,14 @@ package enum MergePatch {
     package static func combining(_ manifest: Fragment, removals: Fragment) -> Fragment {
         var patch = manifest
         for entry in removals.entries ?? [] where manifest.entries != nil {
-            guard let own = manifest[entry.key] else {
+            guard let existing = manifest[entry.key] else {
                 patch[at: [entry.key]] = entry.value
                 continue
             }
-            guard let items = own.items, let changes = entry.value.items,
+            guard let items = existing.items, let changes = entry.value.items,
                 let key = mergeKey(ofList: entry.key, changes)
             else {
-                patch[at: [entry.key]] = combining(own, removals: entry.value)
+                patch[at: [entry.key]] = combining(existing, removals: entry.value)
                 continue
             }
             let kept = items.map { item in

@@ -11,7 +11,8 @@ package struct ObjectKey: Hashable, Sendable {
         "Node", "PersistentVolume", "StorageClass", "Namespace", "PriorityClass", "ClusterRole", "ClusterRoleBinding",
         "CustomResourceDefinition", "CSIDriver", "CSINode",
     ]
-    /// Applying a manifest does not move or rebind these, and deleting a release leaves them.
+    /// Kinds that hold the cluster's state. Applying a manifest does not move or rebind them, and deleting a release
+    /// leaves them.
     private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
 
     package init(_ kind: String, _ namespace: String?, _ name: String) {
@@ -22,10 +23,11 @@ package struct ObjectKey: Hashable, Sendable {
 
     /// - Parameter list: the kind of the list that holds it; the items of a PodList need not state theirs.
     package init?(_ object: YAMLNode, in list: String? = nil) {
-        guard let kind = object["kind"]?.text ?? list.map({ String($0.dropLast(4)) }),
+        guard let kind = object["kind"]?.text ?? list.map({ String($0.dropLast("List".count)) }),
             let name = object["metadata"]?["name"]?.text
         else { return nil }
-        (self.kind, self.name) = (kind, name)
+        self.kind = kind
+        self.name = name
         namespace = Self.clusterScoped.contains(kind) ? nil : object["metadata"]?["namespace"]?.text
     }
 
