@@ -8,6 +8,10 @@ package import SystemModel
 
 /// A change in the form that the user edits: values for a chart, a patch of a custom resource, edited copies of their
 /// own manifests, or patches of live objects.
+///
+/// The change is split into parts, one for each kind of setting. A part goes into the chart's values or the operator's
+/// resource if they have a key for it, else into the objects themselves. If neither is safe, it becomes an `Omission`.
+/// A `ModelRereader`, if given, loads the model again with a part applied, to confirm that it takes effect.
 package struct ChangedFiles: Sendable {
     /// A part of the change that is not written to any file.
     package struct Omission: Sendable {
@@ -38,8 +42,9 @@ package struct ChangedFiles: Sendable {
     /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
     package private(set) var recreated: [String] = []
 
-    /// Edits made in the objects themselves, and edits made through chart values, a custom resource or by hand.
+    /// The objects with the edits that are made in the objects themselves.
     private var direct: ObjectEditor
+    /// The objects as they will be after the edits that are made through chart values, a custom resource or by hand.
     private var indirect: ObjectEditor
     private var resourceSpec: Fragment?
     private var directEdits = FileChange()
@@ -89,10 +94,10 @@ package struct ChangedFiles: Sendable {
         let edited = try part.applied(to: direct)
         let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: location)) }
         let owned = loaded.editable.listed.first { object in
-            let isHelms =
+            let isOwnedByHelm =
                 object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
                 || object.node.location.file.flatMap { loaded.generatedText(at: $0) } != nil
-            return isHelms && keys.contains(where: object.key.matches)
+            return isOwnedByHelm && keys.contains(where: object.key.matches)
         }
         if let owned { throw UnsafeEdit("Helm owns \(owned.key.reference), so it must change in your values") }
     }
@@ -113,11 +118,11 @@ package struct ChangedFiles: Sendable {
         case .resource(let resource):
             guard let found = fields(for: part, resource, rereader) else {
                 let version = resource.release?.simulatedTag ?? ""
-                let reason =
-                    resource.table == nil
-                    ? "make this change in \(owner.displayName), if it has a field for it"
-                    : "\(owner.displayName) has no suitable field in version \(version)"
-                        + (resource.node == nil ? ", or is not in the input" : "")
+                var reason = "make this change in \(owner.displayName), if it has a field for it"
+                if resource.table != nil {
+                    reason = "\(owner.displayName) has no suitable field in version \(version)"
+                    if resource.node == nil { reason += ", or is not in the input" }
+                }
                 throw UnsafeEdit(
                     "\(reason); its operator would undo a direct change to the StatefulSet or Deployment",
                     isFinal: resource.table != nil)
@@ -129,6 +134,7 @@ package struct ChangedFiles: Sendable {
 
     // MARK: Charts and operators
 
+    /// The first values that make the change without removing any of the chart's objects; nil if there are none.
     private func chartValues(for part: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?)
         -> Fragment?
     {
@@ -136,10 +142,10 @@ package struct ChangedFiles: Sendable {
         // Only Helm can tell whether a chart has a conventional key, and a list such as extraDeploy may be in use.
         let table = chart.table ?? (renderer == nil ? nil : KeyTable.conventional)
         guard renderer != nil || part.setting != .objects else { return nil }
-        for way in table?.ways[part.setting] ?? [] {
-            guard let own = part.values(way, of: loaded) else { continue }
+        for alternative in table?.alternatives[part.setting] ?? [] {
+            guard let chartValues = part.values(alternative, of: loaded) else { continue }
             var values: Fragment = [:]
-            values[at: chart.valuesPath] = own
+            values[at: chart.valuesPath] = chartValues
             guard let renderer else { return values }
             guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))),
                 part.isApplied(in: changed)
@@ -150,18 +156,20 @@ package struct ChangedFiles: Sendable {
         return nil
     }
 
+    /// The fields of the custom resource's spec that make the change; nil if there are none.
     private func fields(for part: SettingChange, _ resource: ManifestOwner.Resource, _ rereader: ModelRereader?)
         -> Fragment?
     {
         let spec = resource.node?["spec"].map { Fragment($0).overlaid(with: resourceSpec ?? [:]) }
-        return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first {
-            fields in
-            // A larger cluster can be read only with the rest of the patch.
-            guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
-                return true
+        return resource.table?.alternatives[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }
+            .first {
+                fields in
+                // A larger cluster can be read only with the rest of the patch.
+                guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
+                    return true
+                }
+                return rereader.read(ModelPatch(patches: [patch], at: location)).map(part.isApplied) ?? false
             }
-            return rereader.read(ModelPatch(patches: [patch], at: location)).map(part.isApplied) ?? false
-        }
     }
 
     private func resourcePatch(_ spec: Fragment?) -> Fragment? {
@@ -197,7 +205,7 @@ package struct ChangedFiles: Sendable {
     }
 
     /// The file in which the user keeps an object; nil for a dump, or if the object is generated.
-    private func ownFile(of node: YAMLNode) -> SourceFile? {
+    private func userFile(of node: YAMLNode) -> SourceFile? {
         guard case .user = owner, !loaded.editable.isPatched, let path = node.location.file else { return nil }
         let isDump = loaded.editable.objects(inFile: path).contains {
             $0.key.kind == "Pod" || $0.isLive && !$0.key.isState
@@ -209,30 +217,35 @@ package struct ChangedFiles: Sendable {
     package var isUserFilesOnly: Bool {
         guard !loaded.hasDump, !loaded.editable.isPatched else { return false }
         guard let workload = direct.workloads.first else { return loaded.editable.listed.isEmpty }
-        return ownFile(of: workload.node) != nil
+        return userFile(of: workload.node) != nil
     }
 
+    /// Turns the direct edits into edited copies of the user's files, and into patches for all other objects.
     private mutating func write() throws(UnsafeEdit) {
         texts = [:]
         applicable = []
         let first = direct.workloads.first?.node
-        let home = first.flatMap(ownFile)
+        let workloadFile = first.flatMap(userFile)
         let changed = direct.changed
-        var files =
-            changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
+        var files = changed.compactMap { userFile(of: $0.node) }
+        if !direct.added.isEmpty, let workloadFile { files.append(workloadFile) }
         var hasNewObjects = false
         while let file = files.first {
             files.removeAll { $0.path == file.path }
-            var own = changed.filter { $0.node.location.file == file.path }.map(\.patch)
+            var filePatches = changed.filter { $0.node.location.file == file.path }.map(\.patch)
             // The namespace may be the kustomization's, and not the file's.
-            for index in own.indices where loaded.isKustomized { own[index][at: ["metadata", "namespace"]] = nil }
+            for index in filePatches.indices where loaded.isKustomized {
+                filePatches[index][at: ["metadata", "namespace"]] = nil
+            }
             let neighbour = first.flatMap { ObjectKey($0) }
-            if file.path == home?.path,
-                let text = try? EditedManifest.text(of: file, patches: own, adding: direct.added, beside: neighbour)
+            if file.path == workloadFile?.path,
+                let text = try? EditedManifest.text(
+                    of: file, patches: filePatches, adding: direct.added, beside: neighbour)
             {
-                (texts[file.path], hasNewObjects) = (text, isApplicable(file))
+                texts[file.path] = text
+                hasNewObjects = isApplicable(file)
             } else {
-                texts[file.path] = try EditedManifest.text(of: file, patches: own, adding: [], beside: nil)
+                texts[file.path] = try EditedManifest.text(of: file, patches: filePatches, adding: [], beside: nil)
             }
             if isApplicable(file) { applicable.append(file.path) }
         }
@@ -322,6 +335,7 @@ package struct ChangedFiles: Sendable {
                     + "--patch writes a post-renderer"
             )
         }
+        // A generated script has this text if it goes on to run the user's own command.
         let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
         if hasHook { lines.append("# keep your existing hook or probe: --patch writes one that runs both") }
         lines += directEdits.lines(template: template)

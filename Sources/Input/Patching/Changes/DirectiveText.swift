@@ -12,7 +12,14 @@ struct DirectiveText {
 
     /// The position of a directive in one line.
     private struct Occurrence {
-        enum Style { case line, option, printed }
+        enum Style {
+            /// `appendonly yes`
+            case line
+            /// `--appendonly yes`
+            case option
+            /// `echo "appendonly yes"`
+            case printed
+        }
 
         let style: Style
         /// From the name to the end of the value, with its quotes.
@@ -25,16 +32,16 @@ struct DirectiveText {
     var names: [String] { RedisDirective.named(name).map { [$0.name] + [$0.alias].compactMap(\.self) } ?? [name] }
 
     /// `client-output-buffer-limit` is set once for each class of clients: a class and three numbers.
-    private var classes: [String]? {
+    private var clientClasses: [String]? {
         guard name == "client-output-buffer-limit", let first = words.first else { return nil }
         return ["replica", "slave"].contains(first) ? ["replica", "slave"] : [first]
     }
 
     private var words: [String] { value.split(separator: " ").map(String.init) }
 
-    /// Whether this text, which follows the directive's name, is about the same class.
-    private func isOwn(_ rest: some StringProtocol) -> Bool {
-        classes?.contains(rest.drop { "\\\"'".contains($0) }.prefix(while: \.isLetter).lowercased()) ?? true
+    /// Whether the text after the directive's name is about the same client class. Always true for other directives.
+    private func isForSameClientClass(_ rest: some StringProtocol) -> Bool {
+        clientClasses?.contains(rest.drop { "\\\"'".contains($0) }.prefix(while: \.isLetter).lowercased()) ?? true
     }
 
     /// The leading plain words of the text, as many as the value has; empty if there are fewer.
@@ -58,7 +65,7 @@ struct DirectiveText {
             while let range = Self.firstRange(ofName: name, in: line[start...]) {
                 start = range.upperBound
                 let rest = line[start...].drop { $0 == " " || $0 == "\t" }
-                guard rest.startIndex > start, !rest.isEmpty, isOwn(rest),
+                guard rest.startIndex > start, !rest.isEmpty, isForSameClientClass(rest),
                     let style = Self.style(after: line[..<range.lowerBound])
                 else {
                     continue
@@ -82,14 +89,14 @@ struct DirectiveText {
         return prints && ["\"", "'", "\\n", "echo "].contains(where: before.hasSuffix) ? .printed : nil
     }
 
-    // MARK: Where it is set
+    // MARK: Changing an existing directive
 
     /// How often the texts set the directive, and how often as an option.
     func count(in fragment: Fragment) -> (all: Int, options: Int) {
         let texts = fragment.texts
         let styles = texts.filter(mentions).flatMap(Self.lines).flatMap { occurrences(in: $0) }.map(
             \.style)
-        let options = zip(texts, texts.dropFirst()).count { isOption($0) && isOwn($1) }
+        let options = zip(texts, texts.dropFirst()).count { isOption($0) && isForSameClientClass($1) }
         return (styles.count + options, styles.count { $0 == .option } + options)
     }
 
@@ -97,7 +104,9 @@ struct DirectiveText {
     func replacing(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
             for index in items.indices {
-                guard index > 0, items[index - 1].text.map(isOption) == true, isOwn(items[index].text ?? "") else {
+                guard index > 0, items[index - 1].text.map(isOption) == true,
+                    isForSameClientClass(items[index].text ?? "")
+                else {
                     guard let item = replacing(in: items[index]) else { return nil }
                     items[index] = item
                     continue
@@ -126,7 +135,7 @@ struct DirectiveText {
         return .string(lines.joined(separator: "\n"))
     }
 
-    // MARK: Where it is not
+    // MARK: Adding a directive
 
     /// A configuration file with the directive as its last line.
     func appended(to configuration: String) -> String {

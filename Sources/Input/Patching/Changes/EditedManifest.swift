@@ -16,31 +16,32 @@ enum EditedManifest {
         guard let documents = try? YAMLReader.manifests(of: file) else { throw unsafe }
         let listed = ListedObject.all(in: ListedObject.apart(documents))
         let targets = listed.map { object in
-            let own = patches.map { $0.node(at: object.node.location) }.filter {
+            let matchingPatches = patches.map { $0.node(at: object.node.location) }.filter {
                 ObjectKey($0)?.matches(object.key) == true
             }
-            return Fragment(own.reduce(object.node) { MergePatch.apply($1, to: $0) })
+            return Fragment(matchingPatches.reduce(object.node) { MergePatch.apply($1, to: $0) })
         }
-        let last = listed.first { neighbour?.matches($0.key) == true }
-        let list = last.flatMap { last in
+        let neighbourObject = listed.first { neighbour?.matches($0.key) == true }
+        let list = neighbourObject.flatMap { neighbourObject in
             documents.lazy.map { $0["items"] ?? $0 }.first {
-                $0.elements?.contains { $0.location == last.node.location } ?? false
+                $0.elements?.contains { $0.location == neighbourObject.node.location } ?? false
             }
         }
+        // Try the smallest edits first, and then replace whole entries.
         for editsScalars in [true, false] {
             var editor = ManifestEditor(file, editsScalars: editsScalars)
             guard zip(listed, targets).allSatisfy({ editor.change($0.node, to: $1) }) else { continue }
             for object in objects {
-                if let last, let list {
-                    _ = editor.add(object, after: last.node, in: list)
+                if let neighbourObject, let list {
+                    _ = editor.add(object, after: neighbourObject.node, in: list)
                 } else {
                     editor.add(document: object)
                 }
             }
             guard let text = editor.patch.text,
-                let again = try? YAMLReader.manifests(of: SourceFile(path: file.path, text: text))
+                let reparsed = try? YAMLReader.manifests(of: SourceFile(path: file.path, text: text))
             else { continue }
-            let found = ListedObject.all(in: ListedObject.apart(again)).map { Fragment($0.node) }
+            let found = ListedObject.all(in: ListedObject.apart(reparsed)).map { Fragment($0.node) }
             let wanted = targets + objects
             if found.count == wanted.count, wanted.allSatisfy({ found.contains(where: $0.isSame) }) { return text }
         }

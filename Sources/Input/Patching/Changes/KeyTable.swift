@@ -5,12 +5,13 @@ import SystemModel
 /// The keys through which a chart or an operator lets a user change its objects.
 struct KeyTable: Sendable {
     /// A kind of change.
-    enum Setting: CaseIterable {
+/// A kind of change. `hook` is the preStop hook, `startHook` the postStart hook, `budget` the PodDisruptionBudget, and
+/// `address` the announced address.
         case hook, startHook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
         case address
     }
 
-    /// The value of a key.
+/// How the value of a key is computed.
     enum Source: Sendable {
         case literal(Fragment)
         /// The whole field as it is after the change. Helm replaces a chart's presets with it.
@@ -52,8 +53,8 @@ struct KeyTable: Sendable {
         }
     }
 
-    /// For each setting, the ways to apply it, best first. Each way sets one or more keys.
-    var ways: [Setting: [[Key]]]
+/// For each setting, the alternative sets of keys that can apply it, best first.
+    var alternatives: [Setting: [[Key]]]
 
     private static let on = Source.literal(.plain("true"))
 
@@ -70,7 +71,7 @@ struct KeyTable: Sendable {
     private static func bitnami(_ product: String) -> KeyTable {
         let lines = Source.configurationLines(
             after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
-        return KeyTable(ways: [
+        return KeyTable(alternatives: [
             .hook: [[Key("\(product).lifecycleHooks")]], .startHook: [[Key("\(product).lifecycleHooks")]],
             .affinity: [[Key("\(product).affinity")]],
             .readiness: [[Key("\(product).customReadinessProbe")]],
@@ -86,7 +87,7 @@ struct KeyTable: Sendable {
 
     /// Tested with redis 0.34.18. The chart has no key for the readiness probe's command.
     private static let cloudPirates = KeyTable(
-        ways: [
+        alternatives: [
             .hook: [customScript("preStop")], .startHook: [customScript("postStart")],
             .affinity: [[Key("affinity"), Key("clusterInitJob.affinity", .jobAffinity)], [Key("affinity")]],
             .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
@@ -113,7 +114,7 @@ struct KeyTable: Sendable {
     }
 
     /// Keys that many charts have. They are used only if Helm shows that they take effect.
-    static let conventional = KeyTable(ways: [
+    static let conventional = KeyTable(alternatives: [
         .hook: [[Key("lifecycleHooks")], [Key("lifecycle")]],
         .startHook: [[Key("lifecycleHooks")], [Key("lifecycle")]], .affinity: [[Key("affinity")]],
         .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
@@ -142,15 +143,15 @@ struct KeyTable: Sendable {
                 Key("redisFollower.\(field)", source, of: "-follower"),
             ]
         }
-        var table = KeyTable(ways: [
+        var table = KeyTable(alternatives: [
             .affinity: [both("affinity", .difference)], .resources: [[Key("kubernetesConfig.resources", .difference)]],
             .replicas: [[Key("redisFollower.replicas", .replicaCount)]],
         ])
-        if release.has(.roleSpread) { table.ways[.spread] = [both("topologySpreadConstraints", .extendedList)] }
-        if release.has(.roleResources) { table.ways[.resources]?.append(both("resources", .whole)) }
-        if release.has(.probeCommands) { table.ways[.readiness] = [both("readinessProbe", .ownProbe)] }
+        if release.has(.roleSpread) { table.alternatives[.spread] = [both("topologySpreadConstraints", .extendedList)] }
+        if release.has(.roleResources) { table.alternatives[.resources]?.append(both("resources", .whole)) }
+        if release.has(.probeCommands) { table.alternatives[.readiness] = [both("readinessProbe", .ownProbe)] }
         if release.has(.dynamicConfig), !release.has(.losesDynamicConfig) {
-            table.ways[.directives] = [[Key("redisConfig.dynamicConfig", .extendedList)]]
+            table.alternatives[.directives] = [[Key("redisConfig.dynamicConfig", .extendedList)]]
         }
         return table
     }
@@ -158,7 +159,7 @@ struct KeyTable: Sendable {
     /// It gets no postStart hook, because the operator repairs addresses or forgets the servers that have moved.
     private static func valkeyCluster(_ release: OperatorRelease, hasResource: Bool) -> KeyTable {
         let section = release.has(.schedulingSection) ? "scheduling." : ""
-        var table = KeyTable(ways: [
+        var table = KeyTable(alternatives: [
             .affinity: [[Key("\(section)affinity", .difference)]], .resources: [[Key("resources", .difference)]],
             .directives: [[Key("config", .directiveMap(except: ["cluster-node-timeout"]))]],
             .replicas: [[Key("replicas", .replicasPerMaster)]], .hook: [[Key("containers", .containerPatches)]],
@@ -166,7 +167,7 @@ struct KeyTable: Sendable {
         ])
         // A release that changes the meaning of a constraint fails the check of the patched resource.
         if !section.isEmpty || release.has(.spreadsByShard) && hasResource {
-            table.ways[.spread] = [[Key("\(section)topologySpreadConstraints", .extendedList)]]
+            table.alternatives[.spread] = [[Key("\(section)topologySpreadConstraints", .extendedList)]]
         }
         return table
     }
@@ -195,7 +196,8 @@ extension KeyTable.Setting {
 
     var addsObjects: Bool { self == .budget || self == .objects }
 
-    /// The path in a workload, or in the server's container if it has one key.
+/// The path of the field that the setting changes. A path of one key is in the server's container, and a longer one
+/// starts at the workload.
     var field: [String]? {
         switch self {
         case .hook, .startHook: ["lifecycle"]

@@ -27,11 +27,13 @@ extension Fragment {
         }
         // The patch would overwrite the real value with the placeholder.
         if line.contains(ImportedText.placeholder) { return true }
+        // A URL such as redis://USER:PASSWORD@HOST.
         if line.utf8.contains(UInt8(ascii: "@")), line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
-        // A variable, a command, a format of printf, or a pattern of sed.
+        /// False for a variable, a command substitution, a format of printf, or a pattern of sed.
         func isLiteral(_ word: Substring) -> Bool {
             word.prefixMatch(of: /\$[{(]|\$[A-Z_][A-Z0-9_]*\b|`|%s|\*\/\/|\\\(/) == nil
         }
+        // ACL rules give passwords as >PASSWORD, <PASSWORD or #HASH.
         let isRule = lowered.contains { $0 == "user" || $0 == "--user" }
         if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) })
         {
@@ -41,8 +43,11 @@ extension Fragment {
         return zip(lowered, words.dropFirst()).contains { word, next in
             // In `-a "$REDIS_PASSWORD" ping`, the variable is the value and not the name of a setting.
             if word.hasPrefix("$"), !word.hasPrefix("${") { return false }
-            return passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) }
-                && isLiteral(next)
+            let introducesPassword = passwordWords.contains { keyword in
+                if keyword == "-a" { return word == "-a" && callsClient }
+                return word.hasSuffix(keyword)
+            }
+            return introducesPassword && isLiteral(next)
         }
     }
 }

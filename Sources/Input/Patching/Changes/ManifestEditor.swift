@@ -31,10 +31,10 @@ struct ManifestEditor {
     private mutating func change(_ node: YAMLNode, _ entries: [Fragment.Entry]) -> Bool {
         guard let start = node.location.textPosition, let all = node.entries else { return false }
         // A key from a merge (<<) is written at its anchor, which must not change. It is overridden instead.
-        let own = all.filter { $0.keyLocation.textPosition.map { $0 >= start } ?? false }
+        let writtenHere = all.filter { $0.keyLocation.textPosition.map { $0 >= start } ?? false }
         var new: [Fragment.Entry] = []
         for entry in entries where node[entry.key].map(Fragment.init)?.isSame(as: entry.value) != true {
-            guard let old = own.first(where: { $0.key == entry.key }) else {
+            guard let old = writtenHere.first(where: { $0.key == entry.key }) else {
                 new.append(entry)
                 continue
             }
@@ -69,8 +69,9 @@ struct ManifestEditor {
         let kept = comments(from: key, to: end, besides: old.value)
         let lines = Fragment.map([entry]).readable.yaml(indent: key.column - 1)
         let text = (beginsLine(key) ? kept + lines : lines + kept).joined(separator: "\n").dropFirst(key.column - 1)
-        patch.replace(
-            key, .init(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1), by: String(text))
+        // `end` is the one-based line after the entry.
+        let endOfEntry = TextPatch.Position(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1)
+        patch.replace(key, endOfEntry, by: String(text))
         return true
     }
 
@@ -78,11 +79,11 @@ struct ManifestEditor {
     private func comments(from key: TextPatch.Position, to end: Int, besides value: YAMLNode) -> [String] {
         let texts = Fragment(value).texts
         return patch.lines[(key.line - 1)..<(end - 1)].compactMap { line in
-            guard let sign = (" " + line).firstRange(of: " #") else { return nil }
-            let comment = (" " + line)[sign.lowerBound...].dropFirst()
+            guard let marker = (" " + line).firstRange(of: " #") else { return nil }
+            let comment = (" " + line)[marker.lowerBound...].dropFirst()
             let firstWords = comment.prefix { !"\"'\\".contains($0) }
-            return texts.contains { $0.contains(firstWords) }
-                ? nil : String(repeating: " ", count: key.column - 1) + comment
+            let isPartOfValue = texts.contains { $0.contains(firstWords) }
+            return isPartOfValue ? nil : String(repeating: " ", count: key.column - 1) + comment
         }
     }
 
@@ -91,8 +92,8 @@ struct ManifestEditor {
         if isFlow(node) {
             let inside = TextPatch.Position(line: start.line, column: start.column + 1)
             let texts = entries.map { "\(Fragment.json($0.key)): \($0.value.json)" }
-            let isSpread = patch.lines[start.line - 1].unicodeScalars.count <= start.column
-            guard isSpread, patch.lines.indices.contains(start.line) else {
+            let isMultiline = patch.lines[start.line - 1].unicodeScalars.count <= start.column
+            guard isMultiline, patch.lines.indices.contains(start.line) else {
                 patch.insert(texts.joined(separator: ", ") + ", ", at: inside)
                 return true
             }
@@ -108,7 +109,7 @@ struct ManifestEditor {
     }
 
     private func isFlow(_ node: YAMLNode) -> Bool {
-        node.location.textPosition.map { patch.sign(at: $0) == "{" } ?? false
+        node.location.textPosition.map { patch.character(at: $0) == "{" } ?? false
     }
 
     private func beginsLine(_ position: TextPatch.Position) -> Bool {
@@ -124,10 +125,10 @@ struct ManifestEditor {
         guard positions.count == old.count, positions.allSatisfy({ $0 >= start }) else { return false }
         if items.count == old.count - 1 {
             let index = zip(old, items).prefix { Fragment($0).isSame(as: $1) }.count
-            return remove(at: index, positions, isFlow: patch.sign(at: start) == "[")
+            return remove(at: index, positions, isFlow: patch.character(at: start) == "[")
         }
         // In brackets a script would be one long line, so the caller writes the list again.
-        if patch.sign(at: start) == "[", items.count > old.count,
+        if patch.character(at: start) == "[", items.count > old.count,
             items.contains(where: { $0.text?.unicodeScalars.contains("\n") == true })
         {
             return false
@@ -139,7 +140,7 @@ struct ManifestEditor {
     /// Inserts an item after another item of its list.
     mutating func add(_ item: Fragment, after last: YAMLNode, in list: YAMLNode) -> Bool {
         guard let start = list.location.textPosition, let position = last.location.textPosition else { return false }
-        if patch.sign(at: start) == "[" {
+        if patch.character(at: start) == "[" {
             guard let end = patch.end(ofFlowAt: position) else { return false }
             patch.insert(", \(item.json)", at: end)
             return true
@@ -189,11 +190,11 @@ struct ManifestEditor {
 
     private mutating func changeScalar(at start: TextPatch.Position, _ old: String, _ target: Fragment) -> Bool {
         let new = target.text ?? ""
-        let sign = patch.sign(at: start)
-        guard !new.unicodeScalars.contains("\n") || sign == "\"" else { return false }
-        if sign == "\"" || sign == "'" {
+        let character = patch.character(at: start)
+        guard !new.unicodeScalars.contains("\n") || character == "\"" else { return false }
+        if character == "\"" || character == "'" {
             guard let end = patch.end(ofFlowAt: start) else { return false }
-            patch.replace(start, end, by: sign == "'" && !new.contains("'") ? "'\(new)'" : target.json)
+            patch.replace(start, end, by: character == "'" && !new.contains("'") ? "'\(new)'" : target.json)
             return true
         }
         // A number or a boolean that must stay a string needs quotes.
@@ -210,7 +211,7 @@ struct ManifestEditor {
         }
         let before = lines(old)
         let after = lines(new)
-        guard patch.sign(at: header) == "|", let sample = before.firstIndex(where: { !$0.isEmpty }),
+        guard patch.character(at: header) == "|", let sample = before.firstIndex(where: { !$0.isEmpty }),
             header.line + before.count <= patch.lines.count
         else { return false }
         let indent = patch.lines[header.line + sample].dropLast(before[sample].count)

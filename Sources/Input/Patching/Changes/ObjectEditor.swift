@@ -225,7 +225,10 @@ struct ObjectEditor {
         var isVariable = false
         editTexts { part, key in
             if isSet {
-                guard let changed = directive.replacing(in: part) else { return isVariable = true }
+                guard let changed = directive.replacing(in: part) else {
+                    isVariable = true
+                    return
+                }
                 part = changed
             } else if let key, key.contains("conf"), let text = part.text, DirectiveText.configuresCluster(text) {
                 part = .string(directive.appended(to: text))

@@ -6,8 +6,9 @@ import SavedText
 package import SystemModel
 
 extension ObjectChange.Fingerprint {
-    /// The fields of a workload or a ConfigMap that plans build on or overwrite. A manifest and the object that
-    /// it has created have the same fingerprints, although the API server adds defaults and rewrites quantities.
+    /// Digests of the fields of a workload or a ConfigMap that a plan relies on or overwrites, so that `apply` can
+    /// notice if somebody has changed them since. A manifest and the live object made from it have the same digests,
+    /// although the API server adds defaults and rewrites quantities.
     package static func all(of object: Fragment) -> [Self] {
         let resource = "\(object["kind"]?.text?.lowercased() ?? "")/\(object["metadata"]?["name"]?.text ?? "")"
         var fields: [(name: String, value: Fragment?)] = (object["data"]?.entries ?? []).map { ($0.key, $0.value) }

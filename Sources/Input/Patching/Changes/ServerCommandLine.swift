@@ -19,20 +19,22 @@ enum ServerCommandLine {
             || template?[at: ["metadata", "annotations", "k8s.v1.cni.cncf.io/networks"]] != nil
         let bindings = settings.joined(separator: "\n").matches(
             of: /(?:^|\n|--|["'])[ \t]*bind(?:-source-addr)?[\s"']+([^\s"']+)/)
-        let listensOnPodAddress = bindings.allSatisfy {
-            ["0.0.0.0", "*", "::"].contains($0.1) || $0.1.contains(variable)
+        let listensOnPodAddress = bindings.allSatisfy { match in
+            let (_, address) = match.output
+            return ["0.0.0.0", "*", "::"].contains(address) || address.contains(variable)
         }
         guard !hasOtherNetwork, listensOnPodAddress else {
             throw UnsafeEdit("the server may use another address than the pod's IP")
         }
     }
 
-    /// Kubernetes expands `$(POD_IP)` in `command` and `args`, also within a script.
+    /// Adds `--cluster-announce-ip $(POD_IP)`. Kubernetes expands it in `command` and `args`, also within a script.
     static func announcePodAddress(in container: inout Fragment) throws(UnsafeEdit) {
         let words = (container["command"]?.texts ?? []) + (container["args"]?.texts ?? [])
         if words.contains(where: { $0.contains(option) }) { return }
         let value = "$(\(try addVariable(to: &container)))"
         let isWrapped = words.first.map { first in wrappers.contains { first.hasSuffix($0) } } == true
+        // A wrapper may have one argument before the server, as in `tini -- redis-server`.
         let startsServer = words.prefix(isWrapped ? 3 : 1).contains { !$0.contains(" ") && isServer($0) }
         // The official images' entrypoint runs the server if the first argument is a file or an option.
         let impliesServer =

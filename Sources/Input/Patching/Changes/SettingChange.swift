@@ -5,7 +5,8 @@ import PodAnalysis
 import SavedText
 import SystemModel
 
-/// The edits of one kind, and their values under the keys of a chart or an operator.
+/// All edits of one kind of setting, such as the preStop hook or the directives. It applies them to objects, or
+/// expresses them as values for the keys of a chart or an operator's resource.
 struct SettingChange {
     let setting: KeyTable.Setting
     let edits: [FileChange.Edit]
@@ -76,6 +77,7 @@ struct SettingChange {
             return deployment.hasPDB && !selectors.contains { jobs.contains(where: $0.matches) }
                 && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
         default:
+            // The change is present if making it again changes nothing.
             guard let editor = try? applied(to: ObjectEditor(changed)) else { return false }
             return editor.changed.isEmpty && editor.added.isEmpty
         }
@@ -83,14 +85,14 @@ struct SettingChange {
 
     // MARK: Values
 
-    /// The values that make the change in the given way; nil if that way can't express it, or would drop something.
+    /// The values for one alternative set of keys; nil if these keys can't express the change, or would drop something.
     ///
     /// - Parameter spec: the custom resource's spec, if it is among the input.
-    func values(_ way: [KeyTable.Key], of loaded: LoadedModel, spec: Fragment? = nil) -> Fragment? {
+    func values(_ alternative: [KeyTable.Key], of loaded: LoadedModel, spec: Fragment? = nil) -> Fragment? {
         let original = ObjectEditor(loaded)
         guard let editor = setting == .directives ? original : try? applied(to: original) else { return nil }
         var values: Fragment = [:]
-        for key in way {
+        for key in alternative {
             let names = loaded.editable.workloads.map(\.name)
             // Followers that don't exist yet get the same change as the leaders.
             let workload = names.firstIndex { $0.hasSuffix(key.suffix ?? "") } ?? 0
@@ -124,8 +126,9 @@ struct SettingChange {
         case .difference: return after.map { MergePatch.difference(before, $0) }
         case .extendedList:
             let old = before?.items ?? []
-            return .list(
-                (spec.map { $0[at: key.path]?.items ?? [] } ?? old) + (after?.items ?? []).dropFirst(old.count))
+            let added = (after?.items ?? []).dropFirst(old.count)
+            guard let spec else { return .list(old + added) }
+            return .list((spec[at: key.path]?.items ?? []) + added)
         case .hookCommand(let hook): return after?[at: [hook, "exec", "command"]]
         case .ownProbe:
             var probe = after?.withoutNulls
@@ -176,7 +179,9 @@ struct SettingChange {
         let directives = directives
         switch key.source {
         case .directive(let name):
-            guard directives.map(\.name) == [name], directives[0].count(in: texts) == (1, 0) else { return nil }
+            guard directives.map(\.name) == [name], directives[0].count(in: texts) == (all: 1, options: 0) else {
+                return nil
+            }
             return .plain(directives[0].value)
         case .configurationLines(let start, let end, let isMarkerOptional):
             // An option on the command line would override the line.
@@ -184,8 +189,8 @@ struct SettingChange {
             let lines = texts.texts.first { $0.contains(start) }?.split(
                 separator: "\n", omittingEmptySubsequences: false)
             guard lines != nil || isMarkerOptional else { return nil }
-            let own = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { String($0).trimmed != end }
-            let kept = own.filter { line in
+            let userLines = (lines ?? []).drop { !$0.contains(start) }.dropFirst().prefix { String($0).trimmed != end }
+            let kept = userLines.filter { line in
                 !line.isEmpty && !directives.contains { $0.count(in: .string(String(line))).all > 0 }
             }
             return .script(kept.map { String($0).trimmed } + directives.map { "\($0.name) \($0.value)" })
@@ -207,6 +212,7 @@ struct SettingChange {
 
 extension Fragment {
     var withoutNulls: Fragment {
-        entries.map { .map($0.filter { $0.value != .null }.map { Entry($0.key, $0.value.withoutNulls) }) } ?? self
+        guard let entries else { return self }
+        return .map(entries.filter { $0.value != .null }.map { Entry($0.key, $0.value.withoutNulls) })
     }
 }

@@ -34,7 +34,8 @@ struct TextPatch {
             // The last line has no line feed.
             let last = Position(line: lines.count, column: (lines.last?.unicodeScalars.count ?? 0) + 1)
             let isEnded = lines.last?.isEmpty ?? true
-            insert((isEnded ? "" : "\n") + new.joined(separator: "\n") + (isEnded ? "\n" : ""), at: last)
+            let text = new.joined(separator: "\n")
+            insert(isEnded ? text + "\n" : "\n" + text, at: last)
         } else {
             insert(new.joined(separator: "\n") + "\n", at: Position(line: line, column: 1))
         }
@@ -70,7 +71,7 @@ struct TextPatch {
 
     // MARK: Positions
 
-    func sign(at position: Position) -> Unicode.Scalar? {
+    func character(at position: Position) -> Unicode.Scalar? {
         guard lines.indices.contains(position.line - 1) else { return nil }
         return lines[position.line - 1].unicodeScalars.dropFirst(position.column - 1).first
     }
@@ -96,22 +97,22 @@ struct TextPatch {
         var quote: Character?
         for number in start.line...max(start.line, lines.count) where number <= lines.count {
             var isEscaped = false
-            for (offset, sign) in lines[number - 1].enumerated() where number > start.line || offset + 1 >= start.column
-            {
+            for (offset, character) in lines[number - 1].enumerated()
+            where number > start.line || offset + 1 >= start.column {
                 let here = Position(line: number, column: offset + 1)
                 if let open = quote {
                     if isEscaped {
                         isEscaped = false
-                    } else if sign == "\\", open == "\"" {
+                    } else if character == "\\", open == "\"" {
                         isEscaped = true
-                    } else if sign == open {
+                    } else if character == open {
                         quote = nil
                         if depth == 0 { return Position(line: number, column: offset + 2) }
                     }
                     continue
                 }
-                switch sign {
-                case "\"", "'": quote = sign
+                switch character {
+                case "\"", "'": quote = character
                 case "{", "[": depth += 1
                 case "}", "]":
                     if depth == 0 { return here }

@@ -30,14 +30,16 @@ package struct ModelDifference: Sendable, Equatable {
         let directives = compare(.directive, one.conf.texts, other.conf.texts)
         let numbers = compare(.environment, numbers(one), numbers(other))
         // Prefer the familiar directive names, and fall back to the model's property names.
-        return compare(.topology, topology(first), topology(second)) + deployment(one, other)
-            + (directives.isEmpty ? properties(.directive, one.conf, other.conf) : directives)
-            + (numbers.isEmpty
-                ? properties(.environment, one.environment, other.environment, passing: ["provenance"]) : numbers)
+        var differences = compare(.topology, topology(first), topology(second)) + deployment(one, other)
+        differences += directives.isEmpty ? properties(.directive, one.conf, other.conf) : directives
+        if numbers.isEmpty {
+            return differences + properties(.environment, one.environment, other.environment, skipping: ["provenance"])
+        }
+        return differences + numbers
     }
 
     /// Properties that are duplicates, or whose effect shows in other properties.
-    private static let passed: Set<String> = [
+    private static let skippedPaths: Set<String> = [
         // The roster has the same StatefulSets, which include the containers.
         "objects.statefulSets", "containers", "roster.numbers", "roster.seats",
         // Their effect shows in the directives, the hooks and the servers' start.
@@ -55,7 +57,7 @@ package struct ModelDifference: Sendable, Equatable {
             // The cluster's own pods are derived from their StatefulSets.
             one.objects.pods.removeAll(where: one.roster.owns)
             other.objects.pods.removeAll(where: other.roster.owns)
-            return properties(.deployment, one, other, passing: passed) + initialState
+            return properties(.deployment, one, other, skipping: skippedPaths) + initialState
         case (.processes(let one), .processes(let other)): return properties(.deployment, one, other) + initialState
         // The topology section already reports which deployment is which.
         default: return initialState
@@ -63,9 +65,9 @@ package struct ModelDifference: Sendable, Equatable {
     }
 
     private static func properties(
-        _ section: Section, _ first: Any, _ second: Any, passing passed: Set<String> = []
+        _ section: Section, _ first: Any, _ second: Any, skipping skippedPaths: Set<String> = []
     ) -> [ModelDifference] {
-        ValueComparison(first, second, passing: passed).differences.map {
+        ValueComparison(first, second, skipping: skippedPaths).differences.map {
             ModelDifference(section: section, name: $0.name, first: $0.first, second: $0.second)
         }
     }

@@ -11,28 +11,28 @@ struct ValueComparison {
     }
 
     /// The most differences that are listed.
-    static let most = 200
+    static let maxDifferences = 200
     private static let maxTextLength = 160
 
     private(set) var differences: [Difference] = []
     /// The paths of the properties that are skipped, such as `objects.configMaps`.
-    private let passed: Set<String>
+    private let skippedPaths: Set<String>
 
-    init(_ first: Any, _ second: Any, passing passed: Set<String> = []) {
-        self.passed = passed
+    init(_ first: Any, _ second: Any, skipping skippedPaths: Set<String> = []) {
+        self.skippedPaths = skippedPaths
         compare(first, second, ValuePath())
     }
 
     /// The path to a value.
     private struct ValuePath {
-        /// Property names only, as in `passed`.
+        /// Property names only, as in `skippedPaths`.
         var path = ""
         /// The readable path up to the last list element.
-        var around = ""
+        var prefix = ""
         /// The readable path after that element.
-        var own = ""
+        var suffix = ""
 
-        var name: String { [around, own].filter { !$0.isEmpty }.joined(separator: ", ") }
+        var name: String { [prefix, suffix].filter { !$0.isEmpty }.joined(separator: ", ") }
 
         func property(_ name: String) -> ValuePath {
             // Results keep the name that this property had when the format was released.
@@ -40,15 +40,15 @@ struct ValueComparison {
             var valuePath = self
             valuePath.path += path.isEmpty ? label : ".\(label)"
             guard !ValueComparison.hiddenLevels.contains(label) else { return valuePath }
-            valuePath.own += own.isEmpty ? label : ".\(label)"
+            valuePath.suffix += suffix.isEmpty ? label : ".\(label)"
             return valuePath
         }
 
         /// The path of an element of the list at this path.
         func element(_ name: String) -> ValuePath {
-            let displayName = ValueComparison.kinds[own] ?? own
+            let displayName = ValueComparison.kinds[suffix] ?? suffix
             let whole = displayName.isEmpty ? name : "\(displayName) \(name)"
-            return ValuePath(path: path, around: around.isEmpty ? whole : "\(around), \(whole)", own: "")
+            return ValuePath(path: path, prefix: prefix.isEmpty ? whole : "\(prefix), \(whole)", suffix: "")
         }
     }
 
@@ -63,7 +63,8 @@ struct ValueComparison {
     ]
 
     private mutating func compare(_ first: Any, _ second: Any, _ path: ValuePath) {
-        guard differences.count < Self.most, !passed.contains(path.path), !Self.areEqual(first, second) else { return }
+        guard differences.count < Self.maxDifferences, !skippedPaths.contains(path.path), !Self.areEqual(first, second)
+        else { return }
         let one = Mirror(reflecting: first)
         let other = Mirror(reflecting: second)
         switch one.displayStyle {
@@ -71,27 +72,29 @@ struct ValueComparison {
             if let first = one.children.first?.value, let second = other.children.first?.value {
                 compare(first, second, path)
             } else {
-                note(one.children.first?.value, other.children.first?.value, path)
+                addDifference(one.children.first?.value, other.children.first?.value, path)
             }
         case .collection, .set, .dictionary:
             compareElements(one.children.map(\.value), other.children.map(\.value), path)
         case .enum:
             let chosen = one.children.first
             let another = other.children.first
-            guard let chosen, let another, chosen.label == another.label else { return note(first, second, path) }
+            guard let chosen, let another, chosen.label == another.label else {
+                return addDifference(first, second, path)
+            }
             compare(chosen.value, another.value, path)
         case .struct, .class, .tuple:
-            guard !one.children.isEmpty, !Self.isText(first) else { return note(first, second, path) }
+            guard !one.children.isEmpty, !Self.isText(first) else { return addDifference(first, second, path) }
             for (one, other) in zip(one.children, other.children) {
                 compare(one.value, other.value, path.property(one.label ?? ""))
             }
-        default: note(first, second, path)
+        default: addDifference(first, second, path)
         }
     }
 
     /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
     private mutating func compareElements(_ first: [Any], _ second: [Any], _ path: ValuePath) {
-        guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, path) }
+        guard !(first + second).contains(where: { $0 is String }) else { return addDifference(first, second, path) }
         let names = Self.names(first)
         let others = Self.names(second)
         let known = Dictionary(zip(others, second)) { one, _ in one }
@@ -99,33 +102,33 @@ struct ValueComparison {
             if let match = known[name] {
                 compare(element, match, path.element(name))
             } else {
-                note(element, nil, path.element(name))
+                addDifference(element, nil, path.element(name))
             }
         }
         let old = Set(names)
         for (name, element) in zip(others, second) where !old.contains(name) {
-            note(nil, element, path.element(name))
+            addDifference(nil, element, path.element(name))
         }
     }
 
     /// The elements' own names if all have a unique one, else numbers from 1.
     private static func names(_ elements: [Any]) -> [String] {
         let names = elements.compactMap { element in
-            let own = Mirror(reflecting: element).children.first { ["name", "key"].contains($0.label ?? "") }
-            return own?.value as? String
+            let nameProperty = Mirror(reflecting: element).children.first { ["name", "key"].contains($0.label ?? "") }
+            return nameProperty?.value as? String
         }
         return names.count == elements.count && Set(names).count == names.count
             ? names : elements.indices.map { "\($0 + 1)" }
     }
 
-    private mutating func note(_ first: Any?, _ second: Any?, _ path: ValuePath) {
-        guard differences.count < Self.most else { return }
+    private mutating func addDifference(_ first: Any?, _ second: Any?, _ path: ValuePath) {
+        guard differences.count < Self.maxDifferences else { return }
         let one = first.map { Self.phrase($0) }
         let other = second.map { Self.phrase($0) }
         guard one != other else { return }
-        let (from, to) = Self.distinct(one, other)
-        let mayHold = Self.private.contains { path.path.contains($0) }
-        let isSecret = mayHold || Self.isSecret(path.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
+        let (from, to) = Self.trimmedToDifference(one, other)
+        let isFreeForm = Self.freeFormProperties.contains { path.path.contains($0) }
+        let isSecret = isFreeForm || Self.isSecret(path.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
         differences.append(
             Difference(
                 name: PrintableText.line(of: path.name),
@@ -134,7 +137,7 @@ struct ValueComparison {
     }
 
     /// These are free-form and may hold a password under any name.
-    private static let `private` = ["variables", "command", "arguments", "preStop"]
+    private static let freeFormProperties = ["variables", "command", "arguments", "preStop"]
 
     /// Variables and arguments may hold passwords if no Secret is used.
     private static func isSecret(_ text: String) -> Bool {
@@ -143,7 +146,7 @@ struct ValueComparison {
     }
 
     /// Trims long texts to begin shortly before their first difference.
-    private static func distinct(_ first: String?, _ second: String?) -> (String?, String?) {
+    private static func trimmedToDifference(_ first: String?, _ second: String?) -> (String?, String?) {
         guard let first, let second, max(first.count, second.count) > maxTextLength else { return (first, second) }
         let common = zip(first, second).prefix { $0 == $1 }.count
         guard common > 40 else { return (first, second) }

@@ -6,6 +6,7 @@ package import SystemModel
 package struct NewRelease: Sendable {
     package private(set) var values: Fragment = [:]
     private let table: KeyTable
+    /// The keys under which the chart's values go, if it is a subchart.
     private let path: [String]
 
     /// Values that make a chart render a cluster, if it renders a single server by default.
@@ -38,8 +39,9 @@ package struct NewRelease: Sendable {
     }
 
     package mutating func removeDisruptionBudget() {
+        // The first key is the one that enables it.
         for key in keys(of: .budget).prefix(1) { values[at: path + key.path] = .plain("false") }
     }
 
-    private func keys(of setting: KeyTable.Setting) -> [KeyTable.Key] { table.ways[setting]?.first ?? [] }
+    private func keys(of setting: KeyTable.Setting) -> [KeyTable.Key] { table.alternatives[setting]?.first ?? [] }
 }

@@ -17,7 +17,7 @@ package struct PlannedInputs {
 
     package init(overrides: [String], demandFile: String?, today: CivilDate?) throws(ModelError) {
         let log = DiagnosticLog()
-        let (ofDemand, others) = DemandReader.split(overrides)
+        let (demandOverrides, others) = DemandReader.split(overrides)
         for override in others.compactMap({ Override($0, log: log) }) {
             switch override.reach {
             case .directive(let name): directives.append((name, override.value, override.location))
@@ -33,16 +33,16 @@ package struct PlannedInputs {
         if let demandFile {
             var read: [InputFile] = []
             let input = InputFiles()
-            stated = try DemandReader.read(demandFile, in: input, overrides: ofDemand) { read.append($0) }
+            stated = try DemandReader.read(demandFile, in: input, overrides: demandOverrides) { read.append($0) }
             files = read
             do { root = try YAMLReader.documents(of: input.read(named: demandFile)).first ?? root } catch {
                 throw ModelError([error])
             }
         } else {
-            stated = try DemandReader.read(overrides: ofDemand)
+            stated = try DemandReader.read(overrides: demandOverrides)
         }
         demand = stated.advanced(to: today)
-        let edits = DemandReader.growthLast(ofDemand) + Self.settings(from: stated, to: demand)
+        let edits = DemandReader.growthLast(demandOverrides) + Self.settings(from: stated, to: demand)
         demandRoot = edits.reduce(root) { DemandReader.apply($1, to: $0, log) }
         try log.throwIfFailed()
     }

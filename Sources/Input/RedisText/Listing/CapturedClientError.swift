@@ -8,14 +8,14 @@ package struct CapturedClientError {
     package let instead: String
 
     /// A longer text is a file that merely mentions these words, such as a script.
-    private static let longest = 10
+    private static let maxErrorLines = 10
 
     package init?(_ text: String) {
         let lines = text.split(whereSeparator: \.isNewline)
         guard let first = lines.first.map(String.init) else { return nil }
-        let complaint = lines.count <= Self.longest ? lines : []
+        let candidateLines = lines.count <= Self.maxErrorLines ? lines : []
         let known = Self.table.lazy.compactMap { entry in
-            complaint.first { line in entry.markers.contains { line.contains($0) } }.map { (entry, String($0)) }
+            candidateLines.first { line in entry.markers.contains { line.contains($0) } }.map { (entry, String($0)) }
         }.first
         if let (entry, line) = known {
             what = "an error message from \(entry.client): \(PrintableText.line(of: line))"

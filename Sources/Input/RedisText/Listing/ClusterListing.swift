@@ -28,7 +28,7 @@ package struct ClusterListing {
     package private(set) var notes = Notes()
     private let text: PastedListing
 
-    /// The same listing with failed and idle servers as members; see `ListedRoles`.
+    /// The same listing, for input that has no pods to enumerate the servers: failed and idle nodes count as members.
     package var asInventory: ClusterListing { ClusterListing(text, isInventory: true, DiagnosticLog()) ?? self }
 
     /// Nil, with an error logged, if the text has no cluster to start from.
@@ -84,13 +84,14 @@ package struct ClusterListing {
         let lacksMaster = roles.orphans.contains { orphan in orphan.master.map { view[$0] == nil } ?? false }
         if let slots, slots.unowned == 0 || !lacksMaster { return slots }
         if let other = text.otherView {
+            var what = "a second cluster in one file"
+            var why = "from here on another node is flagged myself, and both own the same slots"
+            if other.isOfSameCluster {
+                what = "two views of one cluster that differ"
+                why = "from here on nodes are listed again, with different roles or slots"
+            }
             log.error(
-                at: text.location(ofLine: other.line, column: 1),
-                other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one file",
-                other.isOfSameCluster
-                    ? "from here on nodes are listed again, with different roles or slots"
-                    : "from here on another node is flagged myself, and both own the same slots",
-                instead: "keep the lines of one of them")
+                at: text.location(ofLine: other.line, column: 1), what, why, instead: "keep the lines of one of them")
         } else if slots == nil {
             log.error(
                 at: location, "some slots are listed under two masters",
@@ -180,7 +181,7 @@ package struct ClusterListing {
         initialState.unownedSlots = slots.unowned
         let epochs = members.prefix(masters).map(\.configEpoch)
         let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
-        // Keep the epochs only if elections can still increment them.
+        // Implausibly high epochs are dropped, because elections could make them overflow.
         if highest < 1 << 48 {
             initialState.configEpochs = epochs
             initialState.currentEpoch = highest

@@ -3,8 +3,9 @@ package import SystemModel
 
 /// Infers where the servers run from the addresses in CLUSTER NODES.
 ///
-/// Addresses that several servers share are hosts. They may be pods if each server has its own, and they have pods'
-/// DNS names or are all on one port in a default pod network or in several private /24 networks.
+/// An address that several servers share belongs to a host. If each server has its own, the addresses may belong to
+/// pods. The signs of that are pod DNS names, or one common port with addresses in a default pod network or in several
+/// private /24 networks.
 package struct ListedAddresses {
     private let addresses: [NodeAddress]
     /// The address of each server. All loopback addresses get the same name.
@@ -62,6 +63,7 @@ package struct ListedAddresses {
             return false
         }
         switch labels.count {
+        // For example cache-0, cache-1.cache-headless, and cache-1.cache-headless.prod.
         case 1: return pod.hasSuffix("-0")
         case 2: return !localDomains.contains(labels[1])
         case 3: return labels[1].hasPrefix(pod[..<dash])
@@ -77,6 +79,7 @@ package struct ListedAddresses {
         where names.contains(where: { $0.hasSuffix(domain) || $0.hasSuffix(domain + ".cn") }) {
             return service
         }
+        // Amazon's services use this bus port.
         return addresses.allSatisfy { $0.busPort == 1122 } ? "Amazon ElastiCache or MemoryDB" : nil
     }
 }

@@ -6,16 +6,18 @@ import SystemModel
 struct ListedRoles {
     private(set) var masters: [ClusterView.Node] = []
     private(set) var replicas: [ClusterView.Node] = []
+    /// For each replica, the index of its master.
     private(set) var attachments: [Int] = []
     private(set) var leftOut: [ClusterView.Node] = []
     /// Replicas whose master the listing lacks.
     private(set) var orphans: [ClusterView.Node] = []
     private(set) var remarks: [String] = []
 
+    /// The masters that own slots.
     var owners: [ClusterView.Node] { masters.filter { !$0.slots.isEmpty } }
 
-    /// - Parameter isInventory: the listing is the only list of servers, so failed and idle ones count as replicas.
-    ///   Otherwise the pods are that list.
+    /// - Parameter isInventory: true if the input has no pods, so that only the listing tells which servers exist.
+    ///   Failed nodes and masters without slots then count as replicas of the shards that have the fewest.
     init(_ view: ClusterView, isInventory: Bool) {
         var followers: [ClusterView.Node] = []
         var failedMasters: [ClusterView.Node] = []
@@ -53,8 +55,10 @@ struct ListedRoles {
     /// An entry that no server will ever answer for: it has no address, or another node has taken its address.
     private static func isStaleEntry(_ node: ClusterView.Node, in view: ClusterView) -> Bool {
         if node.flags.has([.noAddress, .handshake]) || node.address.ip.isEmpty { return true }
-        let alike = view.nodes.filter { $0.address.ip == node.address.ip && $0.address.port == node.address.port }
-        let holder = alike.first { !$0.flags.has(.fail) || !$0.slots.isEmpty } ?? alike[0]
+        let atSameAddress = view.nodes.filter {
+            $0.address.ip == node.address.ip && $0.address.port == node.address.port
+        }
+        let holder = atSameAddress.first { !$0.flags.has(.fail) || !$0.slots.isEmpty } ?? atSameAddress[0]
         return holder.id != node.id
     }
 
@@ -101,6 +105,8 @@ struct ListedRoles {
         attachments.append(master)
     }
 
+    /// The indices of the slot owners that don't respond.
+    ///
     /// A node that reaches no other node flags all of them as PFAIL, so its `fail?` is no evidence about a master.
     func silentMasters(in view: ClusterView) -> [Int] {
         let silent: NodeFlags =
@@ -151,6 +157,7 @@ struct ListedSlots {
         guard zip(all, all.dropFirst()).allSatisfy({ $0.upperBound < $1.lowerBound }) else { return nil }
         unowned = SlotLayout.slotCount - all.reduce(0) { $0 + $1.count }
         let nextStarts = all.dropFirst().map(\.lowerBound) + [SlotLayout.slotCount]
+        // Each range's width includes the unowned slots that follow it.
         let widths = Dictionary(uniqueKeysWithValues: zip(all, nextStarts).map { ($0.lowerBound, $1 - $0.lowerBound) })
         var first = 0
         var next = all.first?.lowerBound ?? 0

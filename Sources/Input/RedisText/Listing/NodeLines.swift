@@ -4,23 +4,25 @@ import YAML
 /// Recovers the lines of CLUSTER NODES from a copy that is numbered, bulleted, in a table, CSV, or wrapped at any
 /// width. Each node is joined onto its first line, and the other lines are empty.
 struct NodeLines {
+    /// Each node as CLUSTER NODES prints it, by the zero-based index of its first line.
     private(set) var nodes: [Int: String] = [:]
     /// The zero-based indices of the lines that belong to a node.
-    private(set) var taken: Set<Int> = []
+    private(set) var usedLines: Set<Int> = []
 
     /// The most lines that are unwrapped, enough for `CLUSTER NODES` of thousands of servers.
     private static let maxLines = 100_000
 
     init(_ lines: [Substring]) {
         guard lines.count <= Self.maxLines else { return }
+        // A shorter line has no room for a node ID and an address.
         for (number, line) in lines.enumerated() where line.utf8.count >= 48 {
             guard let start = Self.startOfID(in: line), let node = Self.node(line[start...]) else { continue }
             nodes[number] = node
-            taken.insert(number)
+            usedLines.insert(number)
         }
         // A wrapped node would leave a line that is no node.
-        if lines.indices.allSatisfy({ taken.contains($0) || lines[$0].isEmpty }) { return }
-        if let wrapped = Self.wrapped(lines, known: nodes) { (nodes, taken) = wrapped }
+        if lines.indices.allSatisfy({ usedLines.contains($0) || lines[$0].isEmpty }) { return }
+        if let wrapped = Self.wrapped(lines, known: nodes) { (nodes, usedLines) = wrapped }
     }
 
     // MARK: One line
@@ -31,7 +33,10 @@ struct NodeLines {
     }
 
     private static func isHex(_ byte: UInt8) -> Bool {
-        (48...57).contains(byte) || (97...102).contains(byte) || (65...70).contains(byte)
+        switch Unicode.Scalar(byte) {
+        case "0"..."9", "a"..."f", "A"..."F": true
+        default: false
+        }
     }
 
     private static let flags: Set<String> = [
@@ -48,7 +53,8 @@ struct NodeLines {
             && ["connected", "disconnected"].contains(words[7])
     }
 
-    /// A node's fields, with any separators; nil if the text is not a node.
+    /// Normalises `ID ADDRESS FLAGS MASTER PING PONG EPOCH LINK SLOTS...`, written with any separators. Nil if the text
+    /// is not a node.
     static func node(_ text: Substring) -> String? {
         let words = text.split(whereSeparator: isSeparator).map(String.init)
         guard words.count > 6, words[1].contains(":") else { return nil }
@@ -90,12 +96,12 @@ struct NodeLines {
     /// Nil if no node continues on the next line.
     private static func wrapped(
         _ lines: [Substring], known: [Int: String]
-    ) -> (nodes: [Int: String], taken: Set<Int>)? {
+    ) -> (nodes: [Int: String], usedLines: Set<Int>)? {
         let plain = lines.map { line in line.hasPrefix("> ") ? line.dropFirst(2) : line }
         let starts = plain.indices.filter { beginsNode(plain[$0...]) }
         guard !starts.isEmpty else { return nil }
         var nodes: [Int: String] = [:]
-        var taken: Set<Int> = []
+        var usedLines: Set<Int> = []
         var isWrapped = false
         let ends = zip(starts, starts.dropFirst() + [plain.count]).map { start, next in
             plain[start..<next].firstIndex {
@@ -106,10 +112,10 @@ struct NodeLines {
         for (start, end) in zip(starts, ends) {
             guard let (node, last) = node(of: plain[start..<end], width) else { continue }
             nodes[start] = node
-            taken.formUnion(start...last)
+            usedLines.formUnion(start...last)
             if last > start { isWrapped = true }
         }
-        return isWrapped && nodes.count >= known.count ? (nodes, taken) : nil
+        return isWrapped && nodes.count >= known.count ? (nodes, usedLines) : nil
     }
 
     /// Whether these lines begin with an id and an address, which a narrow window may also have wrapped.
@@ -121,18 +127,20 @@ struct NodeLines {
         guard id.count == 40, id.allSatisfy(\.isHexDigit) else { return false }
         let host = start.dropFirst(40).prefix { $0.isHexDigit || $0 == "." }
         guard start.dropFirst(40 + host.count).first == ":" else { return false }
+        // No address, an IPv4 address, or the first group of an IPv6 address.
         return host.isEmpty || host.count { $0 == "." } == 3 || host.count < 5
     }
 
     /// Terminals wrap anywhere and mail wraps between words. Use the first way of joining that yields a node.
     private static func node(of lines: ArraySlice<Substring>, _ width: Int) -> (String, last: Int)? {
-        let joints: [(Substring) -> String] = [{ $0.count >= width ? "" : " " }, { _ in " " }, { _ in "" }]
+        // What to put after a line: a space unless the line is full, always a space, or nothing.
+        let separators: [(Substring) -> String] = [{ $0.count >= width ? "" : " " }, { _ in " " }, { _ in "" }]
         for end in lines.indices.reversed() {
-            for joint in joints {
+            for separator in separators {
                 var text = ""
                 for index in lines.startIndex...end {
                     text += lines[index]
-                    if index < end { text += joint(lines[index]) }
+                    if index < end { text += separator(lines[index]) }
                 }
                 if let node = node(text[...]) { return (node, end) }
             }

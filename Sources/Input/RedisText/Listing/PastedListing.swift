@@ -9,13 +9,25 @@ package struct PastedListing {
     package let text: String
     /// The one-based number of the first line with a node.
     let first: Int
-    /// The one-based line that lists a node again with a different state, or else on which a second node is `myself`.
+    /// Set if the text has the output of more than one server. The one-based line is the one that lists a node again
+    /// with a different state (the same cluster), or else flags a second node as `myself`.
     private(set) var otherView: (line: Int, isOfSameCluster: Bool)?
     /// The lines that are flagged `myself`, of every view.
     private(set) var ownLines: [String] = []
     private let path: String
     /// The whole listing was on one line, separated by `\n`.
     private let isEscaped: Bool
+
+    /// The positions of the fields in a line of CLUSTER NODES.
+    private enum Field {
+        static let id = 0
+        static let address = 1
+        static let flags = 2
+        static let master = 3
+        static let configEpoch = 6
+        static let linkState = 7
+        static let firstSlot = 8
+    }
 
     package init(_ file: SourceFile) {
         path = file.path
@@ -30,29 +42,36 @@ package struct PastedListing {
         var peerAddresses: [Substring: Substring] = [:]
         for (number, line) in lines.enumerated() {
             kept.append("")
-            if found.nodes[number] == nil, found.taken.contains(number) { continue }
+            if found.nodes[number] == nil, found.usedLines.contains(number) { continue }
             let plain = Self.unquoted(line)
             // In a wrapped listing the slots may be on the next line.
             let isContinued =
-                found.taken.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
-            let line = NodeLines.isPlain(plain) && !isContinued ? plain : found.nodes[number]?[...] ?? plain
+                found.usedLines.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
+            let recovered = found.nodes[number]?[...] ?? plain
+            let line = NodeLines.isPlain(plain) && !isContinued ? plain : recovered
             let words = line.split(whereSeparator: \.isWhitespace)
-            guard let first = words.first, Self.isID(first) && words.count > 1 || first == "vars" else { continue }
-            let epoch = words.count > 6 ? UInt64(words[6]) ?? 0 : 0
+            // nodes.conf ends with a line that begins with "vars".
+            guard let id = words.first, Self.isID(id) && words.count > 1 || id == "vars" else { continue }
+            func field(_ index: Int) -> Substring { index < words.count ? words[index] : "" }
+            let epoch = UInt64(field(Field.configEpoch)) ?? 0
+            let flags = field(Field.flags)
+            let isMyself = flags.hasPrefix("myself")
             let state = Self.state(words)
-            if words.count > 2, words[2].hasPrefix("myself") { ownLines.append(String(line)) }
-            if words.count > 7, words[7] == "connected", words[2] == "master" || words[2] == "slave" {
-                peerAddresses[first] = words[1]
+            if isMyself { ownLines.append(String(line)) }
+            if field(Field.linkState) == "connected", flags == "master" || flags == "slave" {
+                peerAddresses[id] = words[Field.address]
             }
-            if let before = known[first] {
-                if before.state != state, otherView?.isOfSameCluster != true { otherView = (number + 1, true) }
+            if let before = known[id] {
+                if before.state != state, otherView?.isOfSameCluster != true {
+                    otherView = (line: number + 1, isOfSameCluster: true)
+                }
                 guard epoch > before.epoch else { continue }
                 kept[before.line] = ""
-            } else if words.count > 2, words[2].hasPrefix("myself") {
-                if hasMyself, otherView == nil { otherView = (number + 1, false) }
+            } else if isMyself {
+                if hasMyself, otherView == nil { otherView = (line: number + 1, isOfSameCluster: false) }
                 hasMyself = true
             }
-            known[first] = (number, epoch, state)
+            known[id] = (number, epoch, state)
             kept[number] = line
         }
         first = (kept.firstIndex { !$0.isEmpty } ?? 0) + 1
@@ -62,9 +81,10 @@ package struct PastedListing {
     /// A restarted server keeps its old address in its own line, so the address in another server's view is better.
     private static func withAddressFromPeer(_ line: Substring, _ addresses: [Substring: Substring]) -> String {
         var words = line.split(whereSeparator: \.isWhitespace)
-        guard words.count > 2, words[2].hasPrefix("myself"), let address = addresses[words[0]], address != words[1]
+        guard words.count > Field.flags, words[Field.flags].hasPrefix("myself"),
+            let address = addresses[words[Field.id]], address != words[Field.address]
         else { return String(line) }
-        words[1] = address
+        words[Field.address] = address
         return words.joined(separator: " ")
     }
 
@@ -81,10 +101,11 @@ package struct PastedListing {
 
     /// A node's role and slots, without the fields that differ between observers.
     private static func state(_ words: [Substring]) -> [String] {
-        guard words.count > 7 else { return [] }
-        let flags = words[2].split(separator: ",").filter { $0 != "myself" && $0 != "fail?" }
-        return [flags.joined(separator: ","), String(words[3])]
-            + words[8...].filter { !$0.hasPrefix("[") }.map(String.init)
+        guard words.count > Field.linkState else { return [] }
+        let flags = words[Field.flags].split(separator: ",").filter { $0 != "myself" && $0 != "fail?" }
+        // Slots in brackets are being migrated.
+        let slots = words[Field.firstSlot...].filter { !$0.hasPrefix("[") }.map(String.init)
+        return [flags.joined(separator: ","), String(words[Field.master])] + slots
     }
 
     /// Whether a file contains the output of CLUSTER NODES.
@@ -105,9 +126,9 @@ package struct PastedListing {
 
     /// The file's lines, with the node lines blanked.
     package static func others(_ file: SourceFile) -> [Substring] {
-        let taken = NodeLines(file.lines).taken
+        let usedLines = NodeLines(file.lines).usedLines
         return file.lines.enumerated().map { number, line in
-            taken.contains(number) || isNode(line) || line.hasPrefix("vars ") ? "" : line
+            usedLines.contains(number) || isNode(line) || line.hasPrefix("vars ") ? "" : line
         }
     }
 
@@ -130,8 +151,10 @@ package struct PastedListing {
     private static func unquoted(_ line: Substring) -> Substring {
         var line = line
         // Mail quotes lines with `>`.
-        while let sign = line.first, "\"'> ".contains(sign) { line = line.dropFirst() }
-        while let sign = line.last, sign == "\"" || sign == "'" || sign == "," { line = line.dropLast() }
+        while let character = line.first, "\"'> ".contains(character) { line = line.dropFirst() }
+        while let character = line.last, character == "\"" || character == "'" || character == "," {
+            line = line.dropLast()
+        }
         return line
     }
 }

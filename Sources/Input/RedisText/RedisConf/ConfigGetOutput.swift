@@ -13,23 +13,23 @@ package enum ConfigGetOutput {
         }
         guard !file.lines.contains(where: { $0.utf8.starts(with: "apiVersion:".utf8) }) else { return nil }
         var lines = Array(repeating: "", count: file.lines.count)
-        var known = 0
-        var others = 0
+        var directiveCount = 0
+        var otherLineCount = 0
         var index = 0
         while index < file.lines.count {
-            let (text, _) = plain(file.lines[index])
+            let (text, _) = withoutNumbering(file.lines[index])
             let words = text.split(separator: " => ", maxSplits: 1, omittingEmptySubsequences: false)
             let name = unquoted(words[0]).lowercased()
             let start = index
             index += 1
             if name.isEmpty || PastedLines.isPrompt(file.lines[start]) { continue }
             guard isName(name) else {
-                others += 1
+                otherLineCount += 1
                 continue
             }
             var value = words.count > 1 ? unquoted(words[1]) : ""
             if words.count == 1, index < file.lines.count {
-                let next = plain(file.lines[index])
+                let next = withoutNumbering(file.lines[index])
                 // An editor may have removed blank lines, and with them the empty values.
                 if !isName(next.text) || next.isQuoted {
                     value = unquoted(next.text)
@@ -37,19 +37,21 @@ package enum ConfigGetOutput {
                 }
             }
             guard let directive = RedisDirective.named(name) else {
-                others += 1
+                otherLineCount += 1
                 continue
             }
-            known += 1
+            directiveCount += 1
             lines[start] = line(directive, name, value)
         }
-        guard known > 0, known >= others * 3 else { return nil }
+        // At least three quarters of the entries must be directives.
+        guard directiveCount > 0, directiveCount >= otherLineCount * 3 else { return nil }
         return file.replacing(lines)
     }
 
     /// Parses the output of `redis-cli --json`: alternating names and values, all of them strings.
     private static func ofJSON(_ file: SourceFile) -> SourceFile? {
         let parts = file.text.split(separator: "\"", omittingEmptySubsequences: false)
+        // Every second part is between quotes.
         let texts = parts.enumerated().filter { $0.offset % 2 == 1 }.map { String($0.element) }
         guard texts.count >= 2, texts.count % 2 == 0, !file.text.contains("\\\"") else { return nil }
         var lines: [String] = []
@@ -57,12 +59,13 @@ package enum ConfigGetOutput {
             let name = texts[pair].lowercased()
             if let directive = RedisDirective.named(name) { lines.append(line(directive, name, texts[pair + 1])) }
         }
+        // At least three quarters of the pairs must be directives.
         guard lines.count * 4 >= texts.count / 2 * 3 else { return nil }
         return SourceFile(path: file.path, text: lines.joined(separator: "\n"))
     }
 
     /// Strips the number that redis-cli shows on a terminal: `12) `, or `12# ` with RESP3.
-    private static func plain(_ line: Substring) -> (text: String, isQuoted: Bool) {
+    private static func withoutNumbering(_ line: Substring) -> (text: String, isQuoted: Bool) {
         var text = line.trimmed[...]
         let digits = text.prefix { $0.isNumber }
         if !digits.isEmpty, let sign = text.dropFirst(digits.count).first, sign == ")" || sign == "#" {
@@ -87,8 +90,8 @@ package enum ConfigGetOutput {
         let version = EngineVersion.all.last { $0.version.product == .redis }?.version ?? EngineVersion.all[0].version
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
         if !words.isEmpty, (try? directive.value(of: words, for: version)) != nil { return "\(name) \(value)" }
-        let isTaken = (try? directive.value(of: [value], for: version)) != nil
-        guard isTaken, !value.isEmpty || name == "save" else { return "" }
+        let isValidAsOneWord = (try? directive.value(of: [value], for: version)) != nil
+        guard isValidAsOneWord, !value.isEmpty || name == "save" else { return "" }
         let quoted = value.flatMap { $0 == "\"" || $0 == "\\" ? "\\\($0)" : String($0) }
         return "\(name) \"\(String(quoted))\""
     }

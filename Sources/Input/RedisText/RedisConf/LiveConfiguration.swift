@@ -33,7 +33,7 @@ extension RedisConfReader {
 }
 
 extension RedisDirective {
-    /// A value of CONFIG GET in its normal form; nil if the engine or the model can't use it.
+    /// A value of CONFIG GET in its normal form; nil if the simulated server version or the model can't use it.
     package func accepted(_ value: String, by engine: Engine) -> String? {
         let words = value.split(separator: " ").map(String.init)
         var conf = engine.defaults

@@ -63,6 +63,7 @@ package struct RedisConfReader {
     /// For servers whose cluster mode is enabled outside redis.conf.
     package mutating func enableCluster() { conf.clusterEnabled = true }
 
+    /// How reliably the configuration as a whole is known.
     package var origin: Origin { unread.isEmpty ? completeSource : .unknown }
     package var hasUnreadDirectives: Bool { unread.contains { $0.directive == nil } }
 
@@ -100,7 +101,7 @@ package struct RedisConfReader {
             let location = line.location(column: words.count > 1 ? words[1].column : name.column)
             apply(
                 name.text, words.dropFirst().map(\.text), directiveLocation: line.location(column: name.column),
-                valueLocation: location, origin: line.origin, isAnother: true)
+                valueLocation: location, origin: line.origin, isFileLine: true)
         }
     }
 
@@ -124,7 +125,7 @@ package struct RedisConfReader {
         isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(value)
     }
 
-    /// The last occurrence of a directive wins, even if its value is known only inside the pods.
+    /// Marks a directive's value as known only inside the pods, which discards its earlier values.
     package mutating func forget(_ name: String) {
         guard let directive = RedisDirective.named(name) else { return }
         others.removeAll { RedisDirective.named($0.name)?.name == directive.name }
@@ -154,24 +155,24 @@ package struct RedisConfReader {
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
         apply(
             name, words.isEmpty ? [""] : words, directiveLocation: location, valueLocation: location, origin: origin,
-            isAnother: false)
+            isFileLine: false)
     }
 
-    /// - Parameter isAnother: whether this is a further line of the servers' own configuration, in which save points
-    ///   accumulate.
+    /// - Parameter isFileLine: the directive is a line of a redis.conf, so `save` adds to the earlier save points.
     private mutating func apply(
         _ written: String, _ arguments: [String], directiveLocation: InputLocation, valueLocation: InputLocation,
         origin: String,
-        isAnother: Bool
+        isFileLine: Bool
     ) {
         let name = written.lowercased()
         guard let directive = known(name) else {
             return reportUnknown(written, name, at: directiveLocation)
         }
         guard directive.isSimulated else {
-            return note(directive, name, arguments, directiveLocation: directiveLocation, valueLocation: valueLocation)
+            return recordUnsimulated(
+                directive, name, arguments, directiveLocation: directiveLocation, valueLocation: valueLocation)
         }
-        guard let arguments = isAnother && name == "save" ? savePoints(arguments, at: valueLocation) : arguments else {
+        guard let arguments = isFileLine && name == "save" ? savePoints(arguments, at: valueLocation) : arguments else {
             return
         }
         let value = arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")
@@ -182,7 +183,7 @@ package struct RedisConfReader {
                 instead: "pass it on the command line: --dir /data/$(POD_NAME)")
         }
         do throws(InvalidValue) {
-            // A name with a dollar is the same for all pods.
+            // Nothing expands a `$` in literal text, so it must not be mistaken for a per-pod variable.
             let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
             let text = try directive.value(of: arguments, for: release ?? engine.version)
             var changed = conf
@@ -190,7 +191,7 @@ package struct RedisConfReader {
             let setting = Given(
                 name: directive.name, value: value, location: directiveLocation, origin: origin, source: source,
                 editableLocation: directiveLocation)
-            merge(setting, of: directive, giving: changed, isAnother: isAnother)
+            merge(setting, of: directive, giving: changed, isFileLine: isFileLine)
         } catch {
             guard isLiteral || ShellText.isKnown(value), !value.contains("{{") else {
                 if !directive.isHostSpecific { markUnknownValue(of: directive) }
@@ -213,7 +214,7 @@ package struct RedisConfReader {
     /// Takes a setting unless a source of higher precedence has set the directive. Paths and ports are exempt: they
     /// follow the container.
     private mutating func merge(
-        _ setting: Given, of directive: RedisDirective, giving changed: RedisConf, isAnother: Bool
+        _ setting: Given, of directive: RedisDirective, giving changed: RedisConf, isFileLine: Bool
     ) {
         var setting = setting
         var changed = changed
@@ -225,7 +226,7 @@ package struct RedisConfReader {
         }
         if source == .server || source == .assumed { setting.editableLocation = earlier?.editableLocation }
         setting.writtenValue = source == .manifest || source == .file ? setting.value : earlier?.writtenValue
-        if isAnother, setting.name == "save", let earlier, earlier.source == source,
+        if isFileLine, setting.name == "save", let earlier, earlier.source == source,
             ![setting.value, earlier.value].contains("\"\"")
         {
             setting.value = "\(earlier.value) \(setting.value)"
@@ -259,7 +260,7 @@ package struct RedisConfReader {
     }
 
     /// A directive that is not simulated.
-    private mutating func note(
+    private mutating func recordUnsimulated(
         _ directive: RedisDirective, _ name: String, _ arguments: [String], directiveLocation: InputLocation,
         valueLocation: InputLocation
     ) {
@@ -306,11 +307,12 @@ package struct RedisConfReader {
     /// A directive that the servers don't know is an error, unless they may be newer than Rehearse knows. Text after
     /// `=` or `:` is a value and may be a password.
     private mutating func reportUnknown(_ written: String, _ name: String, at location: InputLocation) {
-        let joint = written.first { "=:".contains($0) }
+        let separator = written.first { "=:".contains($0) }
         let written = String(written.prefix { !"=:".contains($0) })
-        if let joint, !isHidden, RedisDirective.named(written.lowercased()) != nil {
+        if let separator, !isHidden, RedisDirective.named(written.lowercased()) != nil {
+            let suffix = separator == "=" ? "=..." : ": with a colon"
             return log.error(
-                at: location, "\(written)\(joint)\(joint == "=" ? "..." : " with a colon")",
+                at: location, written + suffix,
                 "redis-server takes a directive and its value as two words, with nothing but a space between them",
                 instead: "write \(written), a space, and the value")
         }
@@ -370,14 +372,16 @@ package struct RedisConfReader {
     var warnings: [Diagnostic] {
         guard let first = unknownDirectives.first else { return remarks }
         let names = unknownDirectives.map { YAMLNode.shortened($0.name) }
-        let isOne = names.count == 1
+        let isSingle = names.count == 1
         let server = release?.server ?? "the image's server"
         let known = RedisDirectives.allNames(of: release ?? engine.version)
-        let meant = isOne ? Suggestion.nearest(to: first.name, among: known) : nil
+        let meant = isSingle ? Suggestion.nearest(to: first.name, among: known) : nil
+        let noun = isSingle ? "directive" : "directives"
+        let pronoun = isSingle ? "it" : "them"
         return remarks + [
             Diagnostic(
-                at: first.location, "unknown directive\(isOne ? "" : "s") \(names.joined(separator: ", "))",
-                "\(server) may support \(isOne ? "it" : "them"), but the simulation ignores \(isOne ? "it" : "them")",
+                at: first.location, "unknown \(noun) \(names.joined(separator: ", "))",
+                "\(server) may support \(pronoun), but the simulation ignores \(pronoun)",
                 instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
         ]
     }

@@ -2,7 +2,8 @@ import RedisCluster
 package import SavedText
 package import SystemModel
 
-/// Reads the directives that only sizing uses. A value that redis-server would refuse is an error here too.
+/// Reads the directives that only capacity planning (sizing) uses. A value that redis-server would refuse is an error
+/// here too.
 package enum SizingDirectiveReader {
     /// Whether sizing depends on a directive.
     package static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
@@ -47,7 +48,7 @@ package enum SizingDirectiveReader {
         } else if name == "save" {
             directives.savePoints = SavePoint.list(words)
         } else {
-            // Only the class of replicas matters here.
+            // client-output-buffer-limit has groups of CLASS HARD SOFT SECONDS. Only the replicas' group matters.
             for index in stride(from: 0, to: words.count - 3, by: 4) where words[index] == "slave" {
                 directives.replicaBufferHard = Double(words[index + 1]) ?? 0
                 directives.replicaBufferSoft = Double(words[index + 2]) ?? 0

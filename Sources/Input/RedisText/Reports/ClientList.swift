@@ -109,6 +109,7 @@ extension ConnectedClients {
         let reportsWithoutID: Int = answered.count - ids.count
         let unansweredMembers = members.filter { !ids.contains($0.id) }
         let reportsWithoutList = reports.filter { $0.isDocument && !answered.contains(where: $0.isOfSameServer) }
+        // Both are lower bounds. Each report without an ID accounts for one of the unmatched members.
         unaskedServers = max(unansweredMembers.count - reportsWithoutID, reportsWithoutList.count)
     }
 }

@@ -59,7 +59,8 @@ extension ServerReport {
     /// Whether a failed save stops writes (server.c, writeCommandsDeniedByDiskError); nil if INFO doesn't say.
     package func cannotSave(_ conf: RedisConf) -> Bool? {
         guard let snapshot = info["rdb_last_bgsave_status"] else { return nil }
-        return snapshot != "ok" && conf.savePoints && conf.stopsWritesOnSaveError
-            || info["aof_last_write_status"] ?? "ok" != "ok" && conf.appendOnly
+        let snapshotStopsWrites = snapshot != "ok" && conf.savePoints && conf.stopsWritesOnSaveError
+        let aofStopsWrites = (info["aof_last_write_status"] ?? "ok") != "ok" && conf.appendOnly
+        return snapshotStopsWrites || aofStopsWrites
     }
 }
