@@ -61,7 +61,7 @@ struct ServerStartTests {
     func seenServers(command: [String], pid1Shell: String?) {
         let isArguments = command[0] == "/c.conf"
         let start = isArguments ? start([], command) : start(command)
-        #expect(start.file == "/c.conf" && start.options == ["--port", "1"] && start.unseen == nil)
+        #expect(start.file == "/c.conf" && start.options == ["--port", "1"] && start.untracedCommand == nil)
         #expect(start.pid1Shell == pid1Shell)
     }
 
@@ -83,7 +83,7 @@ struct ServerStartTests {
         ] as [([String], String, String?)])
     func unseenServers(command: [String], unseen: String, pid1Shell: String?) {
         let start = start(command)
-        #expect(start.unseen == unseen && start.file == nil && start.options == [])
+        #expect(start.untracedCommand == unseen && start.file == nil && start.options == [])
         #expect(start.pid1Shell == pid1Shell)
     }
 }

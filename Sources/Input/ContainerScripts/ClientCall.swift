@@ -16,13 +16,13 @@ package struct ClientCall {
     package private(set) var hasJoinedPassword = false
     package private(set) var usesTLS = false
     /// The arguments after `--cluster`: `create HOST:PORT...`.
-    package private(set) var manager: [String] = []
+    package private(set) var clusterArguments: [String] = []
     /// `--cluster-replicas`
     package private(set) var replicas: Int?
     package private(set) var addsReplica = false
     package private(set) var masterID: String?
     /// The Redis commands that the call sends, each as a list of words.
-    package private(set) var orders: [[String]] = []
+    package private(set) var redisCommands: [[String]] = []
     /// Whether some options are known only inside the pod.
     package private(set) var hasUnknownOptions = false
 
@@ -46,7 +46,7 @@ package struct ClientCall {
         while let word = rest.popFirst() {
             guard word.hasPrefix("-"), word.count > 1 else {
                 // redis-cli stops parsing options at the first other word, except in cluster manager mode.
-                if !isRedisTrib, manager.isEmpty {
+                if !isRedisTrib, clusterArguments.isEmpty {
                     // `redis-cli $OPTIONS cluster failover`
                     if word.hasPrefix("$"), !rest.isEmpty {
                         hasUnknownOptions = true
@@ -60,12 +60,12 @@ package struct ClientCall {
             }
             read(word, &rest)
         }
-        if isRedisTrib || !manager.isEmpty {
-            manager += operands
+        if isRedisTrib || !clusterArguments.isEmpty {
+            clusterArguments += operands
         } else if !operands.isEmpty {
-            orders = [operands]
+            redisCommands = [operands]
         } else if let input {
-            orders = input.split(separator: "\n").map { ShellText.split(String($0)) }
+            redisCommands = input.split(separator: "\n").map { ShellText.split(String($0)) }
         }
     }
 
@@ -84,7 +84,7 @@ package struct ClientCall {
         case "-u": readURI(rest.popFirst() ?? "")
         case "--cluster":
             while let word = rest.first, !word.hasPrefix("-") {
-                manager.append(word)
+                clusterArguments.append(word)
                 rest = rest.dropFirst()
             }
         case "--cluster-replicas", "--replicas": replicas = rest.popFirst().flatMap { Int(ShellText.plain($0)) }
@@ -113,11 +113,11 @@ package struct ClientCall {
 
     /// The words of the first `CLUSTER FAILOVER` command, in lower case; nil if the call sends none.
     package var failover: [String]? {
-        orders.lazy.map { $0.map { $0.lowercased() } }.first { $0.starts(with: ["cluster", "failover"]) }
+        redisCommands.lazy.map { $0.map { $0.lowercased() } }.first { $0.starts(with: ["cluster", "failover"]) }
     }
 
     /// Whether the commands include `AUTH`.
-    package var logsIn: Bool { orders.contains { $0.first?.lowercased() == "auth" } }
+    package var logsIn: Bool { redisCommands.contains { $0.first?.lowercased() == "auth" } }
 
     private static let readOnlyCommands: Set<String> = [
         "role", "ping", "info", "auth", "dbsize", "echo", "hello", "lastsave", "time", "wait", "get", "quit",
@@ -127,9 +127,9 @@ package struct ClientCall {
     ]
 
     /// Whether the call only reads.
-    package var isQuestion: Bool {
-        guard manager.isEmpty else { return ["check", "info", "help"].contains(manager[0]) }
-        return orders.allSatisfy { command in
+    package var isReadOnly: Bool {
+        guard clusterArguments.isEmpty else { return ["check", "info", "help"].contains(clusterArguments[0]) }
+        return redisCommands.allSatisfy { command in
             let words = command.prefix(2).map { $0.lowercased() }
             if words.first == "cluster" { return words.count > 1 && Self.readOnlyClusterCommands.contains(words[1]) }
             if words.first == "config" || words.first == "client" { return words.last != "set" && words.last != "kill" }
@@ -137,7 +137,7 @@ package struct ClientCall {
         }
     }
 
-    var changesCluster: Bool { !isQuestion && !(manager.isEmpty && orders.isEmpty) }
+    var changesCluster: Bool { !isReadOnly && !(clusterArguments.isEmpty && redisCommands.isEmpty) }
 }
 
 extension ShellRun.Command {

@@ -8,9 +8,9 @@ package struct ServerStart {
     package var options: [String] = []
     /// The last command that can be traced, if it isn't the server's: a script of the image, or the image's own
     /// command. Nil if the server's command is visible.
-    package var unseen: String?
+    package var untracedCommand: String?
     /// The words of that command.
-    package var unseenWords: [String] = []
+    package var untracedWords: [String] = []
     /// The `REDIS_*` and `VALKEY_*` variables that scripts set for the server, in `ShellText` representation.
     package var assignedVariables: [String: String] = [:]
     /// The shell that stays the container's first process while the server runs, if one does.
@@ -92,7 +92,7 @@ package struct ServerStartReader {
         files.enter(container, mounted: { [script] in script($0)?.text }, identity: identity)
         files.startsEmpty = startsEmpty
         let words = (container.command + container.arguments).map(variables.substituted)
-        guard let first = words.first else { return ServerStart(unseen: "the image's own command") }
+        guard let first = words.first else { return ServerStart(untracedCommand: "the image's own command") }
         if Self.impliesServer(container, words) {
             var start = Self.server(words, pid1Shell: nil)
             start.hasShell = false
@@ -109,7 +109,7 @@ package struct ServerStartReader {
             files.run(command, Shell(words[0], image: image) ?? .bash)
         }
         guard let serverCommand, let serverWord = Self.server(in: commands[serverCommand]) else {
-            return startByUnseenProgram(commands, run)
+            return startByUntracedCommand(commands, run)
         }
         var start = Self.server(
             commands[serverCommand].words[(serverWord + 1)...].map(ShellText.plain),
@@ -153,25 +153,26 @@ package struct ServerStartReader {
 
     /// Describes the start if no traced command names the server. The last script of the image is assumed to start it,
     /// or else the very last command.
-    private func startByUnseenProgram(_ commands: [ShellRun.Command], _ run: ShellRun) -> ServerStart {
+    private func startByUntracedCommand(_ commands: [ShellRun.Command], _ run: ShellRun) -> ServerStart {
         let launcher =
             commands.last { $0.words[0].contains("/") && !Self.nonLaunchers.contains($0.name) } ?? commands.last
         guard run.denial == nil || launcher != nil else {
-            return ServerStart(unseen: run.denial?.program ?? "", denied: run.denial)
+            return ServerStart(untracedCommand: run.denial?.program ?? "", denied: run.denial)
         }
         guard let launcher else {
             let isCycle = run.cycle.isFound
             return ServerStart(
-                unseen: isCycle ? "a cycle of scripts" : "a script without a command", pid1Shell: run.cycle.pid1Shell)
+                untracedCommand: isCycle ? "a cycle of scripts" : "a script without a command",
+                pid1Shell: run.cycle.pid1Shell)
         }
         let words = launcher.words.map(ShellText.plain)
         let bitnamiFile = BitnamiLayout.allCases.first { words.contains($0.runScript) }?.configuration
         var start = ServerStart(
-            file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, unseen: RedactedCommand.text(words),
+            file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, untracedCommand: RedactedCommand.text(words),
             pid1Shell: launcher.pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.denied = run.denial
-        start.unseenWords = words
+        start.untracedWords = words
         start.assignedVariables = run.assignedVariables
         return start
     }

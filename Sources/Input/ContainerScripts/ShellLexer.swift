@@ -252,7 +252,7 @@ struct ShellLexer {
 
     /// Reads a line of a here-document as if it were in double quotes.
     static func quoted(_ line: String) -> String {
-        guard line.utf8.contains(where: "$`\\".utf8.contains) else { return line }
+        if ShellText.isKnown(line), !line.utf8.contains(UInt8(ascii: "\\")) { return line }
         var lexer = ShellLexer(line)
         var word = String.UnicodeScalarView()
         lexer.copy(upTo: nil, to: &word)

@@ -139,7 +139,7 @@ struct ShellParser {
                 advance()
                 let condition = list(until: ["do"])
                 take(word: "do")
-                return .loop(condition, isUntil: word == "until", body: body(to: "done"))
+                return .whileLoop(condition, isUntil: word == "until", body: body(to: "done"))
             case "for", "select": return forLoop()
             case "case": return caseStatement()
             case "function":
@@ -172,10 +172,10 @@ struct ShellParser {
         } while bareWord == "elif"
         if bareWord == "else" {
             advance()
-            return .branch(arms, otherwise: body(to: "fi"))
+            return .ifElse(arms, otherwise: body(to: "fi"))
         }
         take(word: "fi")
-        return .branch(arms, otherwise: [])
+        return .ifElse(arms, otherwise: [])
     }
 
     private mutating func forLoop() -> ShellScript.Statement {
@@ -185,7 +185,7 @@ struct ShellParser {
             take(mark: ";")
             skipLines()
             take(word: "do")
-            return .count(header, body: body(to: "done"))
+            return .countingFor(header, body: body(to: "done"))
         }
         let name = bareWord ?? ""
         advance()
@@ -202,7 +202,7 @@ struct ShellParser {
         take(mark: ";")
         skipLines()
         take(word: "do")
-        return .list(name: name, words: words, body: body(to: "done"))
+        return .forIn(name: name, words: words, body: body(to: "done"))
     }
 
     private mutating func caseStatement() -> ShellScript.Statement {
@@ -232,7 +232,7 @@ struct ShellParser {
             take(mark: ";;")
         }
         advance()
-        return .choice(subject, arms)
+        return .caseIn(subject, arms)
     }
 
     /// A command, or a function's definition: `name() { ...; }`.

@@ -247,11 +247,11 @@ package struct ShellRun {
             return testing { $0.run(inner) }
         case .group(let body, isSubshell: true): return exitingOnError { $0.inSubshell { $0.run(body) } }
         case .group(let body, isSubshell: false): return belowTopLevel { $0.run(body) }
-        case .branch(let arms, let otherwise): return runIf(arms, otherwise)
-        case .loop(let condition, let isUntil, let body): return runWhile(condition, isUntil, body)
-        case .list(let name, let words, let body): return runForIn(name, words, body)
-        case .count(let header, let body): return runCountingFor(header, body)
-        case .choice(let subject, let arms): return runCase(subject, arms)
+        case .ifElse(let arms, let otherwise): return runIf(arms, otherwise)
+        case .whileLoop(let condition, let isUntil, let body): return runWhile(condition, isUntil, body)
+        case .forIn(let name, let words, let body): return runForIn(name, words, body)
+        case .countingFor(let header, let body): return runCountingFor(header, body)
+        case .caseIn(let subject, let arms): return runCase(subject, arms)
         case .function(let name, let body):
             process.functions[name] = (body, process.documents)
             return .success

@@ -22,11 +22,11 @@ extension ShellScript {
             case .pipeline(let parts): contains(parts, predicate)
             case .chain(let first, let rest): contains([first] + rest.map(\.statement), predicate)
             case .negation(let inner), .background(let inner), .redirected(let inner, _): contains([inner], predicate)
-            case .group(let body, _), .loop(_, _, let body), .list(_, _, let body), .count(_, let body):
+            case .group(let body, _), .whileLoop(_, _, let body), .forIn(_, _, let body), .countingFor(_, let body):
                 contains(body, predicate)
-            case .branch(let arms, let otherwise):
+            case .ifElse(let arms, let otherwise):
                 contains(otherwise, predicate) || arms.contains { contains($0.condition + $0.body, predicate) }
-            case .choice(_, let arms): arms.contains { contains($0.body, predicate) }
+            case .caseIn(_, let arms): arms.contains { contains($0.body, predicate) }
             case .function: false
             // Arithmetic is presented as a command with an unknown word, so that `hasVariables` is true for it.
             case .arithmetic: predicate(Command(number: 0, words: [Word(text: "$")]))

@@ -48,15 +48,15 @@ struct ShellScript {
         case background(Statement)
         case group([Statement], isSubshell: Bool)
         /// `if`, with an arm for each `elif`.
-        case branch([(condition: [Statement], body: [Statement])], otherwise: [Statement])
+        case ifElse([(condition: [Statement], body: [Statement])], otherwise: [Statement])
         /// `while`, or `until`.
-        case loop([Statement], isUntil: Bool, body: [Statement])
+        case whileLoop([Statement], isUntil: Bool, body: [Statement])
         /// `for NAME in WORDS`; without words it iterates over the script's arguments.
-        case list(name: String, words: [Word]?, body: [Statement])
+        case forIn(name: String, words: [Word]?, body: [Statement])
         /// `for ((i = 0; i < 6; i++))`
-        case count(String, body: [Statement])
+        case countingFor(String, body: [Statement])
         /// `case WORD in`
-        case choice(Word, [(patterns: [Word], body: [Statement])])
+        case caseIn(Word, [(patterns: [Word], body: [Statement])])
         case function(name: String, body: Statement)
         case redirected(Statement, [Redirection])
         case arithmetic(String)
@@ -107,15 +107,15 @@ struct ShellScript {
             last = Self.last(of: [inner])
             last?.isRedirected = true
             return last
-        case .group(let body, _), .loop(_, _, let body), .list(_, _, let body), .count(_, let body):
+        case .group(let body, _), .whileLoop(_, _, let body), .forIn(_, _, let body), .countingFor(_, let body):
             last = Self.last(of: body)
             last?.isNested = true
             return last
-        case .branch(let arms, let otherwise):
+        case .ifElse(let arms, let otherwise):
             last = Self.last(of: otherwise.isEmpty ? arms.last?.body ?? [] : otherwise)
             last?.isNested = true
             return last
-        case .choice(_, let arms):
+        case .caseIn(_, let arms):
             last = Self.last(of: arms.last?.body ?? [])
             last?.isNested = true
             return last

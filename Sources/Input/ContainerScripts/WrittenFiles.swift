@@ -8,10 +8,8 @@ package struct WrittenFiles {
     private var files: [String: WrittenFile] = [:]
     /// Patterns of the files that are deleted unconditionally, as file identities.
     package struct Deletions: Equatable {
-        /// Deleted by containers that ended before the current one.
-        package var before: [String] = []
-        /// Deleted by the current container.
-        package var own: [String] = []
+        package var byEarlierContainers: [String] = []
+        package var byCurrentContainer: [String] = []
     }
 
     /// One lookup for each copied folder, the latest first. It takes a file's identity, and returns the file if that
@@ -45,7 +43,7 @@ package struct WrittenFiles {
         self.mounted = mounted
         self.identity = identity
         printed = nil
-        deletions = Deletions(before: deletions.before + deletions.own)
+        deletions = Deletions(byEarlierContainers: deletions.byEarlierContainers + deletions.byCurrentContainer)
     }
 
     private(set) subscript(path: String) -> WrittenFile? {
@@ -111,7 +109,7 @@ package struct WrittenFiles {
             for path in call.files where self[path] == nil && startsEmpty(path) { self[path] = WrittenFile(lines: []) }
             return WrittenFile(lines: [])
         case "rm":
-            if !call.command.mayNotRun { deletions.own += call.files.map(identity) }
+            if !call.command.mayNotRun { deletions.byCurrentContainer += call.files.map(identity) }
             for path in call.files { write(WrittenFile(lines: []), to: path, appends: false, by: call) }
         case let name where ShellPrograms.isSilent(name): return WrittenFile(lines: [])
         default: notePossibleEdits(call)

@@ -42,7 +42,7 @@ package struct ImpliedClasses {
             guard !found.contains(where: { $0.name == name }) else { continue }
             found.append(
                 StorageClass(
-                    name: name, provisioner: provisioner(of: name) ?? Self.commonProvisioners(name) ?? "unknown",
+                    name: name, provisioner: provisioner(of: name) ?? Self.commonProvisioner(name) ?? "unknown",
                     bindingMode: .waitForFirstConsumer,
                     isDefault: claim.storageClass == nil))
         }

@@ -39,7 +39,7 @@ package struct ImpliedNodes {
         var names = podsByWorker.keys.sorted().sorted { $0.precedesNumerically($1) }
         if !isPlaced {
             let needed = max(
-                Self.minWorkers, topologyKeys.map { self.needed(by: $0) }.max() ?? 0, minWorkersForTopology)
+                Self.minWorkers, topologyKeys.map { domainsNeeded(by: $0) }.max() ?? 0, minWorkersForTopology)
             let unusedNames = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { podsByWorker[$0] == nil }
             let missing = max(0, needed - names.count)
             names += unusedNames.prefix(missing)

@@ -87,10 +87,9 @@ struct RedisClusterObjects {
         let maxUnavailable = fields.integer("maxUnavailable")
         let minAvailable = fields.integer("minAvailable")
         guard fields.boolean("enabled") else { return [] }
-        let limit: (key: String, value: YAMLDraft) =
-            if let maxUnavailable { ("maxUnavailable", .number(maxUnavailable)) } else {
-                ("minAvailable", .number(minAvailable ?? size / 2 + 1))
-            }
+        let majority = size / 2 + 1
+        var limit: (key: String, value: YAMLDraft) = ("minAvailable", .number(minAvailable ?? majority))
+        if let maxUnavailable { limit = ("maxUnavailable", .number(maxUnavailable)) }
         let selector: YAMLDraft = ["matchLabels": ["app": .text(name), "role": .text(role)]]
         let body = YAMLDraft.mapping([limit, ("selector", selector)]).placed(at: fields.node)
         var budget = resource.object("PodDisruptionBudget", name: name, [("spec", body)])

@@ -145,7 +145,7 @@ package struct ManifestOverlay {
     }
 
     package func replacement(ofWorkload name: String, in namespace: String) -> Replacement? {
-        replacements.first { $0.key.isWorkload && $0.key.name == name && $0.key.namespace ?? namespace == namespace }
+        replacements.first { $0.key.isWorkload && $0.key.name == name && ($0.key.namespace ?? namespace) == namespace }
     }
 
     /// Notes that list the replaced objects.

@@ -161,15 +161,17 @@ package struct ChangedFiles: Sendable {
         -> Fragment?
     {
         let spec = resource.node?["spec"].map { Fragment($0).overlaid(with: resourceSpec ?? [:]) }
-        return resource.table?.alternatives[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }
-            .first {
-                fields in
-                // A larger cluster can be read only with the rest of the patch.
-                guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
-                    return true
-                }
-                return rereader.read(ModelPatch(patches: [patch], at: location)).map(part.isApplied) ?? false
+        for alternative in resource.table?.alternatives[part.setting] ?? [] {
+            guard let fields = part.values(alternative, of: loaded, spec: spec) else { continue }
+            // A new number of replicas can't be checked here, because it needs the rest of the patch.
+            guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
+                return fields
             }
+            if let changed = rereader.read(ModelPatch(patches: [patch], at: location)), part.isApplied(in: changed) {
+                return fields
+            }
+        }
+        return nil
     }
 
     private func resourcePatch(_ spec: Fragment?) -> Fragment? {

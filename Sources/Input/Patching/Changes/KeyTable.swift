@@ -4,14 +4,14 @@ import SystemModel
 
 /// The keys through which a chart or an operator lets a user change its objects.
 struct KeyTable: Sendable {
-    /// A kind of change.
-/// A kind of change. `hook` is the preStop hook, `startHook` the postStart hook, `budget` the PodDisruptionBudget, and
-/// `address` the announced address.
+    /// A kind of change. `hook` is the preStop hook, `startHook` the postStart hook, `budget` the PodDisruptionBudget,
+    /// and `address` the announced address.
+    enum Setting: CaseIterable {
         case hook, startHook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
         case address
     }
 
-/// How the value of a key is computed.
+    /// How the value of a key is computed.
     enum Source: Sendable {
         case literal(Fragment)
         /// The whole field as it is after the change. Helm replaces a chart's presets with it.
@@ -53,7 +53,7 @@ struct KeyTable: Sendable {
         }
     }
 
-/// For each setting, the alternative sets of keys that can apply it, best first.
+    /// For each setting, the alternative sets of keys that can apply it, best first.
     var alternatives: [Setting: [[Key]]]
 
     private static let on = Source.literal(.plain("true"))
@@ -196,8 +196,8 @@ extension KeyTable.Setting {
 
     var addsObjects: Bool { self == .budget || self == .objects }
 
-/// The path of the field that the setting changes. A path of one key is in the server's container, and a longer one
-/// starts at the workload.
+    /// The path of the field that the setting changes. A path of one key is in the server's container, and a longer
+    /// one starts at the workload.
     var field: [String]? {
         switch self {
         case .hook, .startHook: ["lifecycle"]

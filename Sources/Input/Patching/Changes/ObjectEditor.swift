@@ -146,7 +146,7 @@ struct ObjectEditor {
             return .map([.init("exec", ["command": script.command()])] + FileChange.probeTimings)
         }
         if probe.runs(script) { return probe }
-        for handler in ["httpGet", "grpc"] where probe[handler] ?? .null != .null {
+        for handler in ["httpGet", "grpc"] where (probe[handler] ?? .null) != .null {
             throw UnsafeEdit("the container has a readinessProbe of type \(handler), and can have only one")
         }
         let command = probe[at: ["exec", "command"]]?.items ?? []

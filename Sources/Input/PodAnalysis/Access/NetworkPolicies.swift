@@ -47,13 +47,9 @@ package struct NetworkPolicies {
         if isReplicated { links.append((access.replicationPort, "replication", .refusedReplicas)) }
         for (port, name, defect) in links {
             for direction in Direction.allCases {
+                let knownPort = access.knowsPorts ? port : nil
                 let answers = servers.flatMap { pod in
-                    servers.map {
-                        (
-                            pod: pod,
-                            answer: reachability(direction, of: pod, peer: $0, port: access.knowsPorts ? port : nil)
-                        )
-                    }
+                    servers.map { (pod: pod, answer: reachability(direction, of: pod, peer: $0, port: knownPort)) }
                 }
                 guard let worst = answers.min(by: { $0.answer < $1.answer }), worst.answer != .open,
                     let policy = policiesIsolating(worst.pod, direction).first
@@ -127,7 +123,7 @@ package struct NetworkPolicies {
             ),
             (
                 "egress from its pod to the servers",
-                servers.map { clientPolicies.answer(.egress, of: client, peer: $0, in: namespace, port: port) }
+                servers.map { clientPolicies.reachability(.egress, of: client, peer: $0, in: namespace, port: port) }
             ),
             ("its pod to use DNS", [resolves ? .open : .unknown]),
         ]
@@ -204,7 +200,7 @@ package struct NetworkPolicies {
 
     private func admits(_ port: Int?, over transport: String, _ rule: YAMLNode) -> Reachability {
         (rule["ports"]?.elements ?? []).map { entry -> Reachability in
-            guard entry["protocol"]?.text ?? "TCP" == transport else { return .closed }
+            guard (entry["protocol"]?.text ?? "TCP") == transport else { return .closed }
             guard let text = entry["port"]?.text else { return .open }
             guard let port else { return .unknown }
             let named = text == "dns" ? 53 : deployment.containers[0].ports.first { $0.name == text }?.containerPort

@@ -49,7 +49,7 @@ extension PodConfigurationReader {
     /// the evidence for such a password, for messages: a variable, or a probe that logs in.
     var entrypointPassword: String? {
         let runsEntrypoint = container.command.isEmpty || container.words.contains { $0.contains("entrypoint") }
-        guard runsEntrypoint, start.unseen == nil, !hasOfficialImage, access.isOpen == true else { return nil }
+        guard runsEntrypoint, start.untracedCommand == nil, !hasOfficialImage, access.isOpen == true else { return nil }
         let variable = LoginReader.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
         if let variable { return variable }
         return probeLogins.isEmpty ? nil : "the password of the probes"

@@ -15,11 +15,11 @@ struct ProbeLogin {
         guard call != nil || !command.isIgnorable else { return nil }
         // A program such as nc may get the Redis commands on its standard input.
         let input = ShellText.split(command.input ?? "", at: "\r\n").map { ShellText.split($0) }
-        let auth = (call?.orders ?? input).lazy.compactMap(Self.credentials).first
+        let auth = (call?.redisCommands ?? input).lazy.compactMap(Self.credentials).first
         // The arguments of AUTH are [USER] PASSWORD.
         let name = call?.user ?? auth?.dropLast().first
         user = name == "default" ? nil : name
-        password = command.password ?? auth?.last ?? Self.option(in: command.words, isRedisCLI: call != nil)
+        password = command.password ?? auth?.last ?? Self.passwordOption(in: command.words, isRedisCLI: call != nil)
         if let password {
             guard Self.mayBeSet(password, variables) else { return nil }
         } else {

@@ -191,7 +191,7 @@ package struct ServerAccess {
 extension ClientCall {
     /// The commands as ACL rules name them.
     var commandNames: [String] {
-        orders.filter { !$0.isEmpty }.map { words in
+        redisCommands.filter { !$0.isEmpty }.map { words in
             let hasSubcommand = ["cluster", "config", "acl", "client"].contains(words[0].lowercased())
             return words.prefix(hasSubcommand ? 2 : 1).joined(separator: "|").lowercased()
         }

@@ -89,7 +89,7 @@ package struct ServerLinks {
             return .unknown("only the pod knows the value of \(name)")
         }
         guard access.knowsPorts else { return .works }
-        guard access.clusterClientPort ?? 0 > 0, let port = access.busPort else {
+        guard (access.clusterClientPort ?? 0) > 0, let port = access.busPort else {
             return settings.isOn("tls-cluster")
                 ? .fails("tls-cluster is on without a tls-port", advice: "set tls-port, or write tls-cluster no")
                 : .fails(

@@ -9,7 +9,7 @@ extension PodConfigurationReader {
     /// mounted redis.conf.
     var unexpandedPassword: Finding? {
         // A script of the image, or a program such as envsubst, may fill it in.
-        guard start.unseen == nil, start.written?.unsupportedEdits.isEmpty ?? true,
+        guard start.untracedCommand == nil, start.written?.unsupportedEdits.isEmpty ?? true,
             hasOfficialImage || !container.command.isEmpty
         else { return nil }
         let settings = conf.settings

@@ -27,7 +27,7 @@ package struct HookJobReader {
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
         self.deployment = deployment
         let namespace = deployment.roster.namespace
-        let inNamespace = objects.filter { $0.key.namespace ?? namespace == namespace }
+        let inNamespace = objects.filter { ($0.key.namespace ?? namespace) == namespace }
         let declaredJobs = inNamespace.compactMap(Self.job)
         let running = deployment.objects.pods.filter { pod in
             pod.namespace == namespace && pod.controller?.kind == "Job" && pod.nodeName != nil && !pod.isFinished

@@ -86,14 +86,16 @@ package struct PodAccount {
     // MARK: Commands
 
     private static func isHarmless(_ call: ClientCall) -> Bool {
-        if call.isQuestion || call.commandNames == ["bgsave"] { return true }
-        guard let action = call.manager.first else { return call.commandNames.allSatisfy(formingCommands.contains) }
+        if call.isReadOnly || call.commandNames == ["bgsave"] { return true }
+        guard let action = call.clusterArguments.first else {
+            return call.commandNames.allSatisfy(formingCommands.contains)
+        }
         return ["create", "add-node"].contains(action)
     }
 
     private static func name(of call: ClientCall) -> String {
         let name = call.commandNames.last?.replacing("|", with: " ").uppercased()
-        return YAMLNode.shortened(call.manager.first.map { "--cluster \($0)" } ?? name ?? "a command")
+        return YAMLNode.shortened(call.clusterArguments.first.map { "--cluster \($0)" } ?? name ?? "a command")
     }
 
     /// The forecasts that a call makes uncertain. A CLUSTER command at startup matters only if a server restarts,

@@ -59,7 +59,8 @@ package struct SelectingObjects {
                     .idleSelector, .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice
                 ))
         }
-        for object in objects where object.key.namespace ?? deployment.roster.namespace == deployment.roster.namespace {
+        for object in objects where (object.key.namespace ?? deployment.roster.namespace) == deployment.roster.namespace
+        {
             if object.key.kind == "PodDisruptionBudget" {
                 check(object.node["spec"]?["selector"], "the PodDisruptionBudget", object)
             }

@@ -16,12 +16,12 @@ struct BitnamiImage {
 
     /// Nil for other containers.
     init?(_ container: Container, _ start: ServerStart, _ variables: ContainerVariables) {
-        guard start.unseen != nil, start.denied == nil else { return nil }
+        guard start.untracedCommand != nil, start.denied == nil else { return nil }
         let variables = variables.overridden(by: start.assignedVariables)
         let name = container.image.split(separator: "/").last ?? ""
         let isOriginal = container.image.contains("bitnami")
         let layout = BitnamiLayout.allCases.first { layout in
-            if start.unseenWords.contains(layout.runScript) { return true }
+            if start.untracedWords.contains(layout.runScript) { return true }
             // Without a command, the image's default command runs the script.
             return container.command.isEmpty && container.arguments.isEmpty
                 && name.hasPrefix("\(layout.rawValue)-cluster")
@@ -31,7 +31,7 @@ struct BitnamiImage {
         self.layout = layout
         self.variables = variables
         self.isOriginal = isOriginal
-        arguments = Array(start.unseenWords.drop { $0 != layout.runScript }.dropFirst())
+        arguments = Array(start.untracedWords.drop { $0 != layout.runScript }.dropFirst())
         version = ImageVersion(of: container.image).written
     }
 

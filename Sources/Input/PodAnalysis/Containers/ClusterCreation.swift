@@ -81,15 +81,18 @@ package struct ClusterCreation {
         func resolvingSelf(_ text: String) -> String {
             !podName.isEmpty && run.environment.isPodItself(text) ? podName : text
         }
-        switch call.manager.first {
-        case "create": return .create(hosts: Array(call.manager.dropFirst()), replicas: call.replicas ?? 0)
+        switch call.clusterArguments.first {
+        case "create": return .create(hosts: Array(call.clusterArguments.dropFirst()), replicas: call.replicas ?? 0)
         case "add-node":
-            guard call.manager.count > 1 else { return nil }
+            guard call.clusterArguments.count > 1 else { return nil }
             return .add(
-                server: resolvingSelf(call.manager[1]), existing: call.manager.count > 2 ? call.manager[2] : "",
+                server: resolvingSelf(call.clusterArguments[1]),
+                existing: call.clusterArguments.count > 2 ? call.clusterArguments[2] : "",
                 isReplica: call.addsReplica, master: call.masterID)
         case nil:
-            let replicate = call.orders.first { $0.prefix(2).map { $0.lowercased() } == ["cluster", "replicate"] }
+            let replicate = call.redisCommands.first {
+                $0.prefix(2).map { $0.lowercased() } == ["cluster", "replicate"]
+            }
             guard let replicate, replicate.count > 2 else { return nil }
             let isLocal = call.host.map { $0.hasPrefix("127.") || $0 == "localhost" } ?? true
             return .replicate(server: isLocal ? podName : resolvingSelf(call.host ?? podName), master: replicate[2])

@@ -74,7 +74,7 @@ package struct ExternalControllers {
         let words = command.flatMap { ($0.elements ?? [$0]).compactMap(\.text) }
         guard !words.isEmpty else { return nil }
         let scripts = configMaps(of: podSpec).filter { text in words.contains { $0.contains(text.key) } }.map(\.text)
-        return Self.order(in: words + scripts, isRepeated: isRepeated)?.uppercased()
+        return Self.repeatedCommand(in: words + scripts, isRepeated: isRepeated)?.uppercased()
     }
 
     /// Objects of kinds that are not otherwise read.

@@ -79,7 +79,7 @@ package struct FailbackJobReader {
             throw Problem(why: "it is suspended", instead: "set suspend: false")
         }
         let arguments = ["command", "args"].flatMap { container[$0]?.elements ?? [] }.compactMap(\.text)
-        guard value("FAILBACK_DRY_RUN") ?? "false" == "false", !arguments.contains("--dry-run") else {
+        guard (value("FAILBACK_DRY_RUN") ?? "false") == "false", !arguments.contains("--dry-run") else {
             throw Problem(why: "it is in dry-run mode", instead: "set FAILBACK_DRY_RUN to \"false\"")
         }
         // The default is 30 minutes, and the limit about a year.
@@ -101,7 +101,7 @@ package struct FailbackJobReader {
 
     private func requireLogin(_ container: YAMLNode) throws(Problem) {
         func value(_ name: String) -> String? { variable(name, of: container)?["value"]?.text }
-        guard value("FAILBACK_PORT") ?? "6379" == "\(port)" else {
+        guard (value("FAILBACK_PORT") ?? "6379") == "\(port)" else {
             throw Problem(why: "it does not connect to the servers' port", instead: "set FAILBACK_PORT to \(port)")
         }
         let login = deployment.login

@@ -63,7 +63,7 @@ enum ImageConventions {
         guard let enabled = value("TLS_ENABLED"), isYes(enabled) else { return [] }
         let port = value("TLS_PORT_NUMBER") ?? value("TLS_PORT") ?? "6379"
         // If both ports have their default, TLS replaces the plain port.
-        let isOnlyPort = port == "6379" && value("PORT_NUMBER") ?? "6379" == "6379"
+        let isOnlyPort = port == "6379" && (value("PORT_NUMBER") ?? "6379") == "6379"
         let authority = value("TLS_CA_FILE")
         let directives: [(name: String, value: String?)] = [
             ("port", isOnlyPort ? "0" : nil), ("tls-port", port), ("tls-cert-file", value("TLS_CERT_FILE")),

@@ -5,6 +5,6 @@ package enum ImportedText {
 
     /// The CLUSTER subcommand that a long-running container sends repeatedly; nil if it sends none.
     package static func repeatedClusterCommand(in scripts: [String]) -> String? {
-        ExternalControllers.order(in: scripts, isRepeated: false)
+        ExternalControllers.repeatedCommand(in: scripts, isRepeated: false)
     }
 }

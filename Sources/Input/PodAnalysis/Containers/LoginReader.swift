@@ -175,7 +175,7 @@ package struct LoginReader {
         let identity =
             option("--cert", "tls-client-cert-file", "tls-cert-file")
             + option("--key", "tls-client-key-file", "tls-key-file")
-        let isIdentityNeeded = directives["tls-auth-clients"]?.lowercased() ?? "yes" == "yes"
+        let isIdentityNeeded = (directives["tls-auth-clients"]?.lowercased() ?? "yes") == "yes"
         var options = ["--tls"]
         options += authority.isEmpty ? ["--insecure"] : authority
         if isIdentityNeeded { options += identity }

@@ -75,7 +75,7 @@ package struct PodConfigurationReader {
     }
     var commandLocation: InputLocation { finder.locationOfCommand(of: container, in: set) }
     /// The command that starts the server, unless the manifests show it or its rules are known.
-    private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
+    private var unknownCommand: String? { bitnami == nil ? start.untracedCommand : nil }
     private var object: String { "statefulset/\(set.name)" }
 
     mutating func assume(_ text: String) { notes.assume("redis.conf", text) }
@@ -97,10 +97,10 @@ package struct PodConfigurationReader {
         conf.read(finder.directory.reports)
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)
-        if start.unseen != nil { checkNodeList(variables) }
+        if start.untracedCommand != nil { checkNodeList(variables) }
         if lacksConfiguration { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not an assumed one.
-        let isOptionsAlone = start.unseen == nil && start.file == nil
+        let isOptionsAlone = start.untracedCommand == nil && start.file == nil
         notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || isOptionsAlone).all
         notes.findings += maxmemoryAboveLimit
     }
@@ -165,11 +165,11 @@ package struct PodConfigurationReader {
         }
         if hasUnsupportedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
         var isConfigKnown =
-            start.unseen == nil && written.unsupportedEdits.isEmpty && written.lines.allSatisfy(\.isKnown)
+            start.untracedCommand == nil && written.unsupportedEdits.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
             isConfigKnown = readFile(original.path, in: original.container) && isConfigKnown
-        } else if let unseen = unknownCommand {
-            reportAssumption("what \(unseen) does", "the lines that the start script writes")
+        } else if let untracedCommand = unknownCommand {
+            reportAssumption("what \(untracedCommand) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
         read(
@@ -195,21 +195,23 @@ package struct PodConfigurationReader {
         let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
         let found = named.flatMap { finder.configuration(at: $0, in: container, of: set) }
         if let found, let text = finder.text(of: found) {
-            conf.isLiteral = start.unseen == nil && written == nil
+            conf.isLiteral = start.untracedCommand == nil && written == nil
             read(text, found.map, found.key)
             conf.isLiteral = false
-            if let unseen = unknownCommand {
-                reportAssumption("what \(unseen) does", "\(found.key) of \(found.object)")
+            if let untracedCommand = unknownCommand {
+                reportAssumption("what \(untracedCommand) does", "\(found.key) of \(found.object)")
             }
-            return start.unseen == nil
+            return start.untracedCommand == nil
         }
         if let file = finder.directory.redisConf {
             conf.read(file.text)
-            if let unseen = unknownCommand { conf.markUnread("the manifests don't show what \(unseen) does") }
+            if let untracedCommand = unknownCommand {
+                conf.markUnread("the manifests don't show what \(untracedCommand) does")
+            }
             let reason =
                 found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
             assume("the pods are assumed to read \(file.path) (\(reason))")
-            return start.unseen == nil
+            return start.untracedCommand == nil
         }
         if let path = named, unknownCommand == nil, let found {
             lacksConfiguration = true
@@ -222,7 +224,7 @@ package struct PodConfigurationReader {
                     : "add cm to kubectl get, or pass a redis.conf as well")
             return false
         }
-        if path == nil, start.unseen == nil {
+        if path == nil, start.untracedCommand == nil {
             assume("no file is specified: the defaults of \(engine.server), and the container's own options")
             return false
         }

@@ -90,10 +90,10 @@ struct PreStopHook {
         let answer = AccessResult.all([connection, reply])
         let refused = answer.isFailure ? answer : nil
         guard let failover = call.failover else {
-            if call.isQuestion {
+            if call.isReadOnly {
                 queryRefusal = queryRefusal ?? refused
             } else if refused == nil {
-                read(order: call, command)
+                read(change: call, command)
             }
             return
         }
@@ -115,9 +115,9 @@ struct PreStopHook {
     }
 
     /// A command that changes something, other than CLUSTER FAILOVER.
-    private mutating func read(order call: ClientCall, _ command: ShellRun.Command) {
-        guard isSentToItself(call, command), call.orders.count == 1 else { return noteUnmodelled(command) }
-        switch call.orders[0].map({ $0.lowercased() }) {
+    private mutating func read(change call: ClientCall, _ command: ShellRun.Command) {
+        guard isSentToItself(call, command), call.redisCommands.count == 1 else { return noteUnmodelled(command) }
+        switch call.redisCommands[0].map({ $0.lowercased() }) {
         case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
         case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
         case ["bgsave"], ["cluster", "saveconfig"], ["config", "set", "slave-priority", "0"]: break

@@ -121,7 +121,7 @@ struct ProbeCommand {
 
     private static func isUnderstood(_ command: ShellRun.Command) -> Bool {
         // --cluster check fails while any other server is away.
-        if let call = command.clientCall { return call.isQuestion && call.manager.isEmpty }
+        if let call = command.clientCall { return call.isReadOnly && call.clusterArguments.isEmpty }
         return command.isIgnorable || idle.contains(command.name) || PreStopHook.netcatPrograms.contains(command.name)
     }
 

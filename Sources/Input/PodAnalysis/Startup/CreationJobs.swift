@@ -76,11 +76,11 @@ package struct CreationJobs {
             of: owner.container, variables: script.run.environment, script: owner.script, obstacle: rights.obstacle)
         if let fatal = outcome.fatal {
             let result = AccessResult.fails(PrintableText.line(of: fatal.clause), advice: "fix that command")
-            let failsBeforeAnyChange = outcome.commands.allSatisfy { $0.clientCall?.isQuestion ?? true }
+            let failsBeforeAnyChange = outcome.commands.allSatisfy { $0.clientCall?.isReadOnly ?? true }
             results.append(fatal.isCertain && failsBeforeAnyChange ? result : result.withoutCertainty)
         }
         // kubectl exec runs a command in a server's own pod.
-        let commands = script.run.commands.filter { $0.pod == nil && $0.clientCall?.isQuestion == false }
+        let commands = script.run.commands.filter { $0.pod == nil && $0.clientCall?.isReadOnly == false }
         guard let first = commands.first?.clientCall else { return .all(results) }
         results.append(route(of: first, owner))
         // A script may have one call with a password and one without.
@@ -95,7 +95,7 @@ package struct CreationJobs {
         if owner.key.kind == "Job" {
             for key in ["job-name", "batch.kubernetes.io/job-name"] { labels[key] = owner.key.name }
         }
-        let hosts = call.manager.dropFirst() + [call.host].compactMap(\.self)
+        let hosts = call.clusterArguments.dropFirst() + [call.host].compactMap(\.self)
         let result = policies.route(
             from: labels, under: NetworkPolicies(objects, deployment, in: owner.key.namespace),
             port: call.usesTLS ? pods.access.tlsPort : pods.access.plainPort,
@@ -116,7 +116,8 @@ package struct CreationJobs {
             result = .fails("the servers accept only TLS, and it connects without", advice: "add --tls and --cacert")
         }
         // An unknown word may expand to options.
-        let isKnown = pods.showsAllSettings && variables.isComplete && !call.manager.contains { $0.hasPrefix("$") }
+        let isKnown =
+            pods.showsAllSettings && variables.isComplete && !call.clusterArguments.contains { $0.hasPrefix("$") }
         return isKnown ? result : result.withoutCertainty
     }
 }

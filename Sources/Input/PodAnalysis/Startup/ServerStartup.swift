@@ -150,7 +150,8 @@ package struct ServerStartup {
 
     private func mayLackDirectory(of path: String, _ server: ContainerRights) -> Bool {
         let directory = PathText.joined(path, "..")
-        guard pods.hasOfficialImage, pods.operatorKind == nil, pods.start.unseen == nil, ShellText.isKnown(directory),
+        guard pods.hasOfficialImage, pods.operatorKind == nil, pods.start.untracedCommand == nil,
+            ShellText.isKnown(directory),
             !server.has(directory: directory), !["/dev", "/proc"].contains(where: path.isPath)
         else { return false }
         // An init container may mount the volume at another path.
@@ -177,7 +178,7 @@ package struct ServerStartup {
 
     /// A non-root server can't write to a new disk, unless fsGroup, OpenShift or a script changes its permissions.
     private mutating func checkOwner(of mount: VolumeMount, _ container: ContainerRights) {
-        guard container.setting("runAsUser") ?? "0" != "0", container.setting("fsGroup") == nil,
+        guard (container.setting("runAsUser") ?? "0") != "0", container.setting("fsGroup") == nil,
             !container.isOnOpenShift, !commands.contains(where: { ["chown", "chmod"].contains($0.name) }),
             let storage = VolumeLookup(set: pods.set, objects: pods.finder.manifests.objects).storageClass(
                 mount.volume),

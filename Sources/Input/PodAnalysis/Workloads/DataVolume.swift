@@ -85,8 +85,8 @@ package struct DataVolume {
         func isDeleted(_ patterns: [String]) -> Bool {
             patterns.contains { $0 == fileKey || RedisConfText.matches(fileKey, $0) || fileKey.hasPrefix($0 + "/") }
         }
-        if isDeleted(deleted.own) { return .container }
-        return isDeleted(deleted.before) ? min(files.identity, .pod) : files.identity
+        if isDeleted(deleted.byCurrentContainer) { return .container }
+        return isDeleted(deleted.byEarlierContainers) ? min(files.identity, .pod) : files.identity
     }
 
     /// Describes one StatefulSet of the roster, whose file paths may differ from those of the others.

@@ -35,7 +35,7 @@ package struct RedisSetFinder {
         let scored = sets.map { (set: $0, matchScore: matchScore($0)) }
         let best = scored.map(\.matchScore).max() ?? 0
         let candidates = scored.filter { $0.matchScore == best }.map(\.set)
-        if !sets.contains(where: Self.runsRedis), MissingServers(finder: self).refuse() { return [] }
+        if !sets.contains(where: Self.runsRedis), MissingServers(finder: self).logExplanation() { return [] }
         if let first = candidates.first, best > 0 || sets.count == 1 {
             let family = family(of: first)?.sets ?? [first]
             if candidates.allSatisfy(family.contains) { return family }
@@ -98,7 +98,7 @@ package struct RedisSetFinder {
             return nil
         }
         if let set = found.first { return set }
-        if sets.isEmpty, MissingServers(finder: self).refuse() { return nil }
+        if sets.isEmpty, MissingServers(finder: self).logExplanation() { return nil }
         log.error(
             at: location, "no StatefulSet \(YAMLNode.shortened(name))", "kubernetes/ doesn't describe it",
             instead: Suggestion.sentence(for: name, among: sets.map(displayName), noun: "StatefulSet"))
