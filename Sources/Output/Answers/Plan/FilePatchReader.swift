@@ -29,7 +29,7 @@ final class FilePatchReader: PatchReader {
     /// The changes to the model that the command makes after reading it.
     private let adjust: @Sendable (LoadedModel) -> SystemModel
     private let findings = Memo<String, [Finding]>()
-    private let costs = Memo<[String], RolloutCost?>()
+    private let costs = Memo<[FixActions], RolloutCost?>()
     private let obstacles = Memo<FileChange, String?>()
 
     init(
@@ -114,7 +114,7 @@ final class FilePatchReader: PatchReader {
     /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. It is cached, so
     /// that the report and the patch folder show the same figures.
     func cost(of fixes: [Proposal], after: Assessment? = nil) -> RolloutCost? {
-        costs.value(for: fixes.map(\.title)) {
+        costs.value(for: fixes.map(FixActions.init)) {
             guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }
             let effort = after?.effort ?? Effort(runCount: 1, seed: 1, threads: 1)
             return forecast.effects(effort)?.cost
@@ -126,6 +126,29 @@ final class FilePatchReader: PatchReader {
         fix.instructions(for: loaded.model) { [loaded, rereader] in
             ChangedFiles($0, of: loaded, rereader: rereader).lines(template: loaded.model.podTemplate)
         }
+    }
+}
+
+/// The changes and commands of a fix, which identify it in a cache. Its `layout` is their result, so it is left out.
+private struct FixActions: Equatable, Sendable {
+    let kind: Proposal.Kind
+    let files: FileChange
+    let filesAfterSteps: FileChange
+    let steps: [RolloutStep]
+    let stepRoles: [Step.Role]
+    let settings: [String]
+    let finishesRollout: Bool
+    let volumeBytes: Int?
+
+    init(_ fix: Proposal) {
+        kind = fix.kind
+        files = fix.files
+        filesAfterSteps = fix.filesAfterSteps
+        steps = fix.steps.flatMap(\.planned)
+        stepRoles = fix.steps.map(\.role)
+        settings = fix.settings
+        finishesRollout = fix.finishesRollout
+        volumeBytes = fix.volumeBytes
     }
 }
 
