@@ -35,6 +35,7 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
     /// The next duration of the stream in ns, in 0 ... `longest`.
     @inlinable @inline(__always)
     public func sample(_ stream: inout RandomStream) -> Int64 {
+        // The result is a linear interpolation (a chord) between two neighbouring entries of the table.
         // One multiplication yields both the cell's index and the position in it. Numbers are converted by placing
         // bits, which is faster than the processor's conversions and needs no checks: 52 bits below an exponent of 0
         // make a number in 1 ..< 2, and adding 1.5 * 2^52 leaves a rounded integer in the lower bits.
@@ -57,25 +58,24 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
         return table._withUnsafeGuaranteedRef { Int64(($0.tilt?.quantile(uniform) ?? $0.interpolated(uniform)) + 0.5) }
     }
 
-    var quantileTable: QuantileTable { body }
+    var quantileTable: QuantileTable { table.takeUnretainedValue() }
 
     /// The exact quantile in ns at a probability in 0 ... 1; arguments outside are taken as the nearer end.
     public func quantile(_ probability: Double) -> Double {
-        body.exact(min(max(probability.isNaN ? 0 : probability, 0), 1))
+        quantileTable.exact(min(max(probability.isNaN ? 0 : probability, 0), 1))
     }
 
     /// The expectation in ns.
-    public var mean: Double { body.offset + body.form.mean }
+    public var mean: Double { quantileTable.offset + quantileTable.form.mean }
 
     /// As a user would write it: `lognormal(p50 4ms, p99 90ms)`.
     public var description: String {
-        body.offset == 0 ? body.form.description : "\(duration(body.offset)) + \(body.form.description)"
+        quantileTable.offset == 0
+            ? quantileTable.form.description : "\(duration(quantileTable.offset)) + \(quantileTable.form.description)"
     }
 
-    public var form: Form { body.form }
-    public var offset: Double { body.offset }
-
-    private var body: QuantileTable { table.takeUnretainedValue() }
+    public var form: Form { quantileTable.form }
+    public var offset: Double { quantileTable.offset }
 
     public static func == (one: Distribution, other: Distribution) -> Bool { one.quantiles == other.quantiles }
 }

@@ -38,7 +38,8 @@ extension Distribution.Form {
         }
     }
 
-    /// The quantile in ns at `p`, or at `1 - q` where `q`, the smaller of the two, is exact.
+    /// The quantile in ns at probability `p`. The caller also passes `q = 1 - p`, because a `p` near 1 has lost the
+    /// precision that the upper tail needs.
     func quantile(p: Double, q: Double) -> Double {
         let lower = p <= 0.5
         switch self {
@@ -63,7 +64,7 @@ extension Distribution.Form {
         }
     }
 
-    /// Probabilities between which the quantile function bends: a chord must not cut such a corner.
+    /// The probabilities at which the quantile function has a kink, so that it can't be interpolated across them.
     var corners: [Double] {
         if case .quantiles(let points) = self { points.map(\.p) } else { [] }
     }

@@ -24,7 +24,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     /// A stack of free slots.
     @usableFromInline var freeSlots: UnsafeMutablePointer<UInt32>
     @usableFromInline var freeCount = 0
-    /// Places from here on were never used.
+    /// Slots from this index on have never been used.
     @usableFromInline var usedSlots = 0
     /// The next sequence number, shifted above the slot bits; 0 is never used.
     @usableFromInline var sequence = Self.firstSequence
@@ -100,7 +100,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @inlinable @inline(__always)
     public var upcoming: Payload? {
         let key = isFirstTaken ? tournament.likelyFirst(without: slotOfFirst) : tournament.first
-        return key == EventTournament.nobody ? nil : payloads[Self.slot(key)]
+        return key == EventTournament.emptyKey ? nil : payloads[Self.slot(key)]
     }
 
     /// Cancels a pending event; false if it was taken or cancelled before.
@@ -110,7 +110,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
         guard token.stamp != 0, slot < usedSlots, !isFirstTaken || slot != slotOfFirst,
             UInt64(truncatingIfNeeded: tournament[slot]) == token.stamp
         else { return false }
-        leave(slot)
+        freeSlot(slot)
         return true
     }
 
@@ -126,7 +126,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     }
 }
 
-// MARK: Places
+// MARK: Slots
 
 extension EventList {
     @inlinable @inline(__always)
@@ -164,12 +164,12 @@ extension EventList {
     @inlinable
     mutating func releaseFirst() {
         isFirstTaken = false
-        leave(slotOfFirst)
+        freeSlot(slotOfFirst)
     }
 
     @inlinable @inline(__always)
-    mutating func leave(_ slot: Int) {
-        tournament.put(EventTournament.nobody, at: slot)
+    mutating func freeSlot(_ slot: Int) {
+        tournament.put(EventTournament.emptyKey, at: slot)
         freeSlots[freeCount] = UInt32(truncatingIfNeeded: slot)
         freeCount &+= 1
     }

@@ -7,23 +7,23 @@ public import CProcessor
 /// measurements with up to 65,536 keys, a heap took twice as long, and time buckets were no faster.
 @frozen @usableFromInline
 struct EventTournament {
-    /// The root is at index 1, the winner of 2i and 2i + 1 is at i, and the places begin at `width`.
+    /// The root is at index 1, the smaller of 2i and 2i + 1 is at i, and the leaves (slots) begin at `width`.
     @usableFromInline var nodes: UnsafeMutablePointer<UInt128>
-    /// The number of places, a power of two.
+    /// The number of slots, a power of two.
     @usableFromInline let width: Int
 
     /// The key of an empty slot.
-    @inlinable @inline(__always) static var nobody: UInt128 { .max }
+    @inlinable @inline(__always) static var emptyKey: UInt128 { .max }
 
     @inlinable
     init(width: Int) {
         self.width = width
         // Siblings share a cache line.
         let raw = UnsafeMutableRawPointer.allocate(byteCount: 2 * width * 16, alignment: 64)
-        nodes = raw.initializeMemory(as: UInt128.self, repeating: Self.nobody, count: 2 * width)
+        nodes = raw.initializeMemory(as: UInt128.self, repeating: Self.emptyKey, count: 2 * width)
     }
 
-    /// A copy with twice as many places; keys keep their places.
+    /// A copy with twice as many slots; keys keep their slots.
     @inlinable
     init(widening other: Self) {
         self.init(width: 2 * other.width)
@@ -48,14 +48,15 @@ struct EventTournament {
         var high = UInt64(truncatingIfNeeded: key >> 64)
         var low = UInt64(truncatingIfNeeded: key)
         while node > 1 {
-            let rival = nodes[node ^ 1]
-            take_lesser(&high, &low, UInt64(truncatingIfNeeded: rival >> 64), UInt64(truncatingIfNeeded: rival))
+            let sibling = nodes[node ^ 1]
+            take_lesser(&high, &low, UInt64(truncatingIfNeeded: sibling >> 64), UInt64(truncatingIfNeeded: sibling))
             node &>>= 1
             nodes[node] = UInt128(high) << 64 | UInt128(low)
         }
     }
 
-    /// The likely minimum once a slot is vacated: the best of its last siblings on the way to the root.
+    /// The likely minimum once a slot is vacated. It compares only the siblings on the top three levels of the slot's
+    /// path, which cover seven eighths of all keys.
     @inlinable @inline(__always)
     func likelyFirst(without slot: Int) -> UInt128 {
         var node = width &+ slot
@@ -75,5 +76,5 @@ struct EventTournament {
     }
 
     @inlinable
-    func removeAll() { nodes.update(repeating: Self.nobody, count: 2 * width) }
+    func removeAll() { nodes.update(repeating: Self.emptyKey, count: 2 * width) }
 }

@@ -10,7 +10,8 @@ final class QuantileTable: @unchecked Sendable {
     let form: Distribution.Form
     let offset: Double
     let body: TailGrid
-    /// Ladders of the lower and of the upper tail, each 2^-5 of the one before; empty for straight lines.
+    /// Ever finer grids for the lower and the upper tail. Each covers the outer 2^-5 of the one before. Empty if the
+    /// quantile function is a straight line.
     let lowerTails: UnsafeBufferPointer<TailGrid>
     let upperTails: UnsafeBufferPointer<TailGrid>
     /// The tilt for importance sampling; nil if draws are uniform over the quantiles.
@@ -37,7 +38,7 @@ final class QuantileTable: @unchecked Sendable {
     }
 
     private static let cells = 512
-    /// The fraction of a ladder that the next one covers, and the number of ladders.
+    /// The fraction of a grid that the next finer one covers, and the number of grids for each tail.
     private static let outer = 0x1p-5
     private static let tails = 2
     private static let tables = Mutex<[Key: QuantileTable]>([:])
@@ -84,8 +85,7 @@ final class QuantileTable: @unchecked Sendable {
         if !straight { markSlowPathCells() }
     }
 
-    /// Stores ladders in memory that is never freed, like their values, so that reading them needs no reference
-    /// counting.
+    /// Stores grids in memory that is never freed, like their values, so that reading them needs no reference counting.
     private static func immortal(_ grids: [TailGrid]) -> UnsafeBufferPointer<TailGrid> {
         let storage = UnsafeMutableBufferPointer<TailGrid>.allocate(capacity: grids.count)
         _ = storage.initialize(from: grids)
@@ -110,12 +110,12 @@ final class QuantileTable: @unchecked Sendable {
     /// The exact quantile at a probability, for a table already validated.
     func exact(_ p: Double) -> Double { Self.quantile(form, offset, p: p, q: 1 - p) }
 
-    /// The quantile at a probability in (0, 1): interpolated in the narrowest ladder, or exact if none is precise
-    /// enough.
+    /// The quantile at a probability in (0, 1): interpolated in the first tail grid that is precise enough there, or
+    /// else exact.
     func interpolated(_ p: Double) -> Double {
         let fromBelow = p < 0.5
         let grids = fromBelow ? lowerTails : upperTails
-        // The relative position in the ladder; exact, since a ladder's width is a power of two.
+        // The relative position in the grid; exact, since a grid's width is a power of two.
         var position = (fromBelow ? p : 1 - p) * (1 / Self.outer)
         var index = 0
         while index < grids.count, position < 1 {
@@ -127,7 +127,7 @@ final class QuantileTable: @unchecked Sendable {
         return exact(p)
     }
 
-    /// Marks the outer cells of each ladder, and those with a corner, so that a sample there takes the slow path.
+    /// Sets the outer cells of each grid, and those with a corner, to NaN, so that a sample there takes the slow path.
     private func markSlowPathCells() {
         // For a piecewise linear distribution, interpolation fails only at the corners.
         let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.outer) : 0
@@ -138,17 +138,17 @@ final class QuantileTable: @unchecked Sendable {
             for grid in upperTails { grid.values[index] = .nan }
         }
         for corner in form.corners {
-            Self.blank(body, corner)
+            Self.markCorner(body, corner)
             var width = Self.outer
             for (lower, upper) in zip(lowerTails, upperTails) {
-                Self.blank(lower, corner / width)
-                Self.blank(upper, (1 - corner) / width)
+                Self.markCorner(lower, corner / width)
+                Self.markCorner(upper, (1 - corner) / width)
                 width *= Self.outer
             }
         }
     }
 
-    private static func blank(_ grid: TailGrid, _ position: Double) {
+    private static func markCorner(_ grid: TailGrid, _ position: Double) {
         let scaled = position * Double(grid.cells)
         if scaled < Double(grid.cells) && scaled != scaled.rounded() { grid.values[Int(scaled)] = .nan }
     }

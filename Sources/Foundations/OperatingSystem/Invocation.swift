@@ -49,7 +49,7 @@ package struct Invocation: Sendable {
         if let value { environment.append("\(name)=\(value)") }
     }
 
-    /// Runs the program to its end. Its streams are files in memory, so they may hold secrets.
+    /// Runs the program to its end. Its streams are files in memory, so that secrets never reach a disk.
     ///
     /// - Throws: if it can't be started.
     package func run(

@@ -20,12 +20,13 @@ extension ThreadPool {
         guard !range.isEmpty else { return 0 }
         let counters = Counters(next: range.lowerBound)
         share(among: range.count, onWait: { onProgress(counters.done.load(ordering: .acquiring)) }) {
-            var own: Context?
+            // Created with the first number, because a thread may find that none is left.
+            var threadContext: Context?
             while !shouldStop() {
                 let number = counters.next.wrappingAdd(1, ordering: .relaxed).oldValue
                 guard number < range.upperBound else { break }
-                let current = own ?? context()
-                own = current
+                let current = threadContext ?? context()
+                threadContext = current
                 body(current, number)
                 counters.done.wrappingAdd(1, ordering: .releasing)
             }

@@ -126,6 +126,7 @@ package final class ThreadPool: Sendable {
         state.withLock { state in
             let isLast = leave(batch, &state)
             state.spareThreads += 1
+            // The last member passes its core straight to the batch's owner, if that has given up its own.
             if !isLast || !batch.ownerNeedsCore.load(ordering: .relaxed) { state.freeCores += 1 }
             assignCores(&state)
             if isLast { batch.finished.signal() }

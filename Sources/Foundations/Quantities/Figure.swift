@@ -1,7 +1,7 @@
 /// The list of all figures that a run counts or measures besides its downtime and milestones.
 ///
 /// Outcomes, journals, results, samples, statistics and pages are derived from this list, in this order. Journals use a
-/// figure's name as its coding key.
+/// figure's name as its coding key. The horizon is the end of the simulated time.
 package enum Figure: Int, CaseIterable, CodingKey {
     /// Lost writes: those that a deposed master acknowledged, even while partitioned, and that its successor never got,
     /// and those that were in no file when their master came back.

@@ -1,5 +1,5 @@
-/// The stages of every failover, as the unaffected nodes observe them about the nodes that the fault hit. Results,
-/// journals, statistics, tables and charts are derived from this list.
+/// The stages of a failover. Victims are the servers that the fault hit, and survivors are the others, which observe
+/// these stages. Results, journals, statistics, tables and charts are derived from this list.
 package enum Milestone: Int, CaseIterable, Sendable {
     /// First and last PFAIL set on a victim.
     case firstSuspected, lastSuspected

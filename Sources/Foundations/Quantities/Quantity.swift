@@ -1,6 +1,7 @@
 /// A number or a yes-or-no result of a run, with its name in results.
 ///
 /// Statistics, expectations, sweeps and rare events all use these, so that a name means the same everywhere.
+/// The horizon is the end of the simulated time.
 package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     /// A replica was promoted.
     case promoted
@@ -77,11 +78,9 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
 
     /// The quantity of that name or alias.
     package init?(named name: String) {
-        if let quantity = Quantity(rawValue: name) ?? Quantity.aliases.first(where: { $0.name == name })?.quantity {
-            self = quantity
-        } else {
-            return nil
-        }
+        let aliased = Quantity.aliases.first { $0.name == name }?.quantity
+        guard let quantity = Quantity(rawValue: name) ?? aliased else { return nil }
+        self = quantity
     }
 
     /// The name without the group it belongs to: `healed` of `milestones.healed`.

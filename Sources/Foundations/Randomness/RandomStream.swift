@@ -22,6 +22,7 @@ public struct RandomStream: Sendable, Equatable {
     /// The stream named by (seed, run, purpose, entity).
     @inlinable
     public init(seed: UInt64, runNumber: UInt64, purpose: StreamPurpose, entity: UInt64) {
+        // The constant is "Rehearse" in ASCII.
         self.init(key: mixed(mixed(mixed(mixed(0x5265_6865_6172_7365, seed), runNumber), purpose.rawValue), entity))
     }
 

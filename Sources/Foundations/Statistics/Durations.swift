@@ -1,5 +1,5 @@
-/// Durations in ns, some of which may not have ended at the horizon. These count as infinite, as does a quantile that
-/// reaches them.
+/// Statistics of durations in ns. A duration that had not ended when its run did counts as infinite, and so does a
+/// quantile that reaches it.
 package struct Durations: Sendable, Equatable {
     package let count: Int
     package let unended: Int

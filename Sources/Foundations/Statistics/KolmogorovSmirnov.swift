@@ -47,6 +47,7 @@ package struct KolmogorovSmirnov: Sendable, Equatable {
     static func probability(ofAtLeast distance: Double, effectiveCount n: Double) -> Double {
         let root = n.squareRoot()
         let x = (root + 0.12 + 0.11 / root) * distance
+        // The series converges slowly for a small x, where its sum is almost 1.
         if x < 0.3 { return 1 }
         var sum = 0.0
         for k in 1...100 {

@@ -12,7 +12,7 @@ package struct PairedDifference: Sendable, Equatable {
             let differences = Summary(zip(first, second).map { $1 - $0 })
         else { return nil }
         self.differences = differences
-        let products = zip(first, second).reduce(0) { $0 + ($1.0 - one.mean) * ($1.1 - other.mean) }
+        let products = zip(first, second).lazy.map { x, y in (x - one.mean) * (y - other.mean) }.reduce(0, +)
         let scale = one.standardDeviation * other.standardDeviation * Double(first.count - 1)
         correlation = scale > 0 ? min(max(products / scale, -1), 1) : 0
     }

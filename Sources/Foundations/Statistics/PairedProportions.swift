@@ -8,12 +8,10 @@ package struct PairedProportions: Sendable, Equatable {
     /// Nil if there are no pairs or the counts differ.
     package init?(first: [Bool], second: [Bool]) {
         guard first.count == second.count, !first.isEmpty else { return nil }
-        var counts = [0, 0, 0, 0]
-        for (one, other) in zip(first, second) { counts[(one ? 2 : 0) + (other ? 1 : 0)] += 1 }
-        neither = counts[0]
-        onlySecond = counts[1]
-        onlyFirst = counts[2]
-        both = counts[3]
+        both = zip(first, second).count { one, other in one && other }
+        onlyFirst = first.count(where: \.self) - both
+        onlySecond = second.count(where: \.self) - both
+        neither = first.count - both - onlyFirst - onlySecond
     }
 
     package var count: Int { both + onlyFirst + onlySecond + neither }

@@ -19,7 +19,7 @@ package enum PairedQuantiles {
         guard first.count == second.count, let one = Summary(first), let other = Summary(second) else { return nil }
         let from = one.quantileEstimate(p, confidence: confidence)
         let to = other.quantileEstimate(p, confidence: confidence)
-        let value = plain(to.value) - plain(from.value)
+        let value = infiniteIfNaN(to.value) - infiniteIfNaN(from.value)
         guard !value.isNaN else { return nil }
         var differences = resampled(first, second, p, seed: seed)
         // The difference of two infinite values is undefined.
@@ -46,7 +46,7 @@ package enum PairedQuantiles {
     }
 
     /// Interpolating between two infinite values gives NaN, which counts as infinite.
-    private static func plain(_ value: Double) -> Double { value.isNaN ? .infinity : value }
+    private static func infiniteIfNaN(_ value: Double) -> Double { value.isNaN ? .infinity : value }
 
     private static func resampled(_ first: [Double], _ second: [Double], _ p: Double, seed: UInt64) -> [Double] {
         let one = Ranking(first)
@@ -56,7 +56,7 @@ package enum PairedQuantiles {
             var rng = RandomStream(seed: seed, runNumber: UInt64(resample), purpose: .resampling, entity: 0)
             for index in weights.indices { weights[index] = 0 }
             for _ in weights.indices { weights[rng.below(weights.count)] += 1 }
-            return plain(other.quantile(p, weights)) - plain(one.quantile(p, weights))
+            return infiniteIfNaN(other.quantile(p, weights)) - infiniteIfNaN(one.quantile(p, weights))
         }
     }
 

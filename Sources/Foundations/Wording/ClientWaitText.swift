@@ -1,12 +1,12 @@
-/// The words for the client libraries that wait longer than the servers are down.
+/// Describes the client libraries that keep waiting after the servers' downtime has ended.
 package enum ClientWaitText {
-    /// A preset and its longest wait in seconds, which is nil if some client never recovers.
+    /// A client library and its longest wait in seconds, which is nil if some client never recovers.
     package typealias Wait = (client: String, seconds: Double?)
 
-    /// The wait that Rehearse's advice stays within in a planned event, s.
+    /// The longest wait that counts as acceptable during planned maintenance, in seconds.
     package static let tolerable: Double = 5
 
-    /// The waits that are clearly longer than the servers' downtime, the longest first.
+    /// The waits that exceed both `tolerable` and the servers' downtime plus 2 s, the longest first.
     package static func slow(_ waits: [Wait], downtime: Double) -> [Wait] {
         let limit = max(tolerable, downtime + 2)
         let slow = waits.enumerated().filter { $0.element.seconds ?? .infinity > limit }

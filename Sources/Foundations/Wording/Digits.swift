@@ -28,12 +28,12 @@ package enum Digits {
         var digits = value.magnitude
         var power = 0
         while digits < 1 {
-            digits = digits * 10
-            power = power - 1
+            digits *= 10
+            power -= 1
         }
         while digits >= 10 {
-            digits = digits / 10
-            power = power + 1
+            digits /= 10
+            power += 1
         }
         let text = (value < 0 ? "-" : "") + shortest(digits, 4)
         return power == 0 ? text : "\(text)e\(power)"

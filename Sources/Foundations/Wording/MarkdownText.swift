@@ -15,8 +15,7 @@ package enum MarkdownText {
             }
         }
         // Four leading spaces would start a code block, and two trailing ones would make a line break.
-        let trimmed = escaped.drop { $0 == " " }
-        return String(trimmed[..<(trimmed.lastIndex { $0 != " " }.map(trimmed.index(after:)) ?? trimmed.startIndex)])
+        return escaped.trimming { $0 == " " }
     }
 
     /// A code span whose fence is longer than any run of backquotes in it.

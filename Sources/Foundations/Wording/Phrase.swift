@@ -71,7 +71,7 @@ package enum Phrase {
 
     // MARK: Percentages
 
-    /// A fraction as a percentage, with as many digits as its sample supports.
+    /// A fraction as a percentage with one decimal, or with three if it is very close to 0 % or 100 %.
     package static func percent(_ share: Double) -> String { "\(percentDigits(share)) %" }
 
     /// Two fractions as percentages.
@@ -80,7 +80,8 @@ package enum Phrase {
     }
 
     private static func percentDigits(_ share: Double) -> String {
-        Digits.fixed(share * 100, share > 0 && share < 0.001 || share > 0.999 && share < 1 ? 3 : 1)
+        let isNearEnd = (share > 0 && share < 0.001) || (share > 0.999 && share < 1)
+        return Digits.fixed(share * 100, isNearEnd ? 3 : 1)
     }
 
     /// A utilisation as a percentage, in whole numbers from 10 % on.
@@ -91,7 +92,15 @@ package enum Phrase {
     /// A multiplier; infinite means beyond the range that was searched.
     package static func factor(_ factor: Double) -> String {
         guard factor.isFinite else { return "more than a million" }
-        return Digits.shortest(factor, [10, 100].count { factor < $0 })
+        return Digits.shortest(factor, decimalsForThreeDigits(factor))
+    }
+
+    private static func decimalsForThreeDigits(_ value: Double) -> Int {
+        switch value {
+        case ..<10: 2
+        case ..<100: 1
+        default: 0
+        }
     }
 
     // MARK: Counts and sizes
@@ -123,7 +132,7 @@ package enum Phrase {
         for (name, scale) in [("TiB", 0x1p40), ("GiB", 0x1p30), ("MiB", 0x1p20), ("KiB", 0x1p10)]
         where bytes.magnitude >= scale * 0.9995 {
             let value = bytes / scale
-            return "\(Digits.fixed(value, [10, 100].count { value.magnitude < $0 })) \(name)"
+            return "\(Digits.fixed(value, decimalsForThreeDigits(value.magnitude))) \(name)"
         }
         return "\(Digits.fixed(bytes, 0)) B"
     }

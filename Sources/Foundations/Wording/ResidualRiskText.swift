@@ -12,7 +12,7 @@ package enum ResidualRiskText {
         return "After that, losing \(names) too would leave slots without a server."
     }
 
-    /// The wording if the fatal worker differs between runs; nil if that is rare.
+    /// The sentence if the fatal worker differs between runs; nil if fewer than 5 % of the runs (`share`) have one.
     package static func someLoss(_ share: Double) -> String? {
         guard share >= 0.05 else { return nil }
         return "After that, in \(Phrase.percent(share)) of runs, losing one more worker or host can leave "

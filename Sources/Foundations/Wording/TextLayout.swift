@@ -7,7 +7,7 @@ extension Phrase {
 
     /// Wraps words to lines of at most `width` characters, after `indent` spaces.
     ///
-    /// - Parameter hanging: the extra indentation of the second and later lines, if any.
+    /// - Parameter hanging: the extra indentation of the second and later lines. It applies only if `indent` is not 0.
     package static func wrapped(_ text: String, width: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
         lines(of: text, width: width).enumerated().map { index, line in
             String(repeating: " ", count: indent + (index > 0 && indent > 0 ? hanging : 0)) + line

@@ -1,4 +1,4 @@
-/// Figures of a year, with no more digits than their rates can support.
+/// Formats the figures of a yearly forecast. They get few digits, because failure rates are only roughly known.
 package enum YearFormat {
     /// "8 s", "75 min", "5.2 h", "3.1 days".
     package static func time(minutes: Double) -> String {
@@ -30,9 +30,10 @@ package enum YearFormat {
         var decimals = 0
         var scale = 100.0
         while (1 - fraction) * scale < 10, decimals < 7 {
-            decimals = decimals + 1
-            scale = scale * 10
+            decimals += 1
+            scale *= 10
         }
+        // The 1e-6 keeps a rounding error from lowering the last digit.
         return "\(Digits.fixed((fraction * scale + 1e-6).rounded(.down) * 100 / scale, decimals)) %"
     }
 
@@ -42,6 +43,13 @@ package enum YearFormat {
     /// Events per year, with two significant digits.
     package static func count(_ perYear: Double) -> String {
         guard perYear >= 0.001 || perYear == 0 else { return "<0.001" }
-        return Digits.shortest(perYear, [0.1, 1, 10].count { perYear < $0 })
+        let decimals =
+            switch perYear {
+            case ..<0.1: 3
+            case ..<1: 2
+            case ..<10: 1
+            default: 0
+            }
+        return Digits.shortest(perYear, decimals)
     }
 }

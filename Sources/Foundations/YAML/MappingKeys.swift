@@ -6,14 +6,16 @@ struct MappingKeys {
     /// Filled only for large mappings: small ones are searched linearly.
     private var seen: Set<String> = []
     private var hasRepeatedKey = false
+    private static let linearSearchLimit = 12
 
     /// Whether it has neither merge keys nor repeated keys, so that all readers agree on it.
     var isPlain: Bool { merges.isEmpty && !hasRepeatedKey }
 
     /// Records a key before its value is parsed; false if the mapping has it already.
     mutating func begin(_ key: String) -> Bool {
-        if written.count >= 12, seen.isEmpty { seen.formUnion(written.map(\.key)) }
-        let isNew = written.count < 12 ? !written.contains { $0.key == key } : seen.insert(key).inserted
+        let isLarge = written.count >= Self.linearSearchLimit
+        if isLarge, seen.isEmpty { seen.formUnion(written.map(\.key)) }
+        let isNew = isLarge ? seen.insert(key).inserted : !written.contains { $0.key == key }
         if !isNew { hasRepeatedKey = true }
         return isNew
     }
@@ -50,6 +52,7 @@ struct MappingKeys {
         var ignored: [YAMLValue.IgnoredKey] = []
         var isWinnerMerged: [String: Bool] = [:]
         var pending = merges
+        // Walk backwards, so that the first value found for a key is the one that wins.
         for index in (0...written.count).reversed() {
             while let last = pending.last, last.position == index {
                 pending.removeLast()

@@ -3,10 +3,16 @@ import Glibc
 
 /// Byte-level scans of a text. Files have tens of millions of bytes, and the calling modules are not optimised.
 package enum TextBytes {
+    private static let tab: UInt8 = 0x09
+    private static let lineFeed: UInt8 = 0x0A
+    private static let carriageReturn: UInt8 = 0x0D
+    private static let space: UInt8 = 0x20
+    private static let delete: UInt8 = 0x7F
+
     /// The offset of the first control character other than a tab or a line ending.
     package static func firstControl(in bytes: [UInt8]) -> Int? {
         bytes.withUnsafeBufferPointer { bytes in
-            bytes.firstIndex { $0 < 0x20 && $0 != 9 && $0 != 10 && $0 != 13 || $0 == 0x7F }
+            bytes.firstIndex { ($0 < space && $0 != tab && $0 != lineFeed && $0 != carriageReturn) || $0 == delete }
         }
     }
 
@@ -49,7 +55,7 @@ package enum TextBytes {
         let utf8 = text.utf8
         var start = utf8.startIndex
         var offset = 0
-        let ends = text.withUTF8 { bytes in bytes.indices.filter { bytes[$0] == 10 } }
+        let ends = text.withUTF8 { bytes in bytes.indices.filter { bytes[$0] == lineFeed } }
         lines.reserveCapacity(ends.count + 1)
         for end in ends {
             let stop = utf8.index(start, offsetBy: end - offset)
@@ -62,14 +68,14 @@ package enum TextBytes {
     }
 
     private static func line(_ line: Substring) -> Substring {
-        line.utf8.last == 13 ? Substring(line.utf8.dropLast()) : line
+        line.utf8.last == carriageReturn ? Substring(line.utf8.dropLast()) : line
     }
 
     /// Zero-based indices of the non-empty lines that are not indented.
-    package static func edges(of lines: [Substring]) -> [Int] {
+    package static func unindentedIndices(of lines: [Substring]) -> [Int] {
         lines.indices.filter { index in
             guard let first = lines[index].utf8.first else { return false }
-            return first != 32 && first != 9
+            return first != space && first != tab
         }
     }
 
@@ -79,17 +85,21 @@ package enum TextBytes {
         return text.withUTF8 { bytes in
             var index = 0
             var depth = 0
-            var isInText = false
+            var isInString = false
             var hasEnded = false
             while index < bytes.count {
                 let byte = bytes[index]
                 index += 1
-                if isInText {
-                    if byte == UInt8(ascii: "\\") { index += 1 } else if byte == UInt8(ascii: "\"") { isInText = false }
+                if isInString {
+                    if byte == UInt8(ascii: "\\") {
+                        index += 1
+                    } else if byte == UInt8(ascii: "\"") {
+                        isInString = false
+                    }
                     continue
                 }
                 switch byte {
-                case UInt8(ascii: "\""): isInText = true
+                case UInt8(ascii: "\""): isInString = true
                 case UInt8(ascii: "{"), UInt8(ascii: "["):
                     if hasEnded { return false }
                     depth += 1
@@ -100,7 +110,7 @@ package enum TextBytes {
                 default: break
                 }
             }
-            return hasEnded && !isInText
+            return hasEnded && !isInString
         }
     }
 }

@@ -7,6 +7,7 @@ package struct YAMLParser {
     private let limits: YAMLLimits
     private let unread: YAMLSkippedKeys?
     private var anchors: [String: YAMLValue] = [:]
+    /// The number of values so far, for `limits.values`.
     private var count = 0
     /// Whether the parser is inside a list item of which only a few fields are needed.
     private var isInItem = false
@@ -94,7 +95,7 @@ package struct YAMLParser {
         switch parser.pointee.error {
         case YAML_MEMORY_ERROR: throw YAMLProblem(what: .memory, position: position)
         case YAML_READER_ERROR:
-            throw YAMLProblem(what: .sign(byte: Int(parser.pointee.problem_offset)), position: position)
+            throw YAMLProblem(what: .invalidCharacter(byte: Int(parser.pointee.problem_offset)), position: position)
         default:
             let phrase = parser.pointee.problem.map { String(cString: $0) } ?? ""
             throw YAMLProblem(what: .syntax(phrase), position: position)
@@ -117,7 +118,8 @@ package struct YAMLParser {
             guard type == YAML_DOCUMENT_START_EVENT else { continue }
             anchors = [:]
             ignoredKeys = []
-            (documentIndex, followsKubectl) = (documents.count, !isStandard(documents.count))
+            documentIndex = documents.count
+            followsKubectl = !isStandard(documentIndex)
             try next()
             var root = try value(depth: 0, within: nil)
             root.ignoredKeys = ignoredKeys
@@ -226,6 +228,7 @@ package struct YAMLParser {
             if event.pointee.type == YAML_MAPPING_END_EVENT { break }
             let keyLocation = self.position
             let keyValue = try value(depth: depth + 1, within: nil)
+            // Keys don't count as values.
             count -= 1
             guard case .scalar(let key, let style) = keyValue.content else {
                 throw YAMLProblem(what: .key, position: keyLocation)
@@ -233,7 +236,8 @@ package struct YAMLParser {
             let isMerge = key == "<<" && style == .plain
             // A second kind means that "---" is missing, and kubectl would drop a whole object.
             let beginsObject = parent == nil && (key == "kind" || key == "apiVersion")
-            guard isMerge || keys.begin(key) || followsKubectl && !beginsObject else {
+            let allowsRepetition = followsKubectl && !beginsObject
+            guard isMerge || keys.begin(key) || allowsRepetition else {
                 throw YAMLProblem(what: .duplicate(key: key), position: keyLocation)
             }
             try next()

@@ -1,7 +1,8 @@
 private import CYAML
 import Glibc
 
-/// Keys whose values are never used and so never built, grouped by parent key.
+/// The keys whose values the parser skips, because Rehearse never uses them. That saves time and memory on a large
+/// `kubectl get` output. Each table maps a parent key to the keys under it that are skipped.
 package struct YAMLSkippedKeys: Sendable {
     /// Skipped in every object.
     private let everywhere: [String: Set<String>]
@@ -28,8 +29,9 @@ package struct YAMLSkippedKeys: Sendable {
         return names.contains(key)
     }
 
-    /// The one-based lines on which such items begin in kubectl's output: `- apiVersion: v1`, or a brace indented by
-    /// eight spaces.
+    /// The one-based first lines of the list items that have this kind and contain none of the words. The text is not
+    /// parsed yet, so this relies on kubectl's layout: an item begins with `- ` in YAML, and with a brace after eight
+    /// spaces in JSON.
     private static func items(ofKind kind: String, without words: [String], _ text: String) -> Set<Int> {
         var text = text
         return text.withUTF8 { bytes in
@@ -42,7 +44,7 @@ package struct YAMLSkippedKeys: Sendable {
                 if rest > 10, memcmp(start + offset, "- ", 2) == 0 || memcmp(start + offset, "        {\n", 10) == 0 {
                     begins.append((offset, line))
                 }
-                guard let end = memchr(start + offset, 10, rest) else { break }
+                guard let end = memchr(start + offset, Int32(UInt8(ascii: "\n")), rest) else { break }
                 offset = start.distance(to: end.assumingMemoryBound(to: UInt8.self)) + 1
                 line += 1
             }

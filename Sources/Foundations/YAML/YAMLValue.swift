@@ -51,7 +51,7 @@ package struct YAMLProblem: Error, Equatable {
         /// libyaml's own message.
         case syntax(String)
         /// A character that YAML doesn't allow, at this byte offset.
-        case sign(byte: Int)
+        case invalidCharacter(byte: Int)
         case memory
         /// An alias without an anchor.
         case alias(String)
@@ -61,6 +61,7 @@ package struct YAMLProblem: Error, Equatable {
         /// Something other than mappings under `<<`.
         case merge
         case tag(String)
+        /// One of the `YAMLLimits` is exceeded.
         case depth, values, documents
     }
 

@@ -4,8 +4,10 @@ package import RedisText
 package import SavedText
 package import SystemModel
 
-/// The files of a model: found, chosen, overlaid and patched, but not yet interpreted. They are in its directory, or
-/// are named one by one.
+/// The files of a model, which are in its directory or are named one by one. They are parsed, but not yet interpreted.
+///
+/// It is a view of four stages: the files are found, one of each kind is chosen, written manifests are laid over a dump
+/// of the live objects, and patches are applied.
 ///
 /// It is immutable. It is a class only because many readers keep it, and copying it would be costly.
 package final class ModelDirectory {
@@ -39,7 +41,8 @@ package final class ModelDirectory {
         self.patched = patched
     }
 
-    /// INFO describes one server, not the members of the cluster.
+    /// Refuses an input that has only INFO output, which does not show the members of the cluster. The message is the
+    /// one for any text that begins like INFO.
     private static func refuseLoneInfo(among reports: [ServerReport], _ log: DiagnosticLog) {
         guard let report = reports.first(where: { !$0.isForAllServers }), log.errors.isEmpty,
             let refusal = CapturedClientError("redis_version:")
@@ -93,7 +96,8 @@ package final class ModelDirectory {
     /// - Parameter names: candidate file names, without an extension.
     package func newFile(_ names: String...) -> String {
         let folder = root.firstFile.map { file in file.lastIndex(of: "/").map { String(file[...$0]) } ?? "" }
-        let candidates = (names + names.map { "more-\($0)" }).map { "\(folder ?? manifestRoot + "/")\($0).yaml" }
+        let prefix = folder ?? manifestRoot + "/"
+        let candidates = (names + names.map { "more-\($0)" }).map { "\(prefix)\($0).yaml" }
         let path = candidates.first { !SourceFile.exists($0) } ?? "another.yaml"
         return "> \(ShellArgument.quoted(path))" + (folder == nil ? "" : ", and pass that file as well")
     }

@@ -2,7 +2,8 @@ package import Kubernetes
 package import Manifests
 import SavedText
 
-/// Facts about a model's files that only a comparison of two models knows.
+/// Extra instructions for reading a model as one side of a comparison, as `diff` does. Both sides apply their own
+/// manifests on top of the same dump of the live objects.
 package struct ReadingContext: Sendable {
     /// The paths of the files and folders whose objects override those of the others.
     package var written: [String]
@@ -31,7 +32,8 @@ package struct ReadingContext: Sendable {
 
     package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
 
-    /// Nil if the object's own fields decide.
+    /// Whether a location is in one of the `written` files. Nil if that is unknown; the object's fields then show
+    /// whether it is live or written.
     func isWritten(_ location: InputLocation) -> Bool? {
         guard !written.isEmpty, let file = location.file else { return nil }
         return written.contains { path in
@@ -56,12 +58,13 @@ package struct ReadingContext: Sendable {
         return ListedObject.editing(documents, Dictionary(uniqueKeysWithValues: gone.map { ($0.position, nil) }))
     }
 
-    /// The workers of the other model, if they are at least as many and have all the labels of these.
-    package func workers(insteadOf own: [KubernetesNode]) -> [KubernetesNode] {
-        let labels = own.flatMap(\.labels.entries).filter { $0.key != "kubernetes.io/hostname" }
-        guard let first = own.first, workers.count >= own.count,
+    /// The workers to assume for files without Node objects. Those of the other model replace the inferred ones if they
+    /// are at least as many and have all their labels.
+    package func workers(insteadOf inferred: [KubernetesNode]) -> [KubernetesNode] {
+        let labels = inferred.flatMap(\.labels.entries).filter { $0.key != "kubernetes.io/hostname" }
+        guard let first = inferred.first, workers.count >= inferred.count,
             labels.allSatisfy({ label in workers.contains { $0.labels[label.key] == label.value } })
-        else { return own }
+        else { return inferred }
         return workers.map { worker in
             var worker = worker
             worker.allocatable = first.allocatable

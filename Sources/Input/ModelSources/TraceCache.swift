@@ -4,21 +4,22 @@ import Synchronization
 /// The commands that a probe or a hook runs.
 package struct CommandTrace: Sendable {
     package let commands: [ShellRun.Command]
+    /// A program that the script needs and can't run, if there is one.
     package let denial: ShellRun.Denial?
 }
 
-/// The traces of probes and hooks, for a cluster that is read again and again with small changes. The planner reads its
-/// own long hooks for every candidate.
+/// Caches the commands that the scripts of probes and hooks run. Interpreting a script is slow, and the planner reads
+/// the same cluster again for every candidate fix.
 package final class TraceCache: Sendable {
-    private struct Question: Equatable {
+    private struct Invocation: Equatable {
         let image: String
         let variables: ContainerVariables
         let command: [String]
     }
 
     private struct Entry {
-        let question: Question
-        /// The scripts that the trace has asked for, by path. It is valid as long as they are the same.
+        let invocation: Invocation
+        /// The script files that the command opened, by path. The entry is valid as long as they are unchanged.
         let scripts: [String: MountedScript?]
         let trace: CommandTrace
     }
@@ -33,8 +34,8 @@ package final class TraceCache: Sendable {
     package func trace(
         _ command: [String], image: String, variables: ContainerVariables, script: @escaping (String) -> MountedScript?
     ) -> CommandTrace {
-        let question = Question(image: image, variables: variables, command: command)
-        let similar = entries.withLock { $0.filter { $0.question == question } }
+        let invocation = Invocation(image: image, variables: variables, command: command)
+        let similar = entries.withLock { $0.filter { $0.invocation == invocation } }
         if let known = similar.first(where: { $0.scripts.allSatisfy { script($0.key) == $0.value } }) {
             return known.trace
         }
@@ -46,7 +47,7 @@ package final class TraceCache: Sendable {
         }
         run.run(container: command.map(variables.substituted))
         let entry = Entry(
-            question: question, scripts: scripts, trace: CommandTrace(commands: run.commands, denial: run.denial))
+            invocation: invocation, scripts: scripts, trace: CommandTrace(commands: run.commands, denial: run.denial))
         entries.withLock { $0 = $0.suffix(Self.capacity) + [entry] }
         return entry.trace
     }

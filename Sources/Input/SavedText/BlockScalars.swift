@@ -6,6 +6,7 @@ struct BlockScalars {
     private var parent: Int?
 
     /// Whether a line belongs to a block scalar.
+    /// Call it for every line, in order.
     ///
     /// - Parameter indentation: its leading white space in columns; nil if the line is blank.
     mutating func holds(_ line: Substring, indentation: Int?) -> Bool {
@@ -22,24 +23,26 @@ struct BlockScalars {
     private static func opensScalar(_ line: Substring) -> Bool {
         let bytes = line.utf8
         guard bytes.contains(UInt8(ascii: "|")) || bytes.contains(UInt8(ascii: ">")) else { return false }
-        let words = bytes.split { $0 == 32 || $0 == 9 }.prefix { $0.first != UInt8(ascii: "#") }
-        guard words.count > 1, let last = words.last, let first = last.first, first == 124 || first == 62,
-            last.count <= 3, last.dropFirst().allSatisfy({ $0 == 43 || $0 == 45 || (49...57).contains($0) })
+        let words = bytes.split { $0.isSpaceOrTab }.prefix { $0.first != UInt8(ascii: "#") }
+        guard words.count > 1, let header = words.last, let first = header.first, isIndicator(first),
+            header.count <= 3, header.dropFirst().allSatisfy({ "+-123456789".utf8.contains($0) })
         else { return false }
         let before = words[words.count - 2]
-        return before.last == UInt8(ascii: ":") || before.allSatisfy { $0 == 45 } || before.first == 38
-            || before.first == 33
+        let isAnchorOrTag = before.first == UInt8(ascii: "&") || before.first == UInt8(ascii: "!")
+        return before.last == UInt8(ascii: ":") || before.allSatisfy { $0 == .hyphen } || isAnchorOrTag
     }
+
+    private static func isIndicator(_ byte: UInt8) -> Bool { byte == UInt8(ascii: "|") || byte == UInt8(ascii: ">") }
 
     /// The indentation including list dashes: `- - key: |` is as deep as its key, and `- |` as its dash.
     private static func depthOfKey(_ line: Substring) -> Int {
-        let bytes = Array(line.utf8.drop { $0 == 32 || $0 == 9 })
+        let bytes = Array(line.utf8.drop { $0.isSpaceOrTab })
         var depth = 0
         var index = 0
-        while index + 1 < bytes.count, bytes[index] == 45, bytes[index + 1] == 32 || bytes[index + 1] == 9 {
+        while index + 1 < bytes.count, bytes[index] == .hyphen, bytes[index + 1].isSpaceOrTab {
             var next = index + 1
-            while next < bytes.count, bytes[next] == 32 || bytes[next] == 9 { next += 1 }
-            if next < bytes.count, bytes[next] == 124 || bytes[next] == 62 { return depth }
+            while next < bytes.count, bytes[next].isSpaceOrTab { next += 1 }
+            if next < bytes.count, isIndicator(bytes[next]) { return depth }
             depth += next - index
             index = next
         }
@@ -53,10 +56,10 @@ extension Substring {
         // A plain loop over the bytes: some lines are as long as files may be.
         let found = utf8.withContiguousStorageIfAvailable { bytes in
             var index = 0
-            while index < bytes.count, bytes[index] == 32 || bytes[index] == 9 { index += 1 }
+            while index < bytes.count, bytes[index].isSpaceOrTab { index += 1 }
             return index
         }
-        let count = found ?? utf8.prefix { $0 == 32 || $0 == 9 }.count
+        let count = found ?? utf8.prefix { $0.isSpaceOrTab }.count
         return count == utf8.count ? nil : count
     }
 

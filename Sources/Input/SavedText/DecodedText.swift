@@ -24,7 +24,7 @@ package enum DecodedText {
 
     /// Normalises all line endings to line feeds.
     static func withLineFeeds(_ text: String) -> String {
-        has(13, in: text) ? String(decoding: withLineFeeds(Array(text.utf8)), as: UTF8.self) : text
+        has(.carriageReturn, in: text) ? String(decoding: withLineFeeds(Array(text.utf8)), as: UTF8.self) : text
     }
 
     private static func withLineFeeds(_ bytes: [UInt8]) -> [UInt8] {
@@ -32,9 +32,9 @@ package enum DecodedText {
         lines.reserveCapacity(bytes.count)
         var last: UInt8 = 0
         for byte in bytes {
-            if byte == 13 {
-                lines.append(10)
-            } else if byte != 10 || last != 13 {
+            if byte == .carriageReturn {
+                lines.append(.lineFeed)
+            } else if byte != .lineFeed || last != .carriageReturn {
                 lines.append(byte)
             }
             last = byte
@@ -50,13 +50,14 @@ package enum DecodedText {
 
     /// Strips colour codes (ESC [ 32 ; 1 m), which redis-cli also writes to a pipe.
     private static func withoutColours(_ bytes: [UInt8]) -> [UInt8] {
-        guard TextBytes.has(0x1B, in: bytes) else { return bytes }
+        guard TextBytes.has(.escape, in: bytes) else { return bytes }
         var plain: [UInt8] = []
         var index = 0
         while index < bytes.count {
-            if bytes[index] == 0x1B, bytes[index...].starts(with: [0x1B, 0x5B]),
-                let end = bytes[(index + 2)...].firstIndex(where: { !(0x30...0x3B).contains($0) }),
-                (bytes[end] == 0x6D || bytes[end] == 0x4B)
+            // ESC [, then digits and semicolons, then m (colour) or K (erase the line).
+            if bytes[index] == .escape, bytes[index...].starts(with: [.escape, UInt8(ascii: "[")]),
+                let end = bytes[(index + 2)...].firstIndex(where: { !"0123456789:;".utf8.contains($0) }),
+                bytes[end] == UInt8(ascii: "m") || bytes[end] == UInt8(ascii: "K")
             {
                 index = end + 1
             } else {
@@ -80,7 +81,7 @@ package enum DecodedText {
     private static func decodeLegacy(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
         var text = ""
         var number = 1
-        for line in bytes.split(separator: 10, omittingEmptySubsequences: false) {
+        for line in bytes.split(separator: .lineFeed, omittingEmptySubsequences: false) {
             if number > 1 { text += "\n" }
             if let plain = String(validating: line, as: UTF8.self) {
                 text += plain
@@ -106,13 +107,13 @@ package enum DecodedText {
         var quote: UInt8?
         var last = UInt8(ascii: " ")
         for (offset, byte) in line.enumerated() {
-            let follows = last == 32 || last == 9
+            let followsSpace = last.isSpaceOrTab
             if let open = quote {
                 if byte == open { quote = nil }
             } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
-                if follows || "([{,:=".utf8.contains(last) { quote = byte }
-            } else if follows {
-                if byte == UInt8(ascii: "#") || line.dropFirst(offset).starts(with: [47, 47]) { return offset }
+                if followsSpace || "([{,:=".utf8.contains(last) { quote = byte }
+            } else if followsSpace {
+                if byte == UInt8(ascii: "#") || line.dropFirst(offset).starts(with: "//".utf8) { return offset }
             }
             last = byte
         }
@@ -132,11 +133,11 @@ enum WideText {
         /// Detects the form by the byte-order mark, else by the zero bytes of the first Latin letters; nil for anything
         /// else.
         init?(of bytes: [UInt8]) {
-            let marks: [([UInt8], Int, Bool)] = [
+            let marks: [(bytes: [UInt8], width: Int, isBigEndian: Bool)] = [
                 ([0xFF, 0xFE, 0, 0], 4, false), ([0, 0, 0xFE, 0xFF], 4, true), ([0xFF, 0xFE], 2, false),
                 ([0xFE, 0xFF], 2, true),
             ]
-            if let (mark, width, isBig) = marks.first(where: { bytes.starts(with: $0.0) }) {
+            if let (mark, width, isBig) = marks.first(where: { bytes.starts(with: $0.bytes) }) {
                 self.width = width
                 isBigEndian = isBig
                 self.mark = mark.count
@@ -144,11 +145,12 @@ enum WideText {
             }
             guard bytes.prefix(4).contains(0) else { return nil }
             for (width, isBig) in [(4, false), (4, true), (2, false), (2, true)] {
-                let letter = isBig ? width - 1 : 0
+                // In the code unit of a Latin letter, only the least significant byte is not zero.
+                let lowByte = isBig ? width - 1 : 0
                 let units = min(4, bytes.count / width)
                 guard bytes.count % width == 0, units > 1 else { continue }
                 let isWide = (0..<units).allSatisfy { unit in
-                    (0..<width).allSatisfy { (bytes[unit * width + $0] == 0) == ($0 != letter) }
+                    (0..<width).allSatisfy { (bytes[unit * width + $0] == 0) == ($0 != lowByte) }
                 }
                 if isWide {
                     self.width = width
@@ -173,7 +175,7 @@ enum WideText {
         guard (bytes.count - form.mark) % form.width == 0 else {
             throw refusal()
         }
-        var high: UInt32?
+        var highSurrogate: UInt32?
         var index = form.mark
         while index < bytes.count {
             var unit: UInt32 = 0
@@ -182,19 +184,24 @@ enum WideText {
                 unit = unit << 8 | UInt32(byte)
             }
             index += form.width
-            if let first = high {
+            if let first = highSurrogate {
                 guard form.width == 2, (0xDC00...0xDFFF).contains(unit) else { throw refusal() }
                 unit = 0x10000 + (first - 0xD800) << 10 + (unit - 0xDC00)
-                high = nil
+                highSurrogate = nil
             } else if form.width == 2, (0xD800...0xDBFF).contains(unit) {
-                high = unit
+                highSurrogate = unit
                 continue
             }
             guard let scalar = Unicode.Scalar(unit) else { throw refusal() }
             text.append(scalar)
-            (line, column) = scalar == "\n" ? (line + 1, 1) : (line, column + 1)
+            if scalar == "\n" {
+                line += 1
+                column = 1
+            } else {
+                column += 1
+            }
         }
-        guard high == nil else { throw refusal() }
+        guard highSurrogate == nil else { throw refusal() }
         return String(text)
     }
 }

@@ -62,20 +62,19 @@ package enum DurationText {
 
     /// Parses `1h30m` or `1m30s`, where m can only mean minutes. Nil if there is only one part.
     private static func compound(_ text: String) -> Double? {
-        let units = [("h", 3600e9), ("m", 60e9), ("s", 1e9), ("ms", 1e6)]
+        let units: [(name: String, nanoseconds: Double)] = [("h", 3600e9), ("m", 60e9), ("s", 1e9), ("ms", 1e6)]
         var sum = 0.0
         var parts = 0
+        // The index of the largest unit that may still follow.
         var next = 0
         var rest = text[...]
         while !rest.isEmpty {
             let number = rest.prefix { $0.isASCII && $0.isNumber }
             let unit = rest.dropFirst(number.count).prefix { $0.isLetter }
-            guard let value = Double(number), let index = units.firstIndex(where: { $0.0 == unit }), index >= next
-            else {
-                return nil
-            }
-            sum += value * units[index].1
-            parts = parts + 1
+            guard let value = Double(number), let index = units.firstIndex(where: { $0.name == unit }), index >= next
+            else { return nil }
+            sum += value * units[index].nanoseconds
+            parts += 1
             next = index + 1
             rest = rest.dropFirst(number.count + unit.count)
         }

@@ -20,7 +20,8 @@ struct EditedLine {
     mutating func replace(_ range: Range<Int>, by new: String) {
         let new = Array(new.unicodeScalars)
         guard new != Array(codePoints[range]) else { return }
-        let first = range.lowerBound < origins.count ? origins[range.lowerBound] : (origins.last.map { $0 + 1 } ?? 0)
+        let endOfLine = origins.last.map { $0 + 1 } ?? 0
+        let first = range.lowerBound < origins.count ? origins[range.lowerBound] : endOfLine
         let positions = new.indices.map {
             $0 < range.count ? origins[range.lowerBound + $0] : first + max(0, range.count - 1)
         }
@@ -39,13 +40,15 @@ struct ColumnMap: Sendable {
     private var steps: [(column: Int, shift: Int)] = []
 
     init?(_ origins: [Int]) {
-        for (index, origin) in origins.enumerated() where origin - index != steps.last?.shift ?? 0 {
-            steps.append((index + 1, origin - index))
+        for (index, origin) in origins.enumerated() {
+            let shift = origin - index
+            let previousShift = steps.last?.shift ?? 0
+            if shift != previousShift { steps.append((column: index + 1, shift: shift)) }
         }
         if steps.isEmpty { return nil }
     }
 
-    func written(_ column: Int) -> Int {
+    func original(_ column: Int) -> Int {
         column + (steps.last { $0.column <= column }?.shift ?? 0)
     }
 }

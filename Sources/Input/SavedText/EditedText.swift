@@ -36,6 +36,10 @@ struct EditedText {
     /// Maps a one-based line and column of the edited text to a location in the file.
     func location(line: Int, column: Int) -> InputLocation {
         if edits.isEmpty { return .file(path, line: line, column: column) }
-        return .file(path, line: line, column: edits.reversed().reduce(column) { $1[line]?.written($0) ?? $0 })
+        var column = column
+        for edit in edits.reversed() {
+            if let map = edit[line] { column = map.original(column) }
+        }
+        return .file(path, line: line, column: column)
     }
 }

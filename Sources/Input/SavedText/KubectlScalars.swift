@@ -4,6 +4,7 @@ extension YAMLNode {
     package var kubectlInteger: Int? {
         guard case .scalar(let text, let style) = content else { return nil }
         guard style == .plain else { return Int(text) }
+        // The common case: a positive decimal number.
         if text.utf8.first != UInt8(ascii: "0"), let value = Int(text), value > 0 { return value }
         var digits = text.lowercased().filter { $0 != "_" }[...]
         let sign = digits.first == "-" ? -1 : 1

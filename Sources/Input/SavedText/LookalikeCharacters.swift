@@ -37,49 +37,51 @@ package struct LookalikeCharacters {
     mutating func edit(_ line: Substring, _ number: Int, isText: Bool) -> EditedLine? {
         guard line.utf8.contains(where: { $0 == 0xC2 || $0 == 0xE2 || $0 == 0xE3 || $0 == 0xEF }) else { return nil }
         var edited = EditedLine(line)
-        let comment = edited.codePoints.firstIndex { $0 != " " && $0 != "\t" }.flatMap {
-            edited.codePoints[$0] == "#" ? $0 : nil
-        }
+        let isComment = edited.codePoints.first { $0 != " " && $0 != "\t" } == "#"
         let written = edited.codePoints
-        func find(_ what: String, _ instead: String, at index: Int) {
+        func record(_ what: String, _ instead: String, at index: Int) {
             let what = "\(Self.code(written[index])), \(what)"
-            guard comment == nil, !replacements.contains(where: { $0.what == what }) else { return }
+            guard !isComment, !replacements.contains(where: { $0.what == what }) else { return }
             replacements.append(Replacement(what: what, instead: instead, line: number, column: index + 1))
         }
         // A quoted string holds its lines on one line, separated by `\n`.
         let holdsText = isText || line.contains("\\n")
-        if let index = Self.spaces(&edited), holdsText {
-            find("a special space or invisible character from a web page", "write a plain space", at: index)
+        if let index = Self.replaceSpaces(&edited), holdsText {
+            record("a special space or invisible character from a web page", "write a plain space", at: index)
         }
-        if let index = Self.hyphens(&edited) { find("which looks like a hyphen", "write a plain hyphen", at: index) }
-        if let index = Self.dashes(&edited, isText) {
-            find("a long dash instead of two hyphens", "write --", at: index)
+        if let index = Self.replaceHyphens(&edited) {
+            record("which looks like a hyphen", "write a plain hyphen", at: index)
+        }
+        if let index = Self.replaceDashes(&edited, isText) {
+            record("a long dash instead of two hyphens", "write --", at: index)
         }
         if isText {
-            if let index = Self.quotesOfText(&edited) { find("a curly quote", "write straight quotes", at: index) }
+            if let index = Self.straightenScriptQuotes(&edited) {
+                record("a curly quote", "write straight quotes", at: index)
+            }
         } else {
-            Self.widths(&edited)
+            Self.narrowFullWidth(&edited)
             let before = edited.codePoints
-            Self.quotes(&edited)
+            Self.straightenYAMLQuotes(&edited)
             // Curly quotes around an option are passed on to redis-server.
             let index = before.indices.first { before[$0] != edited.codePoints[$0] }
             if let index, index < written.count, line.contains("--") {
-                find("a curly quote", "write straight quotes", at: index)
+                record("a curly quote", "write straight quotes", at: index)
             }
         }
         return edited
     }
 
     /// `U+00A0`
-    private static func code(_ sign: Unicode.Scalar) -> String {
-        let digits = String(sign.value, radix: 16, uppercase: true)
+    private static func code(_ scalar: Unicode.Scalar) -> String {
+        let digits = String(scalar.value, radix: 16, uppercase: true)
         return "U+" + String(repeating: "0", count: max(0, 4 - digits.count)) + digits
     }
 
     // MARK: Spaces
 
     /// Returns the index of the first space that was replaced or removed.
-    private static func spaces(_ line: inout EditedLine) -> Int? {
+    private static func replaceSpaces(_ line: inout EditedLine) -> Int? {
         var first: Int?
         for index in line.codePoints.indices.reversed() {
             switch line.codePoints[index] {
@@ -103,46 +105,48 @@ package struct LookalikeCharacters {
 
     // MARK: Dashes
 
-    private static func isHyphen(_ sign: Unicode.Scalar) -> Bool {
-        ["\u{2010}", "\u{2011}", "\u{2212}", "\u{FE63}", "\u{FF0D}"].contains(sign)
+    private static func isHyphen(_ scalar: Unicode.Scalar) -> Bool {
+        ["\u{2010}", "\u{2011}", "\u{2212}", "\u{FE63}", "\u{FF0D}"].contains(scalar)
     }
 
-    private static func isLong(_ sign: Unicode.Scalar) -> Bool { ("\u{2012}"..."\u{2015}").contains(sign) }
+    private static func isLongDash(_ scalar: Unicode.Scalar) -> Bool { ("\u{2012}"..."\u{2015}").contains(scalar) }
 
-    private static func isWord(_ sign: Unicode.Scalar) -> Bool {
-        sign.isASCII && (sign.properties.isAlphabetic || sign.properties.numericType != nil)
+    private static func isAlphanumeric(_ scalar: Unicode.Scalar) -> Bool {
+        scalar.isASCII && (scalar.properties.isAlphabetic || scalar.properties.numericType != nil)
     }
 
     /// Returns the first lookalike hyphen in an option, a directive's name or its value. In prose it is not a mistake.
-    private static func hyphens(_ line: inout EditedLine) -> Int? {
+    private static func replaceHyphens(_ line: inout EditedLine) -> Int? {
         let found = line.codePoints.indices.filter { isHyphen(line.codePoints[$0]) }
         for index in found { line.replace(index..<index + 1, by: "-") }
-        func isEnd(_ sign: Unicode.Scalar) -> Bool { " \t\"',[]=\\".unicodeScalars.contains(sign) }
+        func isDelimiter(_ scalar: Unicode.Scalar) -> Bool { " \t\"',[]=\\".unicodeScalars.contains(scalar) }
         func word(endingAt end: Int) -> (text: String, start: Int) {
-            var start = line.codePoints[..<end].lastIndex(where: isEnd).map { $0 + 1 } ?? 0
+            var start = line.codePoints[..<end].lastIndex(where: isDelimiter).map { $0 + 1 } ?? 0
             // The letter of an escape: `\n` in quotes.
             if start > 0, start < end, line.codePoints[start - 1] == "\\" { start += 1 }
             return (String(String.UnicodeScalarView(line.codePoints[start..<end])).lowercased(), start)
         }
         return found.first { index in
-            let end = line.codePoints[index...].firstIndex(where: isEnd) ?? line.codePoints.count
-            let own = word(endingAt: end)
-            if own.text.hasPrefix("--") || RedisDirective.named(own.text) != nil { return true }
-            return own.start > 0 && RedisDirective.named(word(endingAt: own.start - 1).text) != nil
+            let end = line.codePoints[index...].firstIndex(where: isDelimiter) ?? line.codePoints.count
+            let current = word(endingAt: end)
+            if current.text.hasPrefix("--") || RedisDirective.named(current.text) != nil { return true }
+            return current.start > 0 && RedisDirective.named(word(endingAt: current.start - 1).text) != nil
         }
     }
 
     /// Returns the first option whose two hyphens had become one dash.
-    private static func dashes(_ line: inout EditedLine, _ isText: Bool) -> Int? {
-        guard line.codePoints.contains(where: { isLong($0) || "•◦▪·".unicodeScalars.contains($0) }) else { return nil }
+    private static func replaceDashes(_ line: inout EditedLine, _ isText: Bool) -> Int? {
+        guard line.codePoints.contains(where: { isLongDash($0) || "•◦▪·".unicodeScalars.contains($0) }) else {
+            return nil
+        }
         let content = line.codePoints.firstIndex { $0 != " " } ?? 0
         if !isText {
-            if content == 0, line.codePoints.allSatisfy({ isLong($0) || $0 == "-" || $0 == " " }) {
+            if content == 0, line.codePoints.allSatisfy({ isLongDash($0) || $0 == "-" || $0 == " " }) {
                 line.replace(line.codePoints.indices, by: "---")
                 return nil
             }
             // An editor has turned a list's hyphen into a bullet or a dash.
-            if isLong(line.codePoints[content]) || "•◦▪·".unicodeScalars.contains(line.codePoints[content]),
+            if isLongDash(line.codePoints[content]) || "•◦▪·".unicodeScalars.contains(line.codePoints[content]),
                 content + 1 < line.codePoints.count, line.codePoints[content + 1] == " "
             {
                 line.replace(content..<content + 1, by: "-")
@@ -152,11 +156,13 @@ package struct LookalikeCharacters {
         var index = 0
         while index < line.codePoints.count {
             var end = index
-            while end < line.codePoints.count, isLong(line.codePoints[end]) || line.codePoints[end] == "-" { end += 1 }
+            while end < line.codePoints.count, isLongDash(line.codePoints[end]) || line.codePoints[end] == "-" {
+                end += 1
+            }
             let run = index..<end
-            let isFirst = index == 0 || " \t\"'([,=".unicodeScalars.contains(line.codePoints[index - 1])
-            let word = line.codePoints[end...].prefix(while: isWord)
-            if isFirst, let letter = word.first, line.codePoints[run].contains(where: isLong) {
+            let beginsWord = index == 0 || " \t\"'([,=".unicodeScalars.contains(line.codePoints[index - 1])
+            let word = line.codePoints[end...].prefix(while: isAlphanumeric)
+            if beginsWord, let letter = word.first, line.codePoints[run].contains(where: isLongDash) {
                 // `-a` has one hyphen, as has a negative number.
                 line.replace(run, by: word.count > 1 && letter.properties.isAlphabetic ? "--" : "-")
                 first = first ?? index
@@ -170,20 +176,20 @@ package struct LookalikeCharacters {
 
     private static let doubles = Array("\u{201C}\u{201D}\u{201E}\u{201F}\u{FF02}".unicodeScalars)
     private static let singles = Array("\u{2018}\u{2019}\u{201A}\u{201B}\u{FF07}".unicodeScalars)
-    private static let pairs: [(round: [Unicode.Scalar], plain: Unicode.Scalar)] = [(doubles, "\""), (singles, "'")]
+    private static let pairs: [(curly: [Unicode.Scalar], plain: Unicode.Scalar)] = [(doubles, "\""), (singles, "'")]
 
     /// Straightens curly quotes around a whole YAML value or key.
-    private static func quotes(_ line: inout EditedLine) {
-        for (round, straight) in pairs {
+    private static func straightenYAMLQuotes(_ line: inout EditedLine) {
+        for (curly, straight) in pairs {
             let plain = String(straight)
             var start = 0
-            while let open = line.codePoints[start...].firstIndex(where: { round.contains($0) || $0 == straight }) {
+            while let open = line.codePoints[start...].firstIndex(where: { curly.contains($0) || $0 == straight }) {
                 start = open + 1
                 let begins = open == 0 || " \t[{(,:".unicodeScalars.contains(line.codePoints[open - 1])
-                guard begins, let close = end(of: open, in: line.codePoints, round + [straight]) else { continue }
+                guard begins, let close = end(of: open, in: line.codePoints, curly + [straight]) else { continue }
                 let isPlain = line.codePoints[open] == straight && line.codePoints[close] == straight
-                let held = line.codePoints[open + 1..<close]
-                if !isPlain, !held.contains(straight), !held.contains("\\") {
+                let quoted = line.codePoints[open + 1..<close]
+                if !isPlain, !quoted.contains(straight), !quoted.contains("\\") {
                     line.replace(close..<close + 1, by: plain)
                     line.replace(open..<open + 1, by: plain)
                 }
@@ -201,11 +207,11 @@ package struct LookalikeCharacters {
     }
 
     /// Straightens curly quotes in a script line, unless they could clash with plain ones.
-    private static func quotesOfText(_ line: inout EditedLine) -> Int? {
+    private static func straightenScriptQuotes(_ line: inout EditedLine) -> Int? {
         var first: Int?
-        for (round, plain) in pairs where !line.codePoints.contains(plain) {
-            let positions = line.codePoints.indices.filter { round.contains(line.codePoints[$0]) }
-            // An apostrophe is alone, or has no opening quote.
+        for (curly, plain) in pairs where !line.codePoints.contains(plain) {
+            let positions = line.codePoints.indices.filter { curly.contains(line.codePoints[$0]) }
+            // U+2019 is also an apostrophe, so single quotes count only if half of them are opening quotes.
             let opening = positions.count { line.codePoints[$0] != "\u{2019}" }
             guard !positions.isEmpty, positions.count % 2 == 0, plain == "\"" || opening * 2 == positions.count else {
                 continue
@@ -219,15 +225,15 @@ package struct LookalikeCharacters {
     // MARK: Full-width characters
 
     /// Narrows full-width Latin letters and digits, and the colon after a key.
-    private static func widths(_ line: inout EditedLine) {
+    private static func narrowFullWidth(_ line: inout EditedLine) {
         for index in line.codePoints.indices.reversed() {
-            let sign = line.codePoints[index]
-            switch sign {
+            let scalar = line.codePoints[index]
+            switch scalar {
             case "\u{FF10}"..."\u{FF19}", "\u{FF21}"..."\u{FF3A}", "\u{FF41}"..."\u{FF5A}":
-                line.replace(index..<index + 1, by: String(Unicode.Scalar(sign.value - 0xFEE0) ?? sign))
+                line.replace(index..<index + 1, by: String(Unicode.Scalar(scalar.value - 0xFEE0) ?? scalar))
             case "\u{FF1A}":
                 let key = line.codePoints[..<index].drop { $0 == " " || $0 == "-" }
-                guard !key.isEmpty, key.allSatisfy({ isWord($0) || $0 == "-" || $0 == "_" }) else { continue }
+                guard !key.isEmpty, key.allSatisfy({ isAlphanumeric($0) || $0 == "-" || $0 == "_" }) else { continue }
                 line.replace(index..<index + 1, by: ": ")
             default: continue
             }

@@ -32,13 +32,13 @@ package enum NumberText {
         )
     }
 
-    /// The number as Swift reads it.
+    /// The number without thousands separators, and with a point as the decimal separator.
     private static func plain(_ text: String) throws(Refusal) -> String {
         let text = text.trimmed
-        if text.utf8.allSatisfy({ $0 < 128 && $0 != 32 && $0 != 39 && $0 != 44 && $0 != 95 }) {
-            guard text.utf8.count(where: { $0 == 46 }) > 1 else { return text }
-        }
+        let isPlainASCII = text.utf8.allSatisfy { UTF8.isASCII($0) && !" ',_".utf8.contains($0) }
+        if isPlainASCII, text.utf8.count(where: { $0 == UInt8(ascii: ".") }) <= 1 { return text }
         let sign = text.first == "-" ? "-" : ""
+        // Apostrophes, underscores and special spaces can only separate thousands.
         let digits = text.dropFirst(sign.count).map { " '\u{2019}_\u{A0}\u{202F}\u{2009}".contains($0) ? " " : $0 }
         let points = digits.count { $0 == "." }
         let commas = digits.count { $0 == "," }
@@ -55,14 +55,15 @@ package enum NumberText {
         let parts = digits.split(separator: decimal ?? "\0", omittingEmptySubsequences: false)
         let groups = parts[0].split(omittingEmptySubsequences: false) { " .,".contains($0) }
         let separators = Set(parts[0].filter { " .,".contains($0) })
-        guard separators.count < 2,
-            groups.count == 1 || groups[0].count < 4 && groups.dropFirst().allSatisfy({ $0.count == 3 }),
+        let isGroupedByThousands = groups[0].count < 4 && groups.dropFirst().allSatisfy { $0.count == 3 }
+        guard separators.count < 2, groups.count == 1 || isGroupedByThousands,
             groups.joined().allSatisfy({ $0.isASCII && $0.isNumber }), parts.count < 3
         else { throw .notANumber }
         let whole = sign + String(groups.joined())
         guard parts.count == 2 else { return whole }
         let fraction = String(parts[1])
         guard !fraction.isEmpty, fraction.allSatisfy({ $0.isASCII && $0.isNumber }) else { throw .notANumber }
+        // `1,234` has two readings, unlike `0,234`, `1,23` and `1234,567`.
         if decimal == ",", points == 0, groups.count == 1, fraction.count == 3, (1...3).contains(groups[0].count),
             groups[0] != ["0"]
         {

@@ -6,16 +6,16 @@ package struct PastedLines {
     /// The replacement of each stray line: empty, or a document separator.
     private(set) var replacements: [Int: String] = [:]
     private let lines: [Substring]
-    /// The unindented lines; a listing has very few.
-    private let edges: [Int]
+    /// The indices of the unindented lines. The output of kubectl has very few.
+    private let unindented: [Int]
 
     init(_ lines: [Substring]) {
         self.lines = lines
-        edges = TextBytes.edges(of: lines)
+        unindented = TextBytes.unindentedIndices(of: lines)
         readFences()
-        for index in edges where replacements[index] == nil {
+        for index in unindented where replacements[index] == nil {
             let line = lines[index]
-            if Self.isPrompt(line) || Self.isRule(line) {
+            if Self.isPrompt(line) || Self.isHorizontalRule(line) {
                 replacements[index] = "---"
             } else if Self.isMessage(line) {
                 replacements[index] = ""
@@ -30,7 +30,7 @@ package struct PastedLines {
     /// carries no information, so the separator replaces it.
     private mutating func separateListings() {
         var isInListing = false
-        for index in edges {
+        for index in unindented {
             if replacements[index] == "---" || lines[index].hasPrefix("---") { isInListing = false }
             guard lines[index].hasPrefix("apiVersion:") else { continue }
             if isInListing, let last = lines[..<index].lastIndex(where: { !$0.isBlank }),
@@ -52,25 +52,24 @@ package struct PastedLines {
     /// Whether a line is unindented. YAML structure may be, but the content of a scalar is not.
     private func isUnindented(_ line: Substring) -> Bool {
         guard let first = line.utf8.first else { return false }
-        return first != 32 && first != 9
+        return !first.isSpaceOrTab
     }
 
     // MARK: Fences
 
     /// Text outside the code fences is prose about the files.
     private mutating func readFences() {
-        let fences = edges.filter { index in
+        let fences = unindented.filter { index in
             let first = lines[index].utf8.first
-            return (first == 0x60 || first == 0x7E) && (lines[index].hasPrefix("```") || lines[index].hasPrefix("~~~"))
+            guard first == UInt8(ascii: "`") || first == UInt8(ascii: "~") else { return false }
+            return lines[index].hasPrefix("```") || lines[index].hasPrefix("~~~")
         }
         for fence in fences { replacements[fence] = "---" }
         guard fences.count > 1, fences.count % 2 == 0 else { return }
         var inside = false
         for index in lines.indices {
-            if inside, replacements[index] != nil {
-                inside = false
-            } else if replacements[index] != nil {
-                inside = true
+            if replacements[index] != nil {
+                inside.toggle()
             } else if !inside, !lines[index].isEmpty {
                 replacements[index] = ""
             }
@@ -89,16 +88,16 @@ package struct PastedLines {
         // A comment may show a command.
         if line.hasPrefix("#") { return false }
         let words = line.split(separator: " ", maxSplits: 4, omittingEmptySubsequences: true)
-        guard let sign = words.prefix(3).firstIndex(where: endsPrompt), sign + 1 < words.count,
-            !words[..<sign].contains(where: { $0.hasSuffix(":") })
+        guard let prompt = words.prefix(3).firstIndex(where: endsPrompt), prompt + 1 < words.count,
+            !words[..<prompt].contains(where: { $0.hasSuffix(":") })
         else { return false }
         // `ops@bastion:~$ exit`
-        return commands.contains(String(words[sign + 1])) || words[sign].contains("@") && words[sign].count > 2
+        return commands.contains(String(words[prompt + 1])) || words[prompt].contains("@") && words[prompt].count > 2
     }
 
     /// More hyphens than YAML's three.
-    private static func isRule(_ line: Substring) -> Bool {
-        line.utf8.first == 45 && line.hasPrefix("----") && line.utf8.allSatisfy { $0 == 45 || $0 == 32 }
+    private static func isHorizontalRule(_ line: Substring) -> Bool {
+        line.utf8.first == .hyphen && line.hasPrefix("----") && line.utf8.allSatisfy { $0 == .hyphen || $0 == .space }
     }
 
     private static func endsPrompt(_ word: Substring) -> Bool { word.last.map { "$#%>❯➜".contains($0) } ?? false }
@@ -112,8 +111,8 @@ package struct PastedLines {
         if prefixes.contains(where: line.hasPrefix) { return true }
         // klog: W1221 10:15:00.123456   12345 warnings.go:70] ...
         let bytes = Array(line.utf8.prefix(8))
-        return bytes.count == 8 && "WEIF".utf8.contains(bytes[0]) && bytes[1..<5].allSatisfy { (48...57).contains($0) }
-            && bytes[5] == 32 && line.contains("] ")
+        return bytes.count == 8 && "WEIF".utf8.contains(bytes[0]) && bytes[1..<5].allSatisfy(\.isDigit)
+            && bytes[5] == .space && line.contains("] ")
     }
 
     // MARK: Above and below
@@ -132,9 +131,10 @@ package struct PastedLines {
     }
 
     private func isHeading(_ line: Substring, at index: Int) -> Bool {
-        guard let first = line.unicodeScalars.first,
-            first.properties.isAlphabetic || first.properties.numericType != nil
-        else { return line.unicodeScalars.first.map { "=*(>$/\\~".unicodeScalars.contains($0) } ?? false }
+        guard let first = line.unicodeScalars.first else { return false }
+        guard first.properties.isAlphabetic || first.properties.numericType != nil else {
+            return "=*(>$/\\~".unicodeScalars.contains(first)
+        }
         guard let colon = Self.endOfKey(line) else { return true }
         let key = line[..<colon].trimmed
         if ["apiversion", "kind", "metadata", "spec"].contains(Spelling.plain(String(key))) { return false }
@@ -156,7 +156,7 @@ package struct PastedLines {
     /// Removes a trailing shell prompt.
     private mutating func readTail() {
         // helm prints its notes below the manifests.
-        if let notes = edges.first(where: { lines[$0] == "NOTES:" }) {
+        if let notes = unindented.first(where: { lines[$0] == "NOTES:" }) {
             for index in notes..<lines.count { replacements[index] = "" }
         }
         guard let last = lines.lastIndex(where: { !$0.isBlank }), last > 0, isUnindented(lines[last]) else { return }

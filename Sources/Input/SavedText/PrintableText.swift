@@ -2,17 +2,17 @@
 /// the direction of writing.
 package enum PrintableText {
     /// As one line: line breaks and tabs become spaces, and other terminal control characters become U+FFFD.
-    package static func line(of text: String) -> String { replacing(in: text) { $0 == "\n" ? " " : nil } }
+    package static func line(of text: String) -> String { replacingControls(in: text, lineBreak: " ") }
 
     /// The same, but keeps line breaks.
-    package static func lines(of text: String) -> String { replacing(in: text) { $0 == "\n" ? "\n" : nil } }
+    package static func lines(of text: String) -> String { replacingControls(in: text, lineBreak: "\n") }
 
-    private static func replacing(in text: String, _ kept: (Unicode.Scalar) -> Unicode.Scalar?) -> String {
+    private static func replacingControls(in text: String, lineBreak: Unicode.Scalar) -> String {
         guard text.unicodeScalars.contains(where: isControl) else { return text }
         var printable = String.UnicodeScalarView()
         for scalar in text.unicodeScalars {
-            if let kept = kept(scalar) {
-                printable.append(kept)
+            if scalar == "\n" {
+                printable.append(lineBreak)
             } else if scalar == "\t" || scalar == "\r" {
                 printable.append(" ")
             } else {

@@ -58,7 +58,9 @@ package struct SourceFile: Sendable {
     package func part(from first: Int, to end: Int?) -> SourceFile {
         replacing(
             lines.enumerated().map { index, line in
-                index + 1 < first || index + 1 >= end ?? .max ? "" : String(line)
+                let number = index + 1
+                let isKept = number >= first && number < (end ?? .max)
+                return isKept ? String(line) : ""
             })
     }
 
@@ -142,10 +144,10 @@ package struct SourceFile: Sendable {
         var line = 1
         var column = 1
         for byte in bytes.prefix(offset) {
-            if byte == 10 {
+            if byte == .lineFeed {
                 line += 1
                 column = 1
-            } else if byte & 0xC0 != 0x80 {
+            } else if !UTF8.isContinuation(byte) {
                 column += 1
             }
         }

@@ -2,7 +2,7 @@
 package enum Spelling {
     /// The letters and digits of a name, which alone distinguish it from others.
     package static func plain(_ name: String) -> String {
-        if name.utf8.allSatisfy({ (97...122).contains($0) }) { return name }
+        if name.utf8.allSatisfy({ $0 >= UInt8(ascii: "a") && $0 <= UInt8(ascii: "z") }) { return name }
         return name.lowercased().filter { !" -_".contains($0) }
     }
 }

@@ -20,6 +20,7 @@ enum SurrogatePairs {
                 index += 2
                 continue
             }
+            // A surrogate without its partner becomes the replacement character. One escape has six characters.
             var scalar: UInt32 = 0xFFFD
             var length: Int = 6
             if high < 0xDC00, let low = unit(edited.codePoints, at: index + 6), (0xDC00...0xDFFF).contains(low) {

@@ -10,36 +10,42 @@ struct TabStops {
 
     init(width: Int) { self.width = width }
 
+    /// Call it for every line, in order. Nil if the line needs no change.
     mutating func edit(_ line: Substring) -> EditedLine? {
-        let lead = line.prefix { $0 == " " || $0 == "\t" }
-        guard lead.endIndex != line.endIndex else { return replacing(lead, by: "", in: line) }
-        guard line.utf8.contains(9) else {
-            margin = scalars.holds(line, indentation: lead.utf8.count) ? margin ?? lead : nil
+        let indent = line.prefix { $0 == " " || $0 == "\t" }
+        guard indent.endIndex != line.endIndex else { return replacing(indent, by: "", in: line) }
+        guard line.utf8.contains(.tab) else {
+            if !scalars.holds(line, indentation: indent.utf8.count) {
+                margin = nil
+            } else if margin == nil {
+                margin = indent
+            }
             return nil
         }
         var edited = EditedLine(line)
         expand(&edited)
-        guard scalars.holds(edited.text[...], indentation: columns(of: lead)) else {
+        guard scalars.holds(edited.text[...], indentation: columns(of: indent)) else {
             margin = nil
             return edited
         }
-        let first = margin ?? lead
+        // In a block scalar, only the margin is converted. Later tabs are part of its text.
+        let first = margin ?? indent
         margin = first
-        let own = lead.hasPrefix(first) ? first : lead
-        return replacing(own, by: String(repeating: " ", count: columns(of: own)), in: line)
+        let converted = indent.hasPrefix(first) ? first : indent
+        return replacing(converted, by: String(repeating: " ", count: columns(of: converted)), in: line)
     }
 
-    private func replacing(_ lead: Substring, by spaces: String, in line: Substring) -> EditedLine {
+    private func replacing(_ indent: Substring, by spaces: String, in line: Substring) -> EditedLine {
         var edited = EditedLine(line)
-        edited.replace(0..<lead.unicodeScalars.count, by: spaces)
+        edited.replace(0..<indent.unicodeScalars.count, by: spaces)
         return edited
     }
 
-    private func columns(of lead: Substring) -> Int {
-        lead.reduce(0) { $1 == "\t" ? ($0 / width + 1) * width : $0 + 1 }
+    private func columns(of indent: Substring) -> Int {
+        indent.reduce(0) { column, character in character == "\t" ? (column / width + 1) * width : column + 1 }
     }
 
-    /// The tabs before the content, and after the dashes of lists.
+    /// Replaces the tabs before the line's content, including those after the dashes of lists.
     private func expand(_ line: inout EditedLine) {
         var index = 0
         while index < line.codePoints.count {

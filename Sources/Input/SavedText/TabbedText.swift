@@ -2,23 +2,23 @@
 enum TabbedText {
     /// The documents, if all tab widths that parse give the same result; nil if no tab can be the cause of the error.
     static func documents(
-        of text: EditedText, insteadOf fault: Diagnostic, counting nodes: inout Int,
+        of text: EditedText, counting nodes: inout Int,
         leavingOut unread: YAMLReader.Unread
     ) throws(Diagnostic) -> [YAMLNode]? {
         var readings: [(documents: [YAMLNode], nodes: Int)] = []
-        var faults: [Diagnostic] = []
+        var errors: [Diagnostic] = []
         let texts = YAMLText.withoutTabs(text)
         for spaced in texts where spaced.text != text.text {
             var count = nodes
             do throws(Diagnostic) {
                 readings.append((try YAMLReader.documents(of: spaced, counting: &count, leavingOut: unread), count))
             } catch {
-                faults.append(error)
+                errors.append(error)
             }
         }
         guard let first = readings.first else {
             // The same error at every width is not caused by tabs.
-            guard let other = faults.first, faults.count == texts.count, faults.allSatisfy({ $0 == other }),
+            guard let other = errors.first, errors.count == texts.count, errors.allSatisfy({ $0 == other }),
                 !isMixed(text, at: other.location)
             else { return nil }
             throw other
@@ -37,9 +37,9 @@ enum TabbedText {
     /// Whether a line and the one above it are indented with different characters.
     private static func isMixed(_ text: EditedText, at location: InputLocation) -> Bool {
         guard case .file(_, let number, _) = location, number > 1 else { return false }
-        let leads = text.lines.dropFirst(number - 2).prefix(2).map { $0.prefix { $0 == " " || $0 == "\t" } }
-        return leads.count == 2 && leads.allSatisfy { !$0.isEmpty }
-            && leads[0].contains("\t") != leads[1].contains("\t")
+        let indents = text.lines.dropFirst(number - 2).prefix(2).map { $0.prefix { $0 == " " || $0 == "\t" } }
+        return indents.count == 2 && indents.allSatisfy { !$0.isEmpty }
+            && indents[0].contains("\t") != indents[1].contains("\t")
     }
 
     /// The first place where the lists of values differ.
@@ -57,9 +57,9 @@ enum TabbedText {
         case (.scalar(let left, _), .scalar(let right, _)): return left == right ? nil : one.location
         case (.sequence(let left), .sequence(let right)): return difference(left, right)
         case (.mapping(let left), .mapping(let right)):
-            for (entry, twin) in zip(left, right) {
-                if entry.key != twin.key { return entry.keyLocation }
-                if let location = difference(entry.value, twin.value) { return location }
+            for (entry, counterpart) in zip(left, right) {
+                if entry.key != counterpart.key { return entry.keyLocation }
+                if let location = difference(entry.value, counterpart.value) { return location }
             }
             guard left.count != right.count else { return nil }
             return (left.count > right.count ? left : right)[min(left.count, right.count)].keyLocation

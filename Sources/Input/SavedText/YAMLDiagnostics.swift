@@ -12,7 +12,7 @@ enum YAMLDiagnostics {
         }
         switch problem.what {
         case .syntax(let phrase): return syntax(phrase, at: problem.position, in: file)
-        case .sign(let byte):
+        case .invalidCharacter(let byte):
             return Diagnostic(
                 at: SourceFile.location(ofByte: byte, in: file.text.utf8, path: file.path),
                 "text that is not YAML", "it has a character that YAML doesn't allow",
@@ -82,12 +82,12 @@ enum YAMLDiagnostics {
 
     /// Translates the parser's message into a cause and a remedy.
     private static func explanation(for problem: String) -> (why: String, instead: String) {
-        let known = table.first { problem.contains($0.sign) }
+        let known = table.first { problem.contains($0.parserMessage) }
         return known.map { ($0.why, $0.instead) }
             ?? ("the syntax is invalid here", "close the bracket or quote, fix the indentation, or quote the text")
     }
 
-    private static let table: [(sign: String, why: String, instead: String)] = [
+    private static let table: [(parserMessage: String, why: String, instead: String)] = [
         (
             "mapping values are not allowed", "a second key, or a colon, appears where the value should end",
             "put the key on its own line, or quote a text that has a colon in it"

@@ -28,7 +28,7 @@ package enum YAMLReader {
         do throws(Diagnostic) {
             documents = try Self.documents(of: text, counting: &nodes, leavingOut: unread)
         } catch {
-            let read = try TabbedText.documents(of: text, insteadOf: error, counting: &nodes, leavingOut: unread)
+            let read = try TabbedText.documents(of: text, counting: &nodes, leavingOut: unread)
             guard let read else { throw error }
             documents = read
         }
@@ -51,12 +51,13 @@ package enum YAMLReader {
             }
             return documents
         } catch {
+            // The caller sees that the limit is exceeded, and reads no further files.
             if case .values = error.what { nodes = nodeLimit + 1 }
             throw YAMLDiagnostics.diagnostic(of: error, in: text)
         }
     }
 
-    /// Rehearse's own files and compose files are not Kubernetes objects, so the stricter rules apply to them.
+    /// Kubernetes objects may repeat a key, because kubectl allows that. In all other documents it is an error.
     private static func isKubernetesObject(_ document: YAMLValue) -> Bool {
         if case .sequence(let elements) = document.content { return elements.contains(where: isKubernetesObject) }
         guard case .mapping(let entries) = document.content else { return false }

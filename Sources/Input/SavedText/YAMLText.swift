@@ -28,7 +28,7 @@ enum YAMLText {
 
     /// One version of a tab-indented text for each common tab width; empty if no line is indented with tabs.
     static func withoutTabs(_ text: EditedText) -> [EditedText] {
-        guard DecodedText.has(9, in: text.text) else { return [] }
+        guard DecodedText.has(.tab, in: text.text) else { return [] }
         return TabStops.widths.map { width in
             var spaced = text
             var stops = TabStops(width: width)

@@ -31,7 +31,8 @@ package struct FormulaMeasurements: Sendable {
 
     private static func text(_ length: Int) -> String { String(repeating: "x", count: length) }
 
-    /// Its name, and the spacing of the smallest size classes of its allocator.
+    /// The server's version, and the spacing of jemalloc's smallest size classes: 8 bytes if it has a class of 24
+    /// bytes, and otherwise 16.
     package func version(of server: MeasuredServer) async throws -> MeasuredVersion {
         let statistics = try await server.ask("MEMORY", "MALLOC-STATS").text ?? ""
         let hasClass24 = statistics.split(whereSeparator: \.isNewline).contains { line in
@@ -43,6 +44,7 @@ package struct FormulaMeasurements: Sendable {
 
     // MARK: Memory
 
+    /// Measures the memory per key, in bytes, for values of one type and size.
     package func memory(
         _ server: MeasuredServer, _ kind: Demand.ValueClass.Kind, elements: Int = 1, size: Int, keys: Int,
         expiring: Bool = false
@@ -112,7 +114,7 @@ package struct FormulaMeasurements: Sendable {
         await connection.close()
     }
 
-    /// Bytes of a connection that has just sent something.
+    /// Measures the memory per connection, in bytes, just after each has sent a request.
     package func connection(_ server: MeasuredServer, count: Int = 200) async throws -> MeasuredCase {
         let before = try await settledMemory(of: server)
         var connections: [RedisConnection] = []
@@ -125,7 +127,7 @@ package struct FormulaMeasurements: Sendable {
 
     // MARK: Files
 
-    /// The server must have `appendonly yes`.
+    /// Measures the growth of the AOF per write, in bytes. The server must have `appendonly yes`.
     package func appendOnly(_ server: MeasuredServer, size: Int, writes: Int) async throws -> MeasuredCase {
         try await load(server, 0..<1) { [["SET", Self.key($0), "x"]] }
         let before = try await server.info().number("aof_current_size") ?? 0
@@ -136,6 +138,7 @@ package struct FormulaMeasurements: Sendable {
             on: try await version(of: server))
     }
 
+    /// Measures the size of an uncompressed RDB file per key, in bytes.
     package func snapshot(_ server: MeasuredServer, size: Int, keys: Int) async throws -> MeasuredCase {
         try await server.ask("FLUSHALL", "SYNC")
         try await server.ask("CONFIG", "SET", "rdbcompression", "no")
@@ -158,7 +161,8 @@ package struct FormulaMeasurements: Sendable {
         return (attributes?[.size] as? NSNumber)?.doubleValue ?? 0
     }
 
-    /// Overwrites keys at random while a snapshot is taken that lasts for at least `seconds`.
+    /// Measures the copy-on-write memory, in bytes. It overwrites random keys during a snapshot that lasts for at least
+    /// `seconds`.
     package func copied(
         _ server: MeasuredServer, size: Int, keys: Int, writes: Int, seconds: Double
     ) async throws -> MeasuredCase {
@@ -193,20 +197,20 @@ package struct FormulaMeasurements: Sendable {
         let connection = try await server.connect()
         let start = ContinuousClock.now
         let end = start + .seconds(seconds)
-        var begun = 0
-        var isUnderWay = false
+        var fsyncCount = 0
+        var isSyncing = false
         var written = 0
-        var next = 1 / Double(writes)
+        var nextWriteTime = 1 / Double(writes)
         while ContinuousClock.now < end {
-            while next <= (ContinuousClock.now - start) / .seconds(1) {
+            while nextWriteTime <= (ContinuousClock.now - start) / .seconds(1) {
                 _ = try await connection.send(["SET", Self.key(written % 1000), "x"])
                 written += 1
-                next += (atRandom ? -log(Double.random(in: 0x1p-53...1)) : 1) / Double(writes)
+                nextWriteTime += (atRandom ? -log(Double.random(in: 0x1p-53...1)) : 1) / Double(writes)
             }
             let info = InfoReply(try await connection.send(["INFO", "persistence"]).text ?? "")
             let syncs = info.number("aof_pending_bio_fsync") ?? 0
-            if syncs > 0, !isUnderWay { begun += 1 }
-            isUnderWay = syncs > 0
+            if syncs > 0, !isSyncing { fsyncCount += 1 }
+            isSyncing = syncs > 0
             try await Task.sleep(for: .milliseconds(10))
         }
         let elapsed = (ContinuousClock.now - start) / .seconds(1)
@@ -214,7 +218,7 @@ package struct FormulaMeasurements: Sendable {
         // Random writes never match the mean rate exactly, so the actual rate is used.
         let rate = atRandom ? (Double(written) / elapsed * 1000).rounded() / 1000 : Double(writes)
         return MeasuredCase(
-            .commits(writes: rate, atRandom: atRandom), Double(begun) / elapsed, on: try await version(of: server))
+            .commits(writes: rate, atRandom: atRandom), Double(fsyncCount) / elapsed, on: try await version(of: server))
     }
 
     // MARK: The bus

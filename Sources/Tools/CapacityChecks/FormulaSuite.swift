@@ -1,8 +1,8 @@
 package import Capacity
 import SystemModel
 
-/// All measurements that determine the formulas' errors. They take about five minutes on an idle machine, plus one for
-/// each further server, on which only memory is measured.
+/// The measurements on real servers from which the errors of the sizing formulas are computed. They take about five
+/// minutes on an idle machine, plus one for each further server version, on which only memory is measured.
 package struct FormulaSuite: Sendable {
     private let measurements: FormulaMeasurements
     /// Called with each case as it is measured.
@@ -51,6 +51,7 @@ package struct FormulaSuite: Sendable {
 
     private func memory(_ server: MeasuredServer) async throws -> [MeasuredCase] {
         var cases: [MeasuredCase] = []
+        // 44 bytes is the longest string that Redis embeds in its object header.
         let strings = [(10, 50_000), (44, 50_000), (45, 50_000), (100, 50_000), (1000, 20_000), (10_000, 4000)]
         for (size, keys) in strings {
             cases.append(try await measurements.memory(server, .string, size: size, keys: keys))

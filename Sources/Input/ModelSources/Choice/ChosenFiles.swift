@@ -30,8 +30,8 @@ struct ChosenFiles {
         hasManifests = found.manifests.exist
         if !hasManifests, environment == nil, listingFile == nil { resolveCompose(log) }
         reports += found.reportDocuments.compactMap { ServerReport($0, log) }
-        choose("environment", candidates.environments, log)
-        choose("demand", candidates.demands, log)
+        reportChoice("environment", candidates.environments, log)
+        reportChoice("demand", candidates.demands, log)
         chooseConfiguration(log)
         resolveListing(log)
         manifests = found.manifests.inKustomizedNamespaces(log)
@@ -56,35 +56,34 @@ struct ChosenFiles {
         compose = composed
     }
 
-    private mutating func choose<Value>(_ what: String, _ files: FileCandidates<Value>, _ log: DiagnosticLog) {
+    /// Tells the user which files of one kind are not used. A tie between two files is an error.
+    private mutating func reportChoice<Value>(_ fileKind: String, _ files: FileCandidates<Value>, _ log: DiagnosticLog)
+    {
         guard let winner = files.winner else { return }
-        if let other = files.runnerUp { rejectDuplicate(what, other.path, winner.path, log) }
+        if let other = files.runnerUp { rejectDuplicate(fileKind, other.path, winner.path, log) }
         for other in files.losers {
             texts.recordSkipped(other.path)
             guard winner.claim != .named else {
                 notes.assume(
-                    what,
+                    fileKind,
                     "\(root.relative(winner.path)) is used instead of \(root.relative(other.path)), "
                         + "because it is on the command line"
                 )
                 continue
             }
             notes.warn(
-                at: .start(of: other.path), "a second \(what), which is ignored",
+                at: .start(of: other.path), "a second \(fileKind), which is ignored",
                 "\(root.relative(winner.path)) is used, because it has the standard file name",
                 instead: "to use it, pass it after the directory: rehearse run \(ShellArgument.quoted(root.path)) "
                     + ShellArgument.quoted(other.path))
         }
     }
 
-    /// - Parameter isNeeded: false if neither file would have been read.
     private func rejectDuplicate(
-        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at location: InputLocation? = nil,
-        isNeeded: Bool = true
+        _ fileKind: String, _ second: String, _ first: String, _ log: DiagnosticLog, at location: InputLocation? = nil
     ) {
-        guard isNeeded else { return }
         log.error(
-            at: location ?? .start(of: second), "a second \(what)",
+            at: location ?? .start(of: second), "a second \(fileKind)",
             "a model can have only one, and it already has \(root.relative(first))",
             instead: root.isFolder
                 ? "pass the one to use after the directory, or move the other away" : "pass only one of the two files")
@@ -103,18 +102,18 @@ struct ChosenFiles {
     private mutating func chooseConfiguration(_ log: DiagnosticLog) {
         // A server's reply overrides any file, but serves as the configuration file only if there is no other.
         let isConfigGet = candidates.configurations.all.isEmpty
-        if isConfigGet { candidates.configurations = candidates.answers }
+        if isConfigGet { candidates.configurations = candidates.configGetReplies }
         let all = candidates.configurations.all
         candidates.configurations.keep { one in
             !all.contains { $0.path != one.path && $0.claim >= one.claim && $0.value.includes(one.path) }
         }
         guard let winner = candidates.configurations.winner ?? all.first else { return }
         let others = candidates.configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
-        for other in others where winner.claim != .usual {
+        // Manifests have their own configuration, so files that were merely found beside them may disagree.
+        let mustAgree = winner.claim == .named || (winner.claim == .found && !hasManifests)
+        for other in others where mustAgree {
             guard let line = winner.value.difference(other.value) else { continue }
-            rejectDuplicate(
-                "redis.conf", other.path, winner.path, log, at: .file(other.path, line: line, column: 1),
-                isNeeded: winner.claim == .named || !hasManifests)
+            rejectDuplicate("redis.conf", other.path, winner.path, log, at: .file(other.path, line: line, column: 1))
         }
         let folder = winner.path.lastIndex(of: "/").map { String(winner.path[..<$0]) } ?? "."
         texts.files[winner.path] = texts.files[winner.path] ?? winner.value

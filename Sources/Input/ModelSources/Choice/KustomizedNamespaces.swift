@@ -6,20 +6,21 @@ import SavedText
 extension FoundFiles.ManifestFiles {
     /// The documents, with each object in the namespace that its kustomization gives it.
     func inKustomizedNamespaces(_ log: DiagnosticLog) -> [YAMLNode] {
-        let all = (plainKustomizations + kustomizations).map { NamespaceLayer($0.node, at: $0.path) }
-        guard all.contains(where: { $0.namespace != nil }) else { return documents }
-        var known: [String: [YAMLNode]] = [:]
+        let layers = (plainKustomizations + kustomizations).map { NamespaceLayer($0.node, at: $0.path) }
+        guard layers.contains(where: { $0.namespace != nil }) else { return documents }
+        var namespacesByFile: [String: [YAMLNode]] = [:]
         /// An outer kustomization overrides those that it includes.
         func namespaces(of file: String) -> [YAMLNode] {
-            if let found = known[file] { return found }
-            known[file] = []
-            let found = all.filter { $0.lists(file) }.flatMap { layer in
+            if let found = namespacesByFile[file] { return found }
+            // This ends the recursion if kustomizations include each other.
+            namespacesByFile[file] = []
+            let found = layers.filter { $0.lists(file) }.flatMap { layer in
                 let outer = namespaces(of: layer.path)
                 return outer.isEmpty ? [layer.namespace].compactMap(\.self) : outer
             }
             var seen = Set<String?>()
             let distinct = found.filter { seen.insert($0.text).inserted }
-            known[file] = distinct
+            namespacesByFile[file] = distinct
             return distinct
         }
         var edits: [ListedObject.Position: YAMLNode?] = [:]
@@ -57,20 +58,20 @@ extension FoundFiles.ManifestFiles {
 private struct NamespaceLayer {
     let path: String
     let namespace: YAMLNode?
-    private let parts: [String]
+    private let resourcePaths: [String]
 
     init(_ node: YAMLNode, at path: String) {
         self.path = path
         namespace = node["namespace"].flatMap { $0.text?.isEmpty == false ? $0 : nil }
         let names = Kustomization.objects.flatMap { node[$0]?.elements ?? [] }.compactMap(\.text)
-        parts = names.map { Self.absolute("\(path)/../\($0)") }
+        resourcePaths = names.map { Self.absolute("\(path)/../\($0)") }
     }
 
     func lists(_ file: String) -> Bool {
         // Piped manifests have lost their names.
         if path == SourceFile.standardInput { return file == path }
         let isKustomization = Kustomization.names.contains(PathText.name(of: file).lowercased())
-        return parts.contains(Self.absolute(isKustomization ? file + "/.." : file))
+        return resourcePaths.contains(Self.absolute(isKustomization ? file + "/.." : file))
     }
 
     private static func absolute(_ path: String) -> String {

@@ -14,7 +14,7 @@ package struct NamedConfiguration {
 
 extension SourceFile {
     /// Directives that differ between the servers of one host.
-    private static let ownDirectives: Set<String> = [
+    private static let perServerDirectives: Set<String> = [
         "port", "tls-port", "cluster-port", "bind", "dir", "pidfile", "logfile", "unixsocket", "cluster-config-file",
         "dbfilename", "appendfilename", "appenddirname", "cluster-announce-ip", "cluster-announce-port",
         "cluster-announce-bus-port", "cluster-announce-tls-port", "cluster-announce-hostname", "syslog-ident",
@@ -23,7 +23,8 @@ extension SourceFile {
     private var directives: [(words: [String], line: Int)] {
         lines.enumerated().compactMap { index, line in
             let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
-            guard let name = words.first?.lowercased(), !name.hasPrefix("#"), !Self.ownDirectives.contains(name) else {
+            guard let name = words.first?.lowercased(), !name.hasPrefix("#"), !Self.perServerDirectives.contains(name)
+            else {
                 return nil
             }
             return ([name] + words.dropFirst(), index + 1)
@@ -40,7 +41,8 @@ extension SourceFile {
         }
     }
 
-    /// The first line of another redis.conf that this one lacks, ignoring per-server directives.
+    /// The number of the first line of another redis.conf that this one lacks, ignoring per-server directives. It is 1
+    /// if only this file has extra lines, and nil if the two agree.
     func difference(_ other: SourceFile) -> Int? {
         let own = directives
         let others = other.directives

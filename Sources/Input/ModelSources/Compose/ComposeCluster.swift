@@ -31,12 +31,13 @@ package struct ComposeCluster {
         let services = Self.services(root, at: path)
         self.services = services
         let candidates = services.filter(\.isServer).map { (service: $0, mode: $0.isInClusterMode) }
-        let known = candidates.filter { $0.mode == true }.map(\.service)
+        let confirmed = candidates.filter { $0.mode == true }.map(\.service)
         let isCreated = Self.replicasPerMaster(services) != nil || services.contains { $0.words.contains("--cluster") }
-        // If the configuration is not visible, anything that suggests a cluster is enough.
-        servers = candidates.filter { service, mode in
-            mode
-                ?? (known.isEmpty ? isCreated || service.mentionsCluster : known.contains { $0.image == service.image })
+        servers = candidates.filter { service, isInClusterMode in
+            if let isInClusterMode { return isInClusterMode }
+            // The configuration is not visible, so anything that suggests a cluster is enough.
+            if confirmed.isEmpty { return isCreated || service.mentionsCluster }
+            return confirmed.contains { $0.image == service.image }
         }.map(\.service)
         guard !servers.isEmpty else { return nil }
     }
@@ -96,14 +97,17 @@ package struct ComposeCluster {
 
     private func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
         YAMLNode(
-            content: .mapping(entries.map { .init(key: $0.0, keyLocation: root.location, value: $0.1) }),
+            content: .mapping(entries.map { key, value in .init(key: key, keyLocation: root.location, value: value) }),
             location: root.location)
     }
 
     /// The cluster as an environment.yaml document.
     var environment: YAMLNode {
         let count = servers.reduce(0) { $0 + $1.count }
-        let replicas = min(replicasPerMaster ?? (count >= 6 ? 1 : 0), 20)
+        // Six servers are the fewest that allow a replica for each of three masters.
+        let defaultReplicas = count >= 6 ? 1 : 0
+        let maxReplicas = 20
+        let replicas = min(replicasPerMaster ?? defaultReplicas, maxReplicas)
         var cluster = [("masters", text("\(max(1, count / (1 + replicas)))"))]
         cluster.append(("replicasPerMaster", text("\(replicas)")))
         var spec = [("cluster", mapping(cluster))]
@@ -123,12 +127,13 @@ package struct ComposeCluster {
     var difference: Diagnostic? {
         let first = options(of: servers[0])
         for server in servers.dropFirst() {
-            let own = options(of: server)
-            guard let other = own.first(where: { one in !first.contains { $0 == one } }) else { continue }
-            let known = first.first { $0.name == other.name }?.value ?? "no such directive"
+            let serverOptions = options(of: server)
+            guard let differing = serverOptions.first(where: { one in !first.contains { $0 == one } }) else { continue }
+            let firstValue = first.first { $0.name == differing.name }?.value ?? "no such directive"
             return Diagnostic(
-                at: server.node.location, "\(other.name) \(other.value) of \(PrintableText.line(of: server.name))",
-                "\(PrintableText.line(of: servers[0].name)) has \(known), and all servers are simulated with one "
+                at: server.node.location,
+                "\(differing.name) \(differing.value) of \(PrintableText.line(of: server.name))",
+                "\(PrintableText.line(of: servers[0].name)) has \(firstValue), and all servers are simulated with one "
                     + "configuration",
                 instead: "use the same value for all services")
         }
@@ -165,11 +170,16 @@ package struct ComposeCluster {
             guard let line = server.commandLine else {
                 return "\(path) does not show how \(name) starts its server"
             }
-            let own = server.configuration
-            if let file = line.file, own == nil {
+            let configuration = server.configuration
+            if let file = line.file, configuration == nil {
                 return "\(YAMLNode.shortened(file)) of \(name) is not next to \(path)"
             }
-            let isAlike = own.flatMap { own in first.map { $0.difference(own) == nil } } ?? (own == nil && first == nil)
+            let isAlike =
+                if let first, let configuration {
+                    first.difference(configuration) == nil
+                } else {
+                    first == nil && configuration == nil
+                }
             guard isAlike, options(of: server).count == options(of: servers[0]).count else {
                 return "\(name) is configured differently from \(PrintableText.line(of: servers[0].name))"
             }

@@ -11,7 +11,9 @@ struct ComposeService {
     /// The entry point, followed by the command.
     let words: [String]
     let image: String
+    /// The number of its containers.
     let count: Int
+    /// Its environment variables.
     let settings: [String: String]
     /// The files and folders of the host that it mounts.
     private let mounts: [(source: String, target: String)]
@@ -73,8 +75,9 @@ struct ComposeService {
         let words = parts.map { word -> String in word.count > 2 ? word.filter { !"\"'".contains($0) } : word }
         // The entrypoint of the official images puts redis-server before options and files.
         let isImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
-        guard let start = words.firstIndex(where: { $0.hasSuffix("-server") }).map({ $0 + 1 }) ?? (isImplied ? 0 : nil)
-        else { return nil }
+        let afterProgram = words.firstIndex { $0.hasSuffix("-server") }.map { $0 + 1 }
+        guard afterProgram != nil || isImplied else { return nil }
+        let start = afterProgram ?? 0
         return ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
     }
 
@@ -86,7 +89,9 @@ struct ComposeService {
         guard var file = line.file else { return nil }
         if !file.hasPrefix("/") {
             // The working directory of the official images is /data.
-            file = "\(node["working_dir"]?.text ?? "/data")/\(file.hasPrefix("./") ? String(file.dropFirst(2)) : file)"
+            let workingDirectory = node["working_dir"]?.text ?? "/data"
+            if file.hasPrefix("./") { file.removeFirst(2) }
+            file = "\(workingDirectory)/\(file)"
         }
         let innermostFirst = mounts.sorted { $0.target.count > $1.target.count }
         let path = innermostFirst.lazy.compactMap { source, target -> String? in
@@ -111,11 +116,14 @@ struct ComposeService {
         if OtherTopology.enableCluster(texts) || image.contains("cluster") { return true }
         if OtherTopology(suggestedBy: texts) != .standalone { return false }
         guard let line = commandLine else {
-            return words.isEmpty && node["build"] == nil && hasPlainImage ? false : nil
+            let runsWithDefaults = words.isEmpty && node["build"] == nil && hasPlainImage
+            return runsWithDefaults ? false : nil
         }
         guard line.options.allSatisfy(ShellText.isKnown) else { return nil }
         guard line.file != nil else { return false }
-        return configuration?.lines.contains { $0.hasPrefix("include") } == false ? false : nil
+        // A missing or an included file may still enable cluster mode.
+        guard let configuration, !configuration.lines.contains(where: { $0.hasPrefix("include") }) else { return nil }
+        return false
     }
 
     private var hasPlainImage: Bool { ["redis", "valkey/valkey"].contains(image.prefix { $0 != ":" }) }
@@ -123,8 +131,10 @@ struct ComposeService {
     /// Whether its name, a variable or a cluster bus port suggests cluster mode.
     var mentionsCluster: Bool {
         let ports = (node["ports"]?.elements ?? []).compactMap(\.text)
-        return ([name] + words + settings.keys).contains { $0.lowercased().contains("cluster") }
-            || ports.contains { port in Int(port.split(separator: ":").last ?? "").map { $0 / 10_000 == 1 } ?? false }
+        if ([name] + words + settings.keys).contains(where: { $0.lowercased().contains("cluster") }) { return true }
+        // The bus port is the client port plus 10,000.
+        let containerPorts = ports.compactMap { Int($0.split(separator: ":").last ?? "") }
+        return containerPorts.contains { (10_000..<20_000).contains($0) }
     }
 
     var restartPolicy: RestartPolicy {

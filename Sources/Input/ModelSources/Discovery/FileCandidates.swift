@@ -4,6 +4,7 @@ enum Claim: Int, Comparable {
     case found
     /// It has the conventional name in a model's directory.
     case usual
+    /// The user passed it on the command line.
     case named
 
     static func < (one: Claim, other: Claim) -> Bool { one.rawValue < other.rawValue }

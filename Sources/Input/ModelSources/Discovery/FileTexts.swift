@@ -11,8 +11,10 @@ struct FileTexts {
     let inputFiles: InputFiles
     /// The texts by path, used to locate positions inside block scalars.
     var files: [String: SourceFile] = [:]
+    /// The files and folders that were skipped.
     var unread: [IgnoredField] = []
     private var size: Int = 0
+    /// The number of YAML values in all parsed files.
     private var nodeCount: Int = 0
 
     init(of root: ModelRoot, in inputFiles: InputFiles) {
@@ -48,6 +50,7 @@ struct FileTexts {
         }
     }
 
+    /// Adds a file's size to the total. False, with an error logged, if that exceeds the limit.
     mutating func fitsLimits(for bytes: Int, at file: String, _ log: DiagnosticLog) -> Bool {
         size += bytes
         if size <= Self.sizeLimit { return true }

@@ -24,7 +24,7 @@ struct FileTree {
 
     private struct Identity: Hashable {
         var device: UInt64
-        var number: UInt64
+        var inode: UInt64
     }
 
     /// - Parameters:
@@ -57,10 +57,10 @@ struct FileTree {
             let entry = folder.isEmpty ? name : "\(folder)/\(name)"
             var status = stat()
             // A dangling link is listed, so that reading it reports the error.
-            let isThere = stat(path(entry), &status) == 0
-            let identity = Identity(device: UInt64(status.st_dev), number: UInt64(status.st_ino))
-            if isThere, !seen.insert(identity).inserted { continue }
-            if isThere, status.st_mode & S_IFMT == S_IFDIR {
+            let exists = stat(path(entry), &status) == 0
+            let identity = Identity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino))
+            if exists, !seen.insert(identity).inserted { continue }
+            if exists, status.st_mode & S_IFMT == S_IFDIR {
                 if !isChart || !Self.partsOfCharts.contains(name) { folders.append(entry) }
             } else if !isChart || !(name.hasPrefix("Chart.") || name.hasPrefix("values")) {
                 files.append(entry)

@@ -26,11 +26,13 @@ package enum ForeignFormat {
     ///
     /// - Parameter lines: its text, if it has been read.
     static func refusal(of path: String, lines: [Substring] = []) -> Diagnostic? {
-        let hasBlock = lines.prefix(200).contains { line in
+        let hasTerraformBlock = lines.prefix(200).contains { line in
             line.contains("{")
                 && ["resource \"", "provider \"", "module \"", "terraform {"].contains(where: line.hasPrefix)
         }
-        let format = hasBlock ? formats[0] : formats.first { $0.suffixes.contains(where: path.lowercased().hasSuffix) }
+        let terraform = formats[0]
+        let bySuffix = formats.first { $0.suffixes.contains(where: path.lowercased().hasSuffix) }
+        let format = hasTerraformBlock ? terraform : bySuffix
         return format.map { format in
             Diagnostic(
                 at: .start(of: path), "a \(format.name) file", "Rehearse does not read this format",

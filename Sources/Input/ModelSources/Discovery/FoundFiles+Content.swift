@@ -4,6 +4,9 @@ import RedisText
 import SavedText
 
 /// Files are recognised by their content, whether they are named or found in a model's directory.
+///
+/// Each `take` method adds a file to the model if it is of the right kind. The `claim` is the file's priority among
+/// others of its kind.
 extension FoundFiles {
     /// Takes CLUSTER NODES or a redis.conf from the directory; false if the text is neither.
     @discardableResult
@@ -26,7 +29,7 @@ extension FoundFiles {
         } else if let answer = ConfigGetOutput.configuration(file) {
             let report = ServerReport(pastedConfig: answer)
             reports.append(report)
-            if report.hasWholeConfig { candidates.answers.add(answer, file.path, claim) }
+            if report.hasWholeConfig { candidates.configGetReplies.add(answer, file.path, claim) }
         } else {
             return false
         }
@@ -34,7 +37,7 @@ extension FoundFiles {
     }
 
     /// Takes the documents that are Rehearse files, and returns the others.
-    mutating func takeOwn(_ documents: [YAMLNode], of file: SourceFile, _ claim: Claim) -> [YAMLNode] {
+    mutating func takeRehearseDocuments(_ documents: [YAMLNode], of file: SourceFile, _ claim: Claim) -> [YAMLNode] {
         var others: [YAMLNode] = []
         for (index, document) in documents.enumerated() {
             if claim == .named, Kustomization.isOne(document, file.path) {
@@ -58,7 +61,7 @@ extension FoundFiles {
                 }
                 return file.part(from: first, to: next)
             }
-            switch Self.ownKind(of: document) {
+            switch Self.rehearseKind(of: document) {
             case "environment": candidates.environments.add(document, file.path, claim)
             case "demand": candidates.demands.add(part(), file.path, claim)
             case "clusternodes":
@@ -79,7 +82,7 @@ extension FoundFiles {
     }
 
     /// The kind of a Rehearse file; nil for other files.
-    private static func ownKind(of document: YAMLNode) -> String? {
+    private static func rehearseKind(of document: YAMLNode) -> String? {
         let kind = document["kind"]?.text.map(Spelling.plain)
         if let version = document["apiVersion"]?.text {
             return version.lowercased().hasPrefix("rehearse/") ? kind : nil
@@ -101,12 +104,12 @@ extension FoundFiles {
         var known = 0
         var others = 0
         // In a YAML file a colon is normal syntax, not a mistyped directive.
-        let joints = PathText.isYAML(file.path) ? "=" : ":="
+        let separators = PathText.isYAML(file.path) ? "=" : ":="
         for line in file.lines {
             guard let first = line.first(where: { !$0.isWhitespace }), first != "#" else { continue }
             let words = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
             // Misspelt directives are reported when they are read.
-            let name = plain(words[0].lowercased().prefix { !joints.contains($0) })
+            let name = plain(words[0].lowercased().prefix { !separators.contains($0) })
             if name == "sentinel" { return false }
             let isKnown = RedisDirective.named(name) != nil || words.count > 1 && name.hasPrefix("rename-command")
             if isKnown { known += 1 } else { others += 1 }
@@ -114,10 +117,11 @@ extension FoundFiles {
             if others > 100, known < others { return false }
         }
         // The file name helps to recognise a short file with a typo.
-        let isNamedSo =
+        let hasConfName =
             PathText.name(of: file.path).lowercased().contains(".conf")
             || PathText.name(of: file.path).hasSuffix("conf")
-        return known > 0 && known >= others * 3 || isNamedSo && known + others > 0 && known * 2 >= others
+        if known > 0, known >= others * 3 { return true }
+        return hasConfName && known + others > 0 && known * 2 >= others
     }
 
     /// A directive's name without lookalike characters and leading dashes. Those mistakes are reported later.

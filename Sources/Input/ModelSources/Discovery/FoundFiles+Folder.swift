@@ -8,9 +8,10 @@ import SavedText
 extension FoundFiles {
     /// Reads the manifests in kubernetes/, or else those in the model's directory itself.
     mutating func readManifests(_ log: DiagnosticLog) {
+        // At this point, `manifests.exist` means that there is a kubernetes/ folder.
         let tree = FileTree(
             manifests.exist ? manifests.root : path, limit: Self.fileLimit,
-            except: manifests.exist ? [] : Self.ownNames(in: path))
+            except: manifests.exist ? [] : Self.reservedNames(in: path))
         if let problem = tree.problem { return log.add(problem) }
         let changed = readKustomizations(tree, log)
         for folder in tree.charts {
@@ -25,21 +26,21 @@ extension FoundFiles {
     }
 
     /// The file and folder names that belong to the model itself and are not manifests.
-    private static func ownNames(in directory: String) -> [String] {
+    private static func reservedNames(in directory: String) -> [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         return names.filter { name in
-            ["scenarios", "recordings", "redis.conf"].contains(name)
-                || name == PatchIndex.patchesName && PatchIndex.isPatch(directory)
-                || environmentNames.contains(name.lowercased()) || "\(directory)/\(name)" == demandPath(in: directory)
+            if ["scenarios", "recordings", "redis.conf"].contains(name) { return true }
+            if name == PatchIndex.patchesName, PatchIndex.isPatch(directory) { return true }
+            return environmentNames.contains(name.lowercased()) || "\(directory)/\(name)" == demandPath(in: directory)
         }
     }
 
-    /// If the manifests have their own folder, or the environment lists the hosts, the other files may still be an
-    /// environment, a workload, a scenario, a configuration or CLUSTER NODES.
+    /// Reads the directory's top level if `readManifests` has not: the manifests have their own folder, or the model
+    /// has none. It may hold an environment, a workload, a scenario, a configuration or CLUSTER NODES under any name.
     mutating func readBesideManifests(_ log: DiagnosticLog) {
-        let own = Self.ownNames(in: path)
+        let reserved = Self.reservedNames(in: path)
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        let names = entries.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
+        let names = entries.filter { !$0.hasPrefix(".") && !reserved.contains($0) }.sorted()
         for name in names.prefix(Self.fileLimit) where Self.mayHoldText(name) {
             let path = "\(self.path)/\(name)"
             guard let file = try? texts.inputFiles.read(path) else { continue }
@@ -55,7 +56,7 @@ extension FoundFiles {
                     if file.text.contains(ServerReport.kind) { log.add(error) }
                 }
             }
-            if takeOwn(documents, of: file, .found).count == documents.count { texts.files[path] = nil }
+            if takeRehearseDocuments(documents, of: file, .found).count == documents.count { texts.files[path] = nil }
         }
     }
 
@@ -96,10 +97,8 @@ extension FoundFiles {
         let path = tree.path(file)
         if manifests.exist, PathText.name(of: file) == "redis.conf" { return addConfiguration(at: path, log) }
         guard PathText.isYAML(file) || Self.isClearly(manifest: path) else {
-            guard Self.mayHoldText(file), let text = try? texts.inputFiles.read(path), takeText(text) else {
-                if manifests.exist { texts.recordSkipped(path) }
-                return
-            }
+            if Self.mayHoldText(file), let text = try? texts.inputFiles.read(path), takeText(text) { return }
+            if manifests.exist { texts.recordSkipped(path) }
             return
         }
         guard let read = texts.source(at: path, log), !texts.exceedsNodeLimit else { return }
@@ -107,7 +106,7 @@ extension FoundFiles {
             let documents = try texts.parse(read)
             if documents.contains(where: Self.isTemplate), skipTemplate(file, read, tree) { return }
             // Other YAML may be next to manifests: chart values, pipelines, dashboards.
-            let others = takeOwn(documents, of: read, .found)
+            let others = takeRehearseDocuments(documents, of: read, .found)
             if documents.isEmpty || others.contains(where: Self.isObject) {
                 manifests.documents += ListedObject.apart(others)
             } else if others.count == documents.count {
@@ -115,6 +114,7 @@ extension FoundFiles {
             }
         } catch {
             if skipTemplate(file, read, tree) { return }
+            // A syntax error matters only in a file that may be a manifest.
             if read.text.contains("kind") || texts.exceedsNodeLimit {
                 log.add(error)
             } else {

@@ -12,7 +12,8 @@ extension FoundFiles {
         let files: InputFiles = input.patchedFiles
         let cluster = try PatchIndex.cluster(among: input.paths, besides: patches)
         var paths: [String] = []
-        for path in Self.folder(writtenOutAs: cluster).map({ [$0] }) ?? cluster where !paths.contains(path) {
+        let arguments = Self.folder(expandedAs: cluster).map { [$0] } ?? cluster
+        for path in arguments where !paths.contains(path) {
             paths.append(path)
         }
         let kinds = try paths.map { path throws(ModelError) in files.generated[path] == nil ? try Kind(path) : .file }
@@ -35,32 +36,35 @@ extension FoundFiles {
 
     /// The directory, if the paths are a shell's expansion of `DIRECTORY/*`. Nil if the user chose only some files, or
     /// all can be read one by one.
-    private static func folder(writtenOutAs paths: [String]) -> String? {
-        guard paths.count > 1, let slash = paths.first.map({ $0.lastIndex(of: "/") }) else { return nil }
+    private static func folder(expandedAs paths: [String]) -> String? {
+        guard paths.count > 1 else { return nil }
+        let slash = paths[0].lastIndex(of: "/")
         let folder = slash.map { String(paths[0][..<$0]) } ?? "."
         let prefix = slash == nil ? "" : folder + "/"
         guard paths.allSatisfy({ $0.hasPrefix(prefix) && !$0.dropFirst(prefix.count).contains("/") }),
             let found = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "/" : folder)
         else { return nil }
         let names = paths.map { String($0.dropFirst(prefix.count)) }
-        let isMixed = paths.contains { path in
-            FileKind(at: path) == .folder || hasOtherSuffix(path)
+        let hasUnreadableEntries = paths.contains { path in
+            FileKind(at: path) == .folder || hasUnknownExtension(path)
         }
         // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
-        guard isMixed, !paths.contains(where: isBackup), Set(names) == Set(found.filter { !$0.hasPrefix(".") })
+        guard hasUnreadableEntries, !paths.contains(where: isBackup),
+            Set(names) == Set(found.filter { !$0.hasPrefix(".") })
         else { return nil }
         // The same applies to CLUSTER NODES in a file whose name a folder would skip.
-        let hasRoles = paths.contains {
-            hasOtherSuffix($0) && (try? SourceFile.read($0)).map(PastedListing.isOne) == true
+        let hasClusterNodes = paths.contains {
+            hasUnknownExtension($0) && (try? SourceFile.read($0)).map(PastedListing.isOne) == true
         }
-        return hasRoles ? nil : folder
+        return hasClusterNodes ? nil : folder
     }
 
-    private static func hasOtherSuffix(_ path: String) -> Bool {
+    private static func hasUnknownExtension(_ path: String) -> Bool {
         !PathText.isYAML(path) && PathText.name(of: path).contains(".") && !path.hasSuffix(".txt")
             && !path.hasSuffix(".conf")
     }
 
+    /// Whether the name is like redis.conf.bak.
     private static func isBackup(_ path: String) -> Bool {
         let name = PathText.name(of: path).lowercased()
         return name.contains("conf") && ![".conf", ".txt", ".cnf", ".cfg"].contains(where: name.hasSuffix)
@@ -85,12 +89,13 @@ extension FoundFiles {
         }
     }
 
+    /// Reads one named file, and decides from its content which kind of input it is.
     private mutating func add(_ path: String, _ log: DiagnosticLog) {
         guard let file = texts.source(at: path, isNamed: true, log) else { return }
         if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
-        let object = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
-        if PastedListing.isOne(file), object == nil || !PastedListing.isWithinText(file) {
-            if let line = object {
+        let firstObjectLine = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
+        if PastedListing.isOne(file), firstObjectLine == nil || !PastedListing.isWithinText(file) {
+            if let line = firstObjectLine {
                 log.error(
                     at: .file(file.path, line: line + 1, column: 1), "Kubernetes objects mixed with CLUSTER NODES",
                     "a file can hold only one of the two",
@@ -100,7 +105,7 @@ extension FoundFiles {
             // CLUSTER NODES and other input may arrive through one pipe.
             let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
             _ = takeConfiguration(rest, .named)
-        } else if object != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
+        } else if firstObjectLine != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
             candidates.configurations.add(configuration, file.path, .named)
             addDocuments(of: rest, log)
         } else if file.text.contains(ServerReport.kind) || !takeConfiguration(file, .named) {
@@ -129,12 +134,13 @@ extension FoundFiles {
             for part in JoinedFiles.parts(file) { documents += try texts.parse(part) }
         } catch {
             // A client's error message or a script also fails to parse as YAML.
-            return refuse(file, log) || takeScript(file) ? () : log.add(error)
+            if !reportClientError(file, log), !takeScript(file) { log.add(error) }
+            return
         }
         if let chart = documents.first(where: { Self.isChart($0, path: file.path) }) {
             return log.add(UnrenderedManifests.chart(named: file.path, at: chart.location))
         }
-        let others = takeOwn(documents, of: file, .named)
+        let others = takeRehearseDocuments(documents, of: file, .named)
         if let unknownDocument = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
             let kind = unknownDocument["kind"] ?? unknownDocument
             return log.error(
@@ -148,7 +154,8 @@ extension FoundFiles {
             manifests.documents += ListedObject.apart(objects)
             manifests.exist = true
         }
-        guard objects.isEmpty, others.count == documents.count, !refuse(file, log), !takeScript(file) else { return }
+        let isUnrecognized = objects.isEmpty && others.count == documents.count
+        guard isUnrecognized, !reportClientError(file, log), !takeScript(file) else { return }
         if let compose = documents.first(where: ComposeCluster.isOne) {
             return log.add(ComposeCluster.refusal(of: compose, at: file.path))
         }
@@ -176,7 +183,7 @@ extension FoundFiles {
         func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
-                content: .mapping(entries.map { .init(key: $0.0, keyLocation: location, value: $0.1) }),
+                content: .mapping(entries.map { key, value in .init(key: key, keyLocation: location, value: value) }),
                 location: location)
         }
         // Treat it as a ConfigMap script that is run by hand.
@@ -200,14 +207,14 @@ extension FoundFiles {
             guard begins || isContinued else { continue }
             let start = ["redis-cli", "valkey-cli", "redis-trib.rb"].compactMap { line.firstRange(of: $0)?.lowerBound }
                 .min()
-            lines.append(begins ? start.map { line[$0...] } ?? line : line)
+            if begins, let start { lines.append(line[start...]) } else { lines.append(line) }
             isContinued = line.trimmed.hasSuffix("\\")
         }
         return lines.joined(separator: "\n")
     }
 
     /// Whether the file holds a client's error message, which is then logged.
-    private func refuse(_ file: SourceFile, _ log: DiagnosticLog) -> Bool {
+    private func reportClientError(_ file: SourceFile, _ log: DiagnosticLog) -> Bool {
         guard let refusal = CapturedClientError(file.text) else { return false }
         log.error(at: .start(of: file.path), refusal.what, refusal.why, instead: refusal.instead)
         return true

@@ -28,9 +28,10 @@ struct FoundFiles {
         var environments = FileCandidates<YAMLNode>()
         var configurations = FileCandidates<SourceFile>()
         var demands = FileCandidates<SourceFile>()
+        /// The output of CLUSTER NODES.
         var listings = FileCandidates<SourceFile>()
         /// Pasted output of CONFIG GET for all directives, converted to redis.conf.
-        var answers = FileCandidates<SourceFile>()
+        var configGetReplies = FileCandidates<SourceFile>()
         var composed: [ComposeCluster] = []
     }
 
@@ -85,8 +86,9 @@ struct FoundFiles {
 
     /// Returns the path of the environment file if it is empty; otherwise nil.
     private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
-        let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        let present = Self.environmentNames.flatMap { name in there.filter { $0.lowercased() == name }.sorted() }.map {
+        let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        let present = Self.environmentNames.flatMap { name in entries.filter { $0.lowercased() == name }.sorted() }.map
+        {
             "\(path)/\($0)"
         }
         guard let first = present.first else { return nil }
@@ -118,10 +120,10 @@ struct FoundFiles {
                 return
             }
             let scenario = String(name[..<dot])
-            if let twin = scenarios.first(where: { $0.name == scenario }) {
+            if let existing = scenarios.first(where: { $0.name == scenario }) {
                 log.error(
                     at: .start(of: "\(directory)/\(name)"), "a second scenario \(YAMLNode.shortened(scenario))",
-                    "\(twin.path) already has that name", instead: "rename one of the two files")
+                    "\(existing.path) already has that name", instead: "rename one of the two files")
             }
             scenarios.append(ScenarioFile(name: scenario, path: "\(directory)/\(name)"))
         }

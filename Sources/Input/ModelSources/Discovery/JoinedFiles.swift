@@ -6,7 +6,7 @@ import YAML
 /// twice in one mapping.
 enum JoinedFiles {
     /// With more parts than this the text is read as one file.
-    private static let most = 200
+    private static let maxParts = 200
 
     /// The separate files, with line numbers preserved; the text itself if it is one file or was not piped in.
     static func parts(_ file: SourceFile) -> [SourceFile] {
@@ -14,7 +14,7 @@ enum JoinedFiles {
         var starts = [1]
         var seen: Set<Substring> = []
         for (index, line) in file.lines.enumerated() {
-            guard let first = line.utf8.first, first != 32, first != 35 else { continue }
+            guard let first = line.utf8.first, first != UInt8(ascii: " "), first != UInt8(ascii: "#") else { continue }
             if line.hasPrefix("---") { seen = [] }
             guard line.hasPrefix("apiVersion:") || line.hasPrefix("kind:") else { continue }
             let key = line.prefix { $0 != ":" }
@@ -23,22 +23,22 @@ enum JoinedFiles {
                 seen = [key]
             }
         }
-        guard starts.count > 1, starts.count <= most else { return [file] }
+        guard starts.count > 1, starts.count <= maxParts else { return [file] }
         return zip(starts, starts.dropFirst().map(Optional.some) + [nil]).map { file.part(from: $0, to: $1) }
     }
 
     /// Splits off a redis.conf among manifests: its directives are unindented lines without YAML's key and colon.
     static func withoutConfiguration(_ file: SourceFile) -> (rest: SourceFile, configuration: SourceFile)? {
         guard SourceFile.isPiped(file.path) else { return nil }
-        let found = TextBytes.edges(of: file.lines).filter { index in
+        let found = TextBytes.unindentedIndices(of: file.lines).filter { index in
             let words = file.lines[index].split(maxSplits: 1, whereSeparator: \.isWhitespace)
             return words.count == 2 && RedisDirective.named(words[0].lowercased()) != nil
         }
         guard !found.isEmpty else { return nil }
-        let isOfConfiguration = Set(found)
+        let configurationLines = Set(found)
         func part(_ isKept: (Int) -> Bool) -> SourceFile {
             file.replacing(file.lines.enumerated().map { isKept($0.offset) ? String($0.element) : "" })
         }
-        return (part { !isOfConfiguration.contains($0) }, part(isOfConfiguration.contains))
+        return (part { !configurationLines.contains($0) }, part(configurationLines.contains))
     }
 }

@@ -13,11 +13,12 @@ package struct Kustomization {
     /// True if the rendered objects differ from those in the files.
     let needsRendering: Bool
 
-    /// Fields that need no rendering. `applyKustomizedNamespaces` applies the namespace.
+    /// Fields that need no rendering. `inKustomizedNamespaces` applies the namespace.
     private static let ignorable = [
         "apiVersion", "kind", "metadata", "namespace", "commonLabels", "labels", "commonAnnotations", "buildMetadata",
         "sortOptions", "generatorOptions", "openapi", "crds",
     ]
+    /// The fields that only list other manifests.
     static let objects = ["resources", "bases"]
 
     init(_ node: YAMLNode?, at file: String, _ tree: FileTree) {
@@ -30,9 +31,8 @@ package struct Kustomization {
             let texts = Self.texts(in: entry.value)
             let found = texts.compactMap { Self.part($0, of: folder, tree) }
             parts += found
-            if !Self.objects.contains(entry.key) || found.count < texts.count {
-                needsRendering = needsRendering || !texts.isEmpty
-            }
+            let onlyListsLocalFiles = Self.objects.contains(entry.key) && found.count == texts.count
+            if !onlyListsLocalFiles, !texts.isEmpty { needsRendering = true }
         }
         self.parts = parts
         self.needsRendering = needsRendering
@@ -54,13 +54,22 @@ package struct Kustomization {
         guard path != SourceFile.standardInput else { return false }
         let folder = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
         return others.flatMap { texts(in: $0.value) }.contains { name in
-            var parts = Array(folder)
-            for word in name.split(separator: "/") where word != "." {
-                if word != ".." { parts.append(word) } else if parts.popLast() == nil { return true }
-            }
-            let found = parts.joined(separator: "/")
+            guard let found = resolve(name[...], in: Array(folder)) else { return true }
             return !files.contains { $0 == found || $0.hasPrefix(found + "/") }
         }
+    }
+
+    /// Appends a relative path to a folder's components. Nil if `..` leads above the first component.
+    private static func resolve(_ name: Substring, in folder: [Substring]) -> String? {
+        var components = folder
+        for component in name.split(separator: "/") where component != "." {
+            if component == ".." {
+                guard components.popLast() != nil else { return nil }
+            } else {
+                components.append(component)
+            }
+        }
+        return components.joined(separator: "/")
     }
 
     /// Whether a file is one of the parts, or is inside one.
@@ -75,11 +84,7 @@ package struct Kustomization {
     private static func part(_ text: String, of folder: String, _ tree: FileTree) -> String? {
         let name = text.split(separator: "=").last ?? ""
         guard !name.isEmpty, !name.contains("\n"), !name.hasPrefix("/") else { return nil }
-        var path = folder.split(separator: "/")
-        for word in name.split(separator: "/") where word != "." {
-            if word != ".." { path.append(word) } else if path.popLast() == nil { return nil }
-        }
-        let found = path.joined(separator: "/")
+        guard let found = resolve(name, in: folder.split(separator: "/")) else { return nil }
         let isThere = tree.files.contains { $0 == found || $0.hasPrefix(found + "/") }
         return isThere || found.isEmpty ? found : nil
     }

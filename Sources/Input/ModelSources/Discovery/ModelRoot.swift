@@ -10,7 +10,7 @@ struct ModelRoot {
     let location: InputLocation
     /// The model's name, unless it states one.
     let name: String
-    /// The first of the files that were named one by one; nil for a directory.
+    /// The first of the files that were named one by one. It is empty for a rendered chart, and nil for a directory.
     let firstFile: String?
 
     var isFolder: Bool { firstFile == nil }

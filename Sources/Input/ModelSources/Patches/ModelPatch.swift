@@ -8,11 +8,13 @@ package struct ModelPatch: Sendable {
     package var values: String?
     /// Each object replaces the object of the same name, or is added.
     var objects: [YAMLNode] = []
+    /// Merge patches of existing objects.
     var patches: [YAMLNode] = []
-    /// The object changes caused by values, or by patching a resource that the input lacks.
+    /// The objects and merge patches that have the same effect as the chart's values, or as a change of an operator's
+    /// resource that the input lacks. They are used if Helm or the operator can't be asked for the result.
     package var equivalentObjects: [YAMLNode] = []
     package var equivalentPatches: [YAMLNode] = []
-    /// The equivalents are left out if Helm renders the values.
+    /// The equivalents stand for chart values, so they are skipped if Helm renders the chart.
     package var areEquivalentsOfValues = false
     /// New texts of other files, by path.
     package var texts: [String: String] = [:]

@@ -5,7 +5,8 @@ import RedisText
 import SavedText
 import SystemModel
 
-/// The third stage of reading files: written manifests are laid over a dump, and the rest of the dump is adjusted.
+/// The third stage of reading files. The user's manifests replace their live versions in a dump (`kubectl get -o
+/// yaml`), as if they had been applied. CLUSTER NODES and the servers' reports are adjusted to match.
 struct OverlaidFiles {
     let overlay: ManifestOverlay
     /// The sum of the reports' clients, taken before any manifests change the cluster.
@@ -48,6 +49,14 @@ struct OverlaidFiles {
         notes.assume("settings", "they are read from the changed manifests, not from the running servers")
     }
 
+    /// The positions of the fields in a line of CLUSTER NODES.
+    private enum Column {
+        static let id = 0
+        static let flags = 2
+        static let master = 3
+        static let firstSlot = 8
+    }
+
     /// Removes the servers of deleted pods from CLUSTER NODES. A replica takes the place of a deleted master.
     private mutating func removeDeletedServers(from file: SourceFile, in context: ReadingContext, _ log: DiagnosticLog)
     {
@@ -57,18 +66,20 @@ struct OverlaidFiles {
         var lines = SourceFile.lines(of: PastedListing(file).text).map { $0.split(separator: " ").map(String.init) }
         func line(_ member: Int) -> Int? { lines.firstIndex { $0.first == listing.members[member].id.text } }
         for member in deleted {
-            guard let own = line(member) else { continue }
-            let words = lines[own]
-            lines[own] = []
+            guard let deletedLine = line(member) else { continue }
+            let words = lines[deletedLine]
+            lines[deletedLine] = []
             guard member < listing.shape.masters, !listing.members[member].slots.isEmpty else { continue }
             let candidate = listing.shape.replicas(of: member).first { replica in
                 !deleted.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
             }
-            // A comparison reports the lost slots itself, and needs a cluster to compare.
+            // `diff` reports the lost slots itself, and needs a cluster to compare, so any other master gets them.
             if candidate == nil, !context.written.isEmpty,
-                let heir = lines.firstIndex(where: { $0.count > 8 && $0[2].contains("master") })
+                let other = lines.firstIndex(where: {
+                    $0.count > Column.firstSlot && $0[Column.flags].contains("master")
+                })
             {
-                lines[heir] += words.dropFirst(8)
+                lines[other] += words.dropFirst(Column.firstSlot)
                 continue
             }
             guard let promoted = candidate.flatMap(line) else {
@@ -78,10 +89,12 @@ struct OverlaidFiles {
                     "its slots and their keys would be lost",
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
             }
-            let flags: String = lines[promoted][2].hasPrefix("myself") ? "myself,master" : "master"
-            lines[promoted] = Array(lines[promoted].prefix(2)) + [flags] + words.dropFirst(3)
-            for index in lines.indices where lines[index].count > 3 && lines[index][3] == words[0] {
-                lines[index][3] = lines[promoted][0]
+            // The replica keeps its ID and address, and takes the master's other fields and its replicas.
+            let flags: String = lines[promoted][Column.flags].hasPrefix("myself") ? "myself,master" : "master"
+            lines[promoted] = Array(lines[promoted].prefix(Column.flags)) + [flags] + words.dropFirst(Column.master)
+            for index in lines.indices where lines[index].count > Column.master {
+                guard lines[index][Column.master] == words[Column.id] else { continue }
+                lines[index][Column.master] = lines[promoted][Column.id]
             }
         }
         let ids = deleted.map { listing.members[$0].id }

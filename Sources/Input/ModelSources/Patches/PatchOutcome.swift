@@ -6,11 +6,14 @@ package import SavedText
 package import SystemModel
 
 /// The effects of a patch's commands that no manifest shows: workers, placement, roles and running settings.
+///
+/// It is computed from the models before and after the patch, and saved in the patch's folder. When the folder is read
+/// with the cluster, it is applied to the model again.
 package struct PatchOutcome: Sendable {
     /// A new worker, as a copy of an existing one.
     private struct Worker {
         var name: String
-        var like: String
+        var templateName: String
         /// The labels that differ from those of the existing worker.
         var labels: [Fragment.Entry]
     }
@@ -27,6 +30,7 @@ package struct PatchOutcome: Sendable {
     /// The cluster that the patch was made for. The namespace is nil if the input did not state it.
     private var original: (servers: [String], namespace: String?) = ([], nil)
     private var workers: [Worker] = []
+    /// The workers that the commands uncordon, and those that they make Ready again.
     private var uncordoned: [String] = []
     private var restarted: [String] = []
     private var growth = ClusterGrowth()
@@ -40,7 +44,7 @@ package struct PatchOutcome: Sendable {
     private var choosesRoles: Bool = false
     private var location = InputLocation.option("--patch")
 
-    /// - Parameter after: nil if its placement is only an example.
+    /// - Parameter after: the cluster after the patch; nil to record only the settings.
     package init(from before: SystemModel, in namespace: String?, to after: SystemModel?, settings: [String]) {
         let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
         original = (servers: names, namespace: namespace)
@@ -59,9 +63,9 @@ package struct PatchOutcome: Sendable {
             let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
                 let labels = node.labels.entries.filter { other.labels[$0.key] != $0.value }
                 return Worker(
-                    name: node.name, like: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
+                    name: node.name, templateName: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
             }
-            workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
+            if let closest = copies.min(by: { $0.labels.count < $1.labels.count }) { workers.append(closest) }
         }
         guard before.workers != nil, let placement = after.workers else { return }
         servers = (0..<after.shape.nodes).map { server in
@@ -98,9 +102,10 @@ package struct PatchOutcome: Sendable {
         return cluster
     }
 
+    /// The fields to save in the patch's folder, with their keys.
     var lists: [(String, [Fragment])] {
         let newWorkers = workers.map { worker -> Fragment in
-            ["name": .string(worker.name), "like": .string(worker.like), "labels": .map(worker.labels)]
+            ["name": .string(worker.name), "like": .string(worker.templateName), "labels": .map(worker.labels)]
         }
         let lines = servers.map { server -> Fragment in
             var line: Fragment = ["name": .string(server.name)]
@@ -130,7 +135,7 @@ package struct PatchOutcome: Sendable {
         restarted = list("restartedWorkers").compactMap(\.text)
         workers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
-            return Worker(name: node["name"]?.text ?? "", like: node["like"]?.text ?? "", labels: labels)
+            return Worker(name: node["name"]?.text ?? "", templateName: node["like"]?.text ?? "", labels: labels)
         }
         servers = list("servers").map { node in
             Server(
@@ -142,10 +147,10 @@ package struct PatchOutcome: Sendable {
     // MARK: In a model
 
     package func apply(toEnvironment environment: inout YAMLNode) {
-        // New workers are only added to the finished model, which then also gets the final placement.
+        // New workers don't exist until the model is finished, so their pods are placed on their templates for now.
         let placement = servers.compactMap { server in
             server.worker.map { name in
-                Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.like ?? name))
+                Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.templateName ?? name))
             }
         }
         growth.apply(to: &environment, placement: placement, at: location)
@@ -164,10 +169,13 @@ package struct PatchOutcome: Sendable {
             model.deployment = .kubernetes(deployment)
         }
         if finishesRollout { model.finishRollout() }
-        defer { if choosesRoles { model = model.withSafeRoles } }
-        guard !servers.isEmpty else { return }
-        let known = model.shape.nodes
-        var names = (0..<known).map(model.name(ofProcess:))
+        if !servers.isEmpty { applyServers(to: &model, log) }
+        if choosesRoles { model = model.withSafeRoles }
+    }
+
+    /// Gives each server its recorded worker, role and health.
+    private func applyServers(to model: inout SystemModel, _ log: DiagnosticLog) {
+        var names = (0..<model.shape.nodes).map(model.name(ofProcess:))
         if case .processes = model.deployment { names += repairedServers.filter { !names.contains($0) } }
         let masters = servers.filter { $0.master == nil }.map(\.name)
         let attachments = servers.compactMap { $0.master.flatMap(masters.firstIndex) }
@@ -197,8 +205,8 @@ package struct PatchOutcome: Sendable {
 
     /// Nil if the model is the cluster that the patch was made for.
     private func difference(from model: SystemModel, in namespace: String?) -> String? {
-        if let namespace, let own = original.namespace, own != namespace {
-            return PrintableText.line(of: "it was made for namespace \(own), and the servers are in \(namespace)")
+        if let namespace, let expected = original.namespace, expected != namespace {
+            return PrintableText.line(of: "it was made for namespace \(expected), and the servers are in \(namespace)")
         }
         let names = Set((0..<model.shape.nodes).map(model.name(ofProcess:)))
         return original.servers.first { !names.contains($0) }.map {
@@ -208,7 +216,7 @@ package struct PatchOutcome: Sendable {
 
     private func addWorkers(to deployment: inout KubernetesDeployment) {
         for worker in workers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
-            guard var node = deployment.objects.nodes.first(where: { $0.name == worker.like }) else { continue }
+            guard var node = deployment.objects.nodes.first(where: { $0.name == worker.templateName }) else { continue }
             node.name = worker.name
             node.podCIDR = nil
             node.address = nil
@@ -246,12 +254,13 @@ extension SystemModel {
     fileprivate mutating func repair(_ server: Int) {
         var record = ServerRecord()
         record.health = Fact(.ready, .option)
+        // A new replica has no record yet, so replicas take the origin of their configuration from the last master.
         record.configuration = servers[min(server, shape.masters - 1)].configuration
         record.directives = servers[server].directives.filter { $0.key != "cluster-replica-no-failover" }
         servers[server] = record
     }
 
-    /// Makes room for servers that the input does not have.
+    /// Places the servers. If the patch adds some, the lists of IDs and addresses no longer fit, and are dropped.
     fileprivate mutating func setPlacement(names: [String], on placement: [String?]) {
         if initialState.nodeIDs?.count != names.count { initialState.nodeIDs = nil }
         if initialState.addresses?.count != names.count { initialState.addresses = nil }

@@ -3,13 +3,16 @@ import Manifests
 import SavedText
 import SystemModel
 
-/// The last stage of reading files: the user's patch folders, then the edits, and then a patch under evaluation.
+/// The last stage of reading files. It applies, in this order, the user's patch folders, the edits of `--set` and
+/// `what-if`, and a patch that the planner is evaluating.
 struct PatchedFiles {
     private(set) var texts: FileTexts
     private(set) var manifests: [YAMLNode]
     private(set) var notes: Notes
     private(set) var hasPatchFolder: Bool = false
+    /// The changes that the patch folders leave to a person.
     private(set) var unwrittenChanges: [YAMLNode] = []
+    /// The effects of each patch's commands.
     private(set) var outcomes: [PatchOutcome] = []
     let edits: InputEdits
     /// The number of `outcomes` that come before the edits.
@@ -49,14 +52,16 @@ struct PatchedFiles {
         FileHeader.check(fields, kind: "Patch")
         func objects(in key: String) -> [YAMLNode] {
             let names = PatchIndex.list(key, in: fields, log).compactMap { Scalars.text($0, key, log) }
-            return ListedObject.all(
-                in: ListedObject.apart(names.flatMap { texts.documents(at: "\(folder)/\($0)", log) })
-            ).map(\.node)
-                .filter { $0["apiVersion"]?.text != FileHeader.apiVersion }
+            let documents = ListedObject.apart(names.flatMap { texts.documents(at: "\(folder)/\($0)", log) })
+            return ListedObject.all(in: documents).map(\.node).filter {
+                $0["apiVersion"]?.text != FileHeader.apiVersion
+            }
         }
         var patch = ModelPatch()
+        // `PatchIndex.folders` has read this field already. Taking it marks it as known.
         _ = fields.take("wholeModel")
-        (patch.objects, patch.patches) = (objects(in: "objects"), objects(in: "patches"))
+        patch.objects = objects(in: "objects")
+        patch.patches = objects(in: "patches")
         patch.areEquivalentsOfValues = fields.take("values") != nil
         patch.equivalentObjects = PatchIndex.list("equivalentObjects", in: fields, log)
         patch.equivalentPatches = PatchIndex.list("equivalentPatches", in: fields, log)
@@ -80,7 +85,9 @@ struct PatchedFiles {
 
     private mutating func applyPatch(_ patch: ModelPatch, _ log: DiagnosticLog) {
         let isRendered = patch.areEquivalentsOfValues && texts.hasRenderedChart
-        for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
+        let objects = isRendered ? patch.objects : patch.equivalentObjects + patch.objects
+        let mergePatches = isRendered ? patch.patches : patch.equivalentPatches + patch.patches
+        for object in objects {
             guard let key = ObjectKey(object) else { continue }
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {
                 // A file that is applied with -n leaves the namespace out.
@@ -94,8 +101,8 @@ struct PatchedFiles {
                 manifests.append(object)
             }
         }
-        for change in (isRendered ? [] : patch.equivalentPatches) + patch.patches { applyPatch(change, log) }
-        outcomes += [patch.outcome].compactMap(\.self)
+        for change in mergePatches { applyMergePatch(change, log) }
+        if let outcome = patch.outcome { outcomes.append(outcome) }
     }
 
     private func rejectUnknownTarget(_ patch: YAMLNode, _ log: DiagnosticLog) {
@@ -104,7 +111,7 @@ struct PatchedFiles {
             "the input has no such object", instead: "pass the files that the patch was made for")
     }
 
-    private mutating func applyPatch(_ patch: YAMLNode, _ log: DiagnosticLog) {
+    private mutating func applyMergePatch(_ patch: YAMLNode, _ log: DiagnosticLog) {
         let key = ObjectKey(patch)
         guard let old = ListedObject.all(in: manifests).last(where: { key?.matches($0.key) == true }) else {
             return rejectUnknownTarget(patch, log)
