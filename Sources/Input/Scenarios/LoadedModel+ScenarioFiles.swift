@@ -41,7 +41,10 @@ extension LoadedModel {
     }
 
     /// The model against which a scenario is read.
-    package func model(of file: ScenarioFile) -> SystemModel { file.usesDefaultLayout ? spread ?? model : model }
+    package func model(of file: ScenarioFile) -> SystemModel {
+        if file.usesDefaultLayout, let spread { return spread }
+        return model
+    }
 
     /// Why a built-in scenario does not suit the cluster; nil for other names.
     package func unsuitableReason(_ name: String) -> Diagnostic? {
@@ -63,22 +66,23 @@ extension LoadedModel {
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
         guard BuiltInScenarios.topologyScenarioNames.contains(name) else { return nil }
-        let kinds = name == "lose-rack" ? "racks" : "zones"
+        let kind = name == "lose-rack" ? "rack" : "zone"
+        let kinds = kind + "s"
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
                 at: location, "no scenario \"\(name)\"",
                 "the scheduler places the pods, and no label distinguishes the nodes' \(kinds)",
-                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kinds.dropLast())")
+                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kind)")
         }
         let why =
-            switch deployment.domains.count(where: { $0.kind == kinds.dropLast() }) {
+            switch deployment.domains.count(where: { $0.kind == kind }) {
             case 0: "the files don't say in which \(kinds) the servers run"
             case 1: "there is only one, and it holds all servers"
             default: "each of the \(kinds) has one server"
             }
         return Diagnostic(
             at: location, "no scenario \"\(name)\"", why,
-            instead: HostTopology.advice(String(kinds.dropLast())))
+            instead: HostTopology.advice(kind))
     }
 
     private func needsLayout(_ scenario: String) -> Bool {
@@ -88,8 +92,8 @@ extension LoadedModel {
     /// The scenarios that lose a rack or a zone of the default layout.
     private var defaultLayoutScenarios: [ScenarioFile] {
         guard let spread else { return [] }
-        return BuiltInScenarios(spread).topologyScenarios(taking: HostLayout.usual(spread.shape).displayName).map {
-            file in
+        let layout = HostLayout.usual(spread.shape).displayName
+        return BuiltInScenarios(spread).topologyScenarios(taking: layout).map { file in
             var file = file
             file.usesDefaultLayout = true
             return file

@@ -10,13 +10,13 @@ extension LoadedModel {
         let log = DiagnosticLog()
         let overrides = texts.filter { $0.trimmed.hasPrefix("scenario.") }.compactMap { Override($0, log: log) }
         guard let file = scenarioFiles.first(where: { $0.name == name }) else {
+            if let reason = unsuitableReason(name) { throw ModelError([reason]) }
+            let suggestion = Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
             throw ModelError([
-                unsuitableReason(name)
-                    ?? Diagnostic(
-                        at: location, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
-                        "the scenarios are \(scenarioNames.joined(separator: ", "))",
-                        instead: Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
-                            ?? "write one of these")
+                Diagnostic(
+                    at: location, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
+                    "the scenarios are \(scenarioNames.joined(separator: ", "))",
+                    instead: suggestion ?? "write one of these")
             ])
         }
         let scenario = ScenarioReader(model: model(of: file), log: log).read(file: file, overrides)?.scenario
@@ -46,5 +46,4 @@ extension LoadedModel {
         else { return false }
         return document["spec"]?["until"] != nil
     }
-
 }

@@ -2,7 +2,7 @@ import SavedText
 package import SystemModel
 
 extension Scenario {
-    /// A warning if the horizon comes before the end of a fault, which only a stated horizon can.
+    /// A warning if the simulation ends before a fault does. That happens only if the file sets `until.atMost`.
     package var horizonWarning: String? {
         let ends: [Int64] = timeline.compactMap { step in step.action.duration.map { step.at + $0 } }
         guard let end = ends.max(), end >= horizon else { return nil }

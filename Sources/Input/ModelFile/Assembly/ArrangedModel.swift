@@ -7,8 +7,8 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The last stage of a model: it has the workers, the placement and the roles that patches and edits leave. The notes
-/// on its health come only now, because a patch may repair servers.
+/// The last stage of reading a model. It applies the changes that patch folders and `--set` make to the workers, the
+/// placement and the roles. Unhealthy servers are reported only at this stage, because a patch may repair them.
 struct ArrangedModel {
     let model: SystemModel
     private(set) var notes: Notes
@@ -22,7 +22,9 @@ struct ArrangedModel {
         notes += UnhealthyServers(of: model, at: location, isExplained: false).notes
     }
 
-    /// - Parameter outdated: nil if this model is itself that of an older revision.
+    /// A model of Kubernetes manifests.
+    ///
+    /// - Parameter outdated: the pods that a rollout has not replaced yet; nil while their own revision is being read.
     init(_ account: InputAccount, of pods: AccountedPods, outdated: OutdatedPods?, in namespace: String?) {
         let input: ReaderInput = pods.cluster.serverSets.input
         var unarranged: SystemModel = account.model

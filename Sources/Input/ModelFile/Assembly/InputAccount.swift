@@ -5,21 +5,26 @@ import ModelSources
 import SavedText
 import SystemModel
 
-/// Weighs the readers' defects and doubts against the running cluster, and records the rest in the model.
+/// Checks the problems that the readers found in the files against the state of the running cluster.
+///
+/// A defect is a mistake that keeps the cluster from working, such as a closed port. An unread item is input that
+/// Rehearse does not understand. The model records both, unless the running cluster shows that they do no harm.
 struct InputAccount {
     private(set) var model: SystemModel
     private(set) var notes: Notes
+    /// The observations which show that the cluster works.
     private var proofs: Set<UnreadInput.Proof> = []
     private let location: InputLocation
 
-    /// - Parameter more: further defects and doubts to weigh.
+    /// - Parameter more: further defects and unread items to check.
     init(_ facts: ServerFactsReader, adding more: Notes = Notes()) {
         model = facts.model
         location = facts.directory.location
         notes = facts.notes
         notes += more
         findProofs(in: facts.directory)
-        weigh()
+        recordDefects()
+        recordUnreadItems()
     }
 
     private mutating func findProofs(in directory: ModelDirectory) {
@@ -29,19 +34,20 @@ struct InputAccount {
         if replicas.contains(Fact(.ready, .server)) { proofs.insert(.replicasInSync) }
         if case .kubernetes(let deployment) = model.deployment {
             let pods = deployment.objects.pods.filter(deployment.roster.owns)
-            let live = ListedObject.all(in: directory.manifests).filter { $0.isLive && $0.key.isWorkload }.map(
-                \.key.name)
-            let isRunning = deployment.roster.sets.allSatisfy { live.contains($0.name) }
+            let liveWorkloads = ListedObject.all(in: directory.manifests).filter { $0.isLive && $0.key.isWorkload }
+            let liveNames = liveWorkloads.map(\.key.name)
+            let isRunning = deployment.roster.sets.allSatisfy { liveNames.contains($0.name) }
             if isRunning, !pods.isEmpty, pods.allSatisfy(\.ready) { proofs.insert(.readyPods) }
         }
     }
 
-    private mutating func weigh() {
-        var standing: [Finding] = []
+    /// A defect that the running cluster contradicts is downgraded to an unread item.
+    private mutating func recordDefects() {
+        var confirmed: [Finding] = []
         for finding in notes.findings {
             guard let defect = finding.defect else { continue }
             guard isContradicted(defect) else {
-                standing.append(finding)
+                confirmed.append(finding)
                 continue
             }
             // The servers may have been changed at run time, or have connections that are older than the change.
@@ -51,11 +57,15 @@ struct InputAccount {
                 at: location, affecting: defect == .refusedReplicas ? .restarts : .everything)
         }
         model.defect = Defect.allCases.first { defect in
-            model.defect == defect || standing.contains { $0.defect == defect }
+            model.defect == defect || confirmed.contains { $0.defect == defect }
         }
-        model.evidence.remedy = standing.first { $0.defect == model.defect }?.advice
+        model.evidence.remedy = confirmed.first { $0.defect == model.defect }?.advice
+    }
+
+    private mutating func recordUnreadItems() {
         var seen = Set<[String]>()
-        for input in notes.unread where input.proof.map(proofs.contains) != true {
+        for input in notes.unread {
+            if let proof = input.proof, proofs.contains(proof) { continue }
             guard seen.insert([input.item.id, input.item.clause]).inserted else { continue }
             model.evidence.unread.append(input.item)
             notes.findings.append(notUnderstood(input))

@@ -19,10 +19,10 @@ package enum ModelReader {
 
     package static func read(_ input: ModelInput) throws(ModelError) -> LoadedModel {
         let log = DiagnosticLog()
-        let typed = input.overrides.compactMap { Override($0, log: log) }
+        let userOverrides = input.overrides.compactMap { Override($0, log: log) }
         let directory = try ModelDirectory.read(input, log)
-        let ofPatches = directory.outcomes.flatMap(\.settings)
-        let overrides = (input.observed + ofPatches).compactMap { Override($0, log: log) } + typed
+        let patchSettings = directory.outcomes.flatMap(\.settings)
+        let overrides = (input.observed + patchSettings).compactMap { Override($0, log: log) } + userOverrides
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
@@ -36,9 +36,9 @@ package enum ModelReader {
             ])
         }
         let file = EnvironmentFile(environment, log: log)
-        let ofDemand = DemandReader.split(input.overrides).demand
-        var demand = directory.demand.map { DemandReader.read($0, overrides: ofDemand, log) }
-        if demand == nil, !ofDemand.isEmpty { demand = try DemandReader.read(overrides: ofDemand) }
+        let demandOverrides = DemandReader.split(input.overrides).demand
+        var demand = directory.demand.map { DemandReader.read($0, overrides: demandOverrides, log) }
+        if demand == nil, !demandOverrides.isEmpty { demand = try DemandReader.read(overrides: demandOverrides) }
         let parsed = ReaderInput(directory: directory, file: file, overrides: overrides, log: log)
         let loaded = directory.hasManifests ? KubernetesModelReader.read(parsed) : ProcessModelReader.read(parsed)
         try log.throwIfFailed()
@@ -49,12 +49,12 @@ package enum ModelReader {
                     instead: "compare it with one of the shipped models")
             ])
         }
-        let ineffective = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil).all(
-            of: typed)
-        loaded.warnings = ineffective + loaded.warnings
+        let overrideWarnings = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil)
+        loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
+        // Without a demand.yaml, the workload is measured later from the servers' INFO, if they hold keys.
         if directory.demand == nil, directory.reports.contains(where: { $0.keyCount("keys") > 0 && !$0.isLoading }) {
             loaded.workloadReports = directory.reports
-            demand = try DemandReader.read(overrides: ofDemand)
+            demand = try DemandReader.read(overrides: demandOverrides)
         }
         loaded.today = input.today
         loaded.demand = loaded.workloadReports.isEmpty ? demand?.advanced(to: input.today) : demand
@@ -65,7 +65,7 @@ package enum ModelReader {
     private static func environmentNode(
         of directory: ModelDirectory, _ overrides: [Override], _ log: DiagnosticLog
     ) -> YAMLNode? {
-        guard var root = directory.environment ?? implied(directory) else { return nil }
+        guard var root = directory.environment ?? emptyEnvironment(directory) else { return nil }
         if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
             root["spec"]?["engine"] == nil
         {
@@ -76,7 +76,10 @@ package enum ModelReader {
         for override in overrides {
             guard case .environment(let path) = override.reach else { continue }
             // Setting the size that the file already has is not a resize, so its per-server lists stay valid.
-            if path.first == "cluster", path.reduce(root["spec"], { $0?[$1] })?.text == override.value { continue }
+            if path.first == "cluster" {
+                let current = path.reduce(root["spec"]) { node, key in node?[key] }
+                if current?.text == override.value { continue }
+            }
             if let replaced = root.replacing(["spec"] + path[...], by: override.node) {
                 root = replaced
             } else {
@@ -90,7 +93,8 @@ package enum ModelReader {
         return root
     }
 
-    private static func implied(_ directory: ModelDirectory) -> YAMLNode? {
+    /// The document that replaces a missing environment.yaml; nil if no other file describes a cluster.
+    private static func emptyEnvironment(_ directory: ModelDirectory) -> YAMLNode? {
         guard directory.hasManifests || directory.listing != nil else { return nil }
         let location = directory.isFolder ? .start(of: directory.path + "/environment.yaml") : directory.location
         func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }

@@ -10,12 +10,14 @@ import SystemModel
 /// Reads a model without manifests: bare processes on hosts.
 struct ProcessModelReader {
     private let directory: ModelDirectory
+    /// environment.yaml, with `--set` applied.
     private let file: EnvironmentFile
     private let overrides: [Override]
     private let log: DiagnosticLog
     private var notes = Notes()
     private var conf: RedisConfReader
     private var servers = ServerRecords()
+    /// How well the roles, the placement and the hosts are known.
     private var evidence = Evidence()
     private var structure = ServerFactsReader.Structure()
 
@@ -24,7 +26,8 @@ struct ProcessModelReader {
         var reader = ProcessModelReader(input)
         guard let draft = reader.draft() else { return nil }
         let facts = ServerFactsReader(draft)
-        let account = InputAccount(facts, adding: reader.account(isReplicated: draft.model.shape.isReplicated))
+        let confNotes = reader.configurationNotes(isReplicated: draft.model.shape.isReplicated)
+        let account = InputAccount(facts, adding: confNotes)
         let arranged = ArrangedModel(account, input, at: reader.listing?.location ?? reader.file.location)
         return LoadedModel(arranged, directory: input.directory, conf: draft.conf)
     }
@@ -40,8 +43,8 @@ struct ProcessModelReader {
 
     /// The output of CLUSTER NODES, unless the environment or `--set` asks for another cluster.
     private var listing: ClusterListing? {
-        let isOther = file.masters != nil || file.replicasPerMaster != nil || file.follows != nil
-        return isOther ? nil : directory.listing
+        let describesAnotherCluster = file.masters != nil || file.replicasPerMaster != nil || file.follows != nil
+        return describesAnotherCluster ? nil : directory.listing
     }
 
     private mutating func draft() -> ModelDraft? {
@@ -63,17 +66,17 @@ struct ProcessModelReader {
             notes: notes)
     }
 
+    /// The servers' hosts and roles, from CLUSTER NODES or else from the environment. Nil after an error.
     private mutating func readLayout() -> (deployment: ProcessDeployment, shape: ClusterShape)? {
         refuseKubernetesSettings()
         readConf()
         if let listing { return read(listing) }
         resolveStatedEvidence()
-        let shape =
-            file.shapeOfFollows
-            ?? ClusterShape(
-                masters: file.masters?.value ?? directory.listing?.shape.masters ?? 3,
-                replicasPerMaster: file.replicasPerMaster?.value ?? directory.listing?.shape.replicasPerMaster ?? 1)
-        if file.masters == nil || file.replicasPerMaster == nil && file.follows == nil {
+        let masters = file.masters?.value ?? directory.listing?.shape.masters ?? 3
+        let replicasPerMaster = file.replicasPerMaster?.value ?? directory.listing?.shape.replicasPerMaster ?? 1
+        let shape = file.shapeOfFollows ?? ClusterShape(masters: masters, replicasPerMaster: replicasPerMaster)
+        let statesReplicas = file.replicasPerMaster != nil || file.follows != nil
+        if file.masters == nil || !statesReplicas {
             notes.assume("cluster", shape.displayName)
         }
         let size = file.masters ?? file.replicasPerMaster
@@ -111,7 +114,7 @@ struct ProcessModelReader {
         warnOfUnknowns(listing)
         if file.hosts.isEmpty {
             resolvePlacement(byAddressesOf: listing)
-            notes.assume("hosts", "each address is a separate host: \(Self.few(deployment.hosts))")
+            notes.assume("hosts", "each address is a separate host: \(Self.abbreviatedList(deployment.hosts))")
         }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if let storage = file.storage?.value {
@@ -216,7 +219,7 @@ struct ProcessModelReader {
         return layout.deployment(shape, file.storage?.value ?? .local)
     }
 
-    private static func few(_ names: [String]) -> String {
+    private static func abbreviatedList(_ names: [String]) -> String {
         names.prefix(6).joined(separator: ", ") + (names.count > 6 ? ", ..." : "")
     }
 
@@ -239,8 +242,8 @@ struct ProcessModelReader {
         }
     }
 
-    /// Accounts for the directives that are not simulated.
-    private func account(isReplicated: Bool) -> Notes {
+    /// Notes on the directives that are not simulated, and on settings that keep the servers from connecting.
+    private func configurationNotes(isReplicated: Bool) -> Notes {
         // CONFIG GET shows neither ACL users nor renamed commands.
         let isComplete = directory.redisConf?.isConfigGet == false && !conf.hasUnreadDirectives
         let links = ServerLinks(
@@ -281,31 +284,37 @@ struct ProcessModelReader {
             instead: "pass their redis.conf, or the output of CONFIG GET '*', on the command line")
     }
 
+    /// The index of each listed server's host among the hosts of environment.yaml.
+    ///
     /// A host that is named after a listed address gets the servers at that address, unless it lists other servers.
     private mutating func placement(of listing: ClusterListing) -> [Int]? {
         let listed = listing.deployment
-        let known = listed.placement.compactMap { host in
+        let byAddress = listed.placement.compactMap { host in
             file.hosts.firstIndex { IPAddress.canonical($0.name) == listed.hosts[host] }
         }
-        if known.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) { return known }
+        if byAddress.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) {
+            return byAddress
+        }
         guard let placement = placement(listing.shape) else { return nil }
         guard !file.hasTopology else { return placement }
-        let pairs = Set(zip(listed.placement, placement).map { [$0, $1] })
-        let splitsAddress = pairs.count != listed.hosts.count
+        // If addresses and hosts correspond one to one, there are as many distinct pairs as addresses and as hosts.
+        let addressHostPairs = Set(zip(listed.placement, placement).map { address, host in [address, host] })
+        let splitsAddress = addressHostPairs.count != listed.hosts.count
+        let mergesAddresses = addressHostPairs.count != Set(placement).count
         if file.hosts.count > 1, file.hosts.allSatisfy({ $0.processes == nil }) {
             evidence.placement = .unknown
             notes.warn(
                 at: file.hosts[0].location, "the host names don't match the addresses in CLUSTER NODES",
                 "each server's host is unknown, so the servers are spread automatically",
-                instead: "name the hosts \(Self.few(listed.hosts))")
-        } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {
+                instead: "name the hosts \(Self.abbreviatedList(listed.hosts))")
+        } else if splitsAddress || (mergesAddresses && !file.hostsFollowNodeIDs) {
             if splitsAddress, listed.hosts != [ListedAddresses.loopback] { evidence.placement = .unknown }
             notes.warn(
                 at: file.hosts[0].location,
                 "hosts groups the servers differently from their addresses in CLUSTER NODES",
                 "the results are for these hosts, and the process numbers change with each failover",
-                instead:
-                    "to simulate the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")
+                instead: "to simulate the cluster as it is, name the hosts \(Self.abbreviatedList(listed.hosts)), "
+                    + "without processes")
         }
         return placement
     }

@@ -16,18 +16,21 @@ extension ModelReader {
         manifests.add(all: directory.manifests)
         _ = manifests.findNamespace()
         _ = manifests.adoptServerWorkloads(named: [])
-        let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
+        let finder = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         var clusters: [[StatefulSet]] = []
         for set in manifests.objects.statefulSets where RedisSetFinder.runsRedis(set) && set.replicas > 0 {
             guard !clusters.joined().contains(set) else { continue }
-            clusters.append(choice.family(of: set)?.sets ?? [set])
+            clusters.append(finder.family(of: set)?.sets ?? [set])
         }
         // Single servers next to a cluster don't count as clusters.
-        clusters = clusters.filter { $0.reduce(0) { $0 + $1.replicas } >= 3 }
+        clusters = clusters.filter { sets in sets.map(\.replicas).reduce(0, +) >= 3 }
         guard clusters.count > 1 else { return [] }
         let names = clusters.joined().map(\.name)
         return clusters.map { sets in
-            sets.map { set in names.count { $0 == set.name } > 1 ? "\(set.namespace)/\(set.name)" : set.name }
+            sets.map { set in
+                let isAmbiguous = names.count { $0 == set.name } > 1
+                return isAmbiguous ? "\(set.namespace)/\(set.name)" : set.name
+            }
         }
     }
 }

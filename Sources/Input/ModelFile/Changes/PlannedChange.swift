@@ -6,7 +6,7 @@ package import SavedText
 import SystemModel
 
 /// Two versions of a cluster's manifests, each applied on top of the same dump: the state before and after a pull
-/// request.
+/// request. A dump is the output of `kubectl get -o yaml` for the running cluster.
 package struct PlannedChange {
     /// The files of the running cluster.
     package let live: [String]
@@ -15,11 +15,15 @@ package struct PlannedChange {
     package let new: [String]
     /// The objects of the old manifests that the new ones lack.
     private let removed: [ObjectKey]
-    /// Each object of the new manifests that differs from its old version, and those without one.
+    /// The objects of the new manifests that differ from their old versions.
     private let changes: [ManifestOverlay.Replacement]
+    /// The objects of the new manifests that have no old version.
     private let added: [ObjectKey]
+    /// All objects of the new manifests.
     private let written: [ObjectKey]
+    /// Why parts of the new manifests could not be read.
     private let obstacles: [Diagnostic]
+    /// The input that both versions are applied to.
     private let shared: ModelInput
     /// The objects of the new manifests that are changed or added.
     package let changedObjects: [ListedObject]
@@ -39,18 +43,26 @@ package struct PlannedChange {
     ///   - old: manifests, or a dump.
     ///   - isPartial: the new manifests have only the objects that change.
     package init?(on shared: ModelInput, old: [String], new: [String], isPartial: Bool = false) throws(ModelError) {
-
         let live = shared.paths
         let files = shared.files
         let before = try Side(old, in: files)
         let after = try Side(new, in: files)
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
         guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
-        guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
-        (self.live, self.old, self.new) = before.isDump ? (old + live, [], new) : (live, old, new)
+        if before.isDump {
+            if before.isFolder, after.isFolder { return nil }
+            self.live = old + live
+            self.old = []
+        } else {
+            if live.isEmpty { return nil }
+            self.live = live
+            self.old = old
+        }
+        self.new = new
         let keys = after.objects.map(\.key)
         written = keys
-        removed = (before.isDump || isPartial ? [] : before.objects).filter { object in
+        let removable = before.isDump || isPartial ? [] : before.objects
+        removed = removable.filter { object in
             let policy = object.node["metadata"]?["annotations"]?["helm.sh/resource-policy"]?.text
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
@@ -59,27 +71,28 @@ package struct PlannedChange {
         self.shared =
             isPartial ? Self.completing(new[0], in: shared, with: before, except: running + after.objects) : shared
         isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }
+        // The first match in this list counts as an object's old version.
         let known = isOldOutdated ? running + before.objects : before.objects + running
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
             (new: object, old: known.first { $0.key.matches(object.key) })
         }
-        // Dumps have only the kinds that a model reads.
+        // A dump has only the kinds that a model reads, so other objects that it lacks are not necessarily new.
+        let hasOldManifests = !before.isDump && !old.isEmpty
         added = pairs.filter { $0.old == nil }.map(\.new.key).filter { key in
-            !before.isDump && !old.isEmpty || key.isWorkload || key.kind == "PodDisruptionBudget"
+            hasOldManifests || key.isWorkload || key.kind == "PodDisruptionBudget"
         }
         changes = pairs.compactMap { pair in
             pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
         }.filter(\.changesAnything)
         let hasBoth = before.isManifests && !isPartial
         writtenState = hasBoth ? (before.objects.filter(\.key.isState), after.objects.filter(\.key.isState)) : ([], [])
-        let volumes = after.objects.filter { object in
+        let newVolumes = after.objects.filter { object in
             object.key.kind.hasPrefix("PersistentVolume") && !known.contains { $0.key.matches(object.key) }
         }
-        changedObjects =
-            volumes
-            + pairs.filter { [changes] pair in
-                pair.old == nil || changes.contains { $0.key == pair.old?.key }
-            }.map(\.new)
+        let changedPairs = pairs.filter { [changes] pair in
+            pair.old == nil || changes.contains { $0.key == pair.old?.key }
+        }
+        changedObjects = newVolumes + changedPairs.map(\.new)
     }
 
     /// The old objects that neither a dump nor a partial file has, such as Secrets, stay as they are.
@@ -95,17 +108,22 @@ package struct PlannedChange {
 
     /// A live workload has other images or another size than in the old manifests, or has the new template already.
     private static func hasDrifted(_ live: ListedObject, from old: Side, to new: Side) -> Bool {
-        guard live.key.isWorkload else { return false }
-        let written = [old, new].compactMap { $0.objects.first { $0.key.matches(live.key) }?.node }
-        guard written.count == 2 else { return false }
-        let images = [live.node, written[0]].map { workload in
-            (workload.value(at: WorkloadPath.podSpec + ["containers"])?.elements ?? []).map {
-                $0["image"]?.text?.prefix { $0 != "@" }.split(separator: "/").last
-            }
+        guard live.key.isWorkload,
+            let oldVersion = old.objects.first(where: { $0.key.matches(live.key) })?.node,
+            let newVersion = new.objects.first(where: { $0.key.matches(live.key) })?.node
+        else { return false }
+        if images(of: live.node) != images(of: oldVersion) { return true }
+        let applyingOld = ManifestOverlay.Replacement(key: live.key, live: live.node, written: oldVersion)
+        let applyingNew = ManifestOverlay.Replacement(key: live.key, live: live.node, written: newVersion)
+        return applyingOld.scaling != nil || (applyingOld.changesTemplate && !applyingNew.changesTemplate)
+    }
+
+    /// The name and tag of each container's image, without its registry and digest.
+    private static func images(of workload: YAMLNode) -> [Substring?] {
+        let containers = workload.value(at: WorkloadPath.podSpec + ["containers"])?.elements ?? []
+        return containers.map { container in
+            container["image"]?.text?.prefix { $0 != "@" }.split(separator: "/").last
         }
-        let applied = written.map { ManifestOverlay.Replacement(key: live.key, live: live.node, written: $0) }
-        return images[0] != images[1] || applied[0].scaling != nil
-            || applied[0].changesTemplate && !applied[1].changesTemplate
     }
 
     package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
@@ -154,7 +172,8 @@ package struct PlannedChange {
 
     /// The objects that are changed, added and deleted, as a sentence; nil if there are none.
     package var summary: String? {
-        let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)].filter { !$0.1.isEmpty }
+        let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)]
+            .filter { _, keys in !keys.isEmpty }
         let clauses = parts.map { verb, keys in "\(verb) \(keys.map(\.reference).joined(separator: ", "))" }
         return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
     }
@@ -185,6 +204,7 @@ package struct PlannedChange {
         old.isEmpty && !written.contains { $0.kind == kind && $0.name == name }
     }
 
+    /// The objects in one group of files: the old version, the new version or the dump.
     private struct Side {
         var objects: [ListedObject] = []
         var isFolder = false

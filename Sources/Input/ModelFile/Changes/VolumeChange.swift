@@ -8,10 +8,11 @@ import SystemModel
 /// The work that gives running pods the volumes of new claim templates. Kubernetes itself leaves their claims alone.
 package struct VolumeChange: Sendable {
     package private(set) var claims: [RolloutPlan.ClaimChange] = []
-    /// Why the input does not allow it, and what to provide.
+    /// Why the volumes can't be changed, and how to make it possible; nil if nothing prevents it.
     package private(set) var obstacle: String?
     /// Some pods get a claim with a new name.
     package private(set) var addsClaims: Bool = false
+    /// The largest volume of some StatefulSet gets smaller.
     package private(set) var shrinks: Bool = false
     /// The claims and volumes that are replaced.
     private(set) var retired: [ObjectKey] = []
@@ -35,11 +36,10 @@ package struct VolumeChange: Sendable {
             add(from: old, to: new, &pool)
         }
         guard obstacle == nil, addsClaims || !replacedWorkloads.isEmpty else { return }
+        let rejoinCommands = ["cluster|meet", "cluster|forget", "cluster|replicate"]
         if !(0..<today.model.shape.masters).allSatisfy(today.model.shape.hasReplicas) {
             obstacle = "a new volume gets its data from another server of its shard; give every master a replica first"
-        } else if let reason = deployment.login.obstacle(toRunning: [
-            "cluster|meet", "cluster|forget", "cluster|replicate",
-        ]) {
+        } else if let reason = deployment.login.obstacle(toRunning: rejoinCommands) {
             obstacle = reason
         } else if provider.model.conf.replicaValidityFactor == 0,
             let reason = deployment.login.obstacle(toRunning: ["config|set"])
@@ -50,6 +50,7 @@ package struct VolumeChange: Sendable {
         }
     }
 
+    /// Decides for each claim template of one StatefulSet whether its claims are expanded, replaced or abandoned.
     private mutating func add(from old: StatefulSet, to new: StatefulSet, _ pool: inout VolumePool) {
         var methods: [String: RolloutPlan.ClaimChange.Method] = [:]
         for (index, before) in old.volumeClaimTemplates.enumerated() {
@@ -76,8 +77,9 @@ package struct VolumeChange: Sendable {
             }
         }
         let today = (0..<old.replicas).flatMap(old.claims(ordinal:)).map(pool.existing)
-        let sizes: [Int] = [today, new.volumeClaimTemplates].map { $0.map(\.requestBytes).max() ?? 0 }
-        if sizes[1] < sizes[0] { shrinks = true }
+        let largestToday = today.map(\.requestBytes).max() ?? 0
+        let largestAfter = new.volumeClaimTemplates.map(\.requestBytes).max() ?? 0
+        if largestAfter < largestToday { shrinks = true }
         claims += methods.sorted { $0.key < $1.key }.map {
             .init(workload: new.resource, template: $0.key, method: $0.value)
         }
@@ -104,7 +106,9 @@ package struct VolumeChange: Sendable {
 
 /// The storage classes of the input, and the volumes that today's pods leave free.
 private struct VolumePool {
+    /// Today's objects, with each pod's claims bound to volumes.
     private let bound: ClusterObjects
+    /// The objects after the change, without the volumes that are bound or reserved.
     private var free: ClusterObjects
     private let classes: [ListedObject]
 
@@ -140,7 +144,7 @@ private struct VolumePool {
             && storage["provisioner"]?.text != "kubernetes.io/no-provisioner"
     }
 
-    /// A clause if the claim's class is only assumed to exist.
+    /// An error message if the claim's StorageClass is not in the input, and is only assumed to exist.
     func missingClass(of claim: PersistentVolumeClaim) -> String? {
         guard listedClass(of: claim) == nil, VolumeBinder.storageClass(of: claim, in: free) != nil,
             claim.storageClass != nil || VolumeBinder.storageClass(of: claim, in: bound) != nil
@@ -150,7 +154,7 @@ private struct VolumePool {
             + "storageclass,pv -o yaml to the dump"
     }
 
-    /// Takes a volume for each claim. Returns a clause if there are too few.
+    /// Takes a free volume for each claim. Returns an error message if there are too few.
     mutating func reserve(_ claims: [PersistentVolumeClaim]) -> String? {
         guard let first = claims.first else { return nil }
         if let missing = missingClass(of: first) { return missing }
@@ -166,11 +170,10 @@ private struct VolumePool {
         guard missing > 0 else { return nil }
         let name = PrintableText.line(
             of: first.storageClass ?? listedClass(of: first)?["metadata"]?["name"]?.text ?? "")
-        let traits =
-            [
-                name.isEmpty ? "no storage class" : "storage class \(name)",
-                "at least \((first.requestBytes + 0xFFFFF) >> 20)Mi",
-            ] + first.accessModes.map(\.rawValue)
+        let mebibyte = 1 << 20
+        let sizeInMiB = (first.requestBytes + (mebibyte - 1)) >> 20
+        let storageClass = name.isEmpty ? "no storage class" : "storage class \(name)"
+        let traits = [storageClass, "at least \(sizeInMiB)Mi"] + first.accessModes.map(\.rawValue)
         return
             "\(missing) of the \(claims.count) new claims would find no volume; "
             + "create that many empty PersistentVolumes "

@@ -25,7 +25,6 @@ package enum ManifestOwner: Sendable {
         package let node: YAMLNode?
         /// Nil for other operators, whose fields are not known.
         package let release: OperatorRelease?
-
     }
 
     /// The user applies the manifests. This is the default if no other owner is found.
@@ -40,9 +39,13 @@ package enum ManifestOwner: Sendable {
             return
         }
         let file = loaded.modelFiles.first { $0.path == workload.location.file }
-        self =
-            Resource(owning: workload, in: loaded).map(ManifestOwner.resource)
-            ?? Chart(rendering: workload, in: file).map(ManifestOwner.chart) ?? .user
+        if let resource = Resource(owning: workload, in: loaded) {
+            self = .resource(resource)
+        } else if let chart = Chart(rendering: workload, in: file) {
+            self = .chart(chart)
+        } else {
+            self = .user
+        }
     }
 
     /// For messages: "chart redis-cluster", "RedisCluster cache".
@@ -85,9 +88,10 @@ extension ManifestOwner.Chart {
         let releaseName = annotations?["meta.helm.sh/release-name"]?.text
         let isManaged = labels?["app.kubernetes.io/managed-by"]?.text == "Helm" || labels?["helm.sh/chart"] != nil
         guard isManaged || releaseName != nil || !folders.isEmpty else { return nil }
-        let parts = label?.wholeMatch(of: /(.+?)-(v?\d+\.\d+.*)/)?.output
-        name = parts.map { String($0.1) } ?? folders.last
-        version = parts.map { $0.2.replacing("_", with: "+") }.map(String.init)
+        // The label is NAME-VERSION. Helm writes a version's "+" as "_", because labels can't contain it.
+        let parts = label?.wholeMatch(of: /(?<name>.+?)-(?<version>v?\d+\.\d+.*)/)?.output
+        name = parts.map { String($0.name) } ?? folders.last
+        version = parts.map { $0.version.replacing("_", with: "+") }.map(String.init)
         release = releaseName ?? (labels?["app.kubernetes.io/instance"] ?? labels?["release"])?.text
         valuesPath = Array(folders.dropFirst())
         known = KnownChart.rendering(workload)
@@ -101,6 +105,7 @@ extension ManifestOwner.Chart {
             return []
         }
         let folders = source.dropFirst("# Source: ".count).split(separator: "/").prefix { $0 != "templates" }
+        // Every second folder is "charts".
         return folders.enumerated().filter { $0.offset.isMultiple(of: 2) }.map { String($0.element) }
     }
 }

@@ -13,10 +13,11 @@ package struct UnusedValues {
 
     private let merged: Fragment
     private let defaults: YAMLNode
+    /// The user's keys whose values differ from the chart's defaults.
     private let keys: [Key]
 
     /// Each key costs one run of Helm, so only this many are tried, the unknown ones first.
-    private static let mostKeys = 24
+    private static let maxKeys = 24
 
     /// - Parameters:
     ///   - layers: the user's values; later ones win.
@@ -29,8 +30,8 @@ package struct UnusedValues {
             seen.insert($0.path).inserted
         }
         keys = (all.filter(\.isUnknown) + all.filter { !$0.isUnknown }).filter { [merged] key in
-            guard let standard = defaults.value(at: key.path) else { return true }
-            return merged[at: key.path]?.isSame(as: Fragment(standard)) == false
+            guard let defaultValue = defaults.value(at: key.path) else { return true }
+            return merged[at: key.path]?.isSame(as: Fragment(defaultValue)) == false
         }
     }
 
@@ -38,26 +39,28 @@ package struct UnusedValues {
     private static func keys(of values: YAMLNode, _ defaults: YAMLNode, below parent: [String]) -> [Key] {
         (values.entries ?? []).flatMap { entry -> [Key] in
             let path = parent + [entry.key]
-            let standard = defaults[entry.key]
-            guard let standard, standard.entries?.isEmpty == false, entry.value.entries != nil else {
-                return [Key(path: path, location: entry.keyLocation, isUnknown: standard == nil)]
+            let defaultValue = defaults[entry.key]
+            guard let defaultValue, defaultValue.entries?.isEmpty == false, entry.value.entries != nil else {
+                return [Key(path: path, location: entry.keyLocation, isUnknown: defaultValue == nil)]
             }
-            return keys(of: entry.value, standard, below: path)
+            return keys(of: entry.value, defaultValue, below: path)
         }
     }
 
+    /// Renders the chart without each key in turn, and warns if the result stays the same.
+    ///
     /// - Parameter render: the chart with these values alone; nil if Helm refuses them.
     package func warnings(render: (String) -> String?) -> [Diagnostic] {
         func lines(_ values: Fragment) -> [Substring]? { render(Fragment.file(of: [values])).map(SourceFile.lines) }
         guard !keys.isEmpty, let first = lines(merged), let second = lines(merged), first.count == second.count else {
             return []
         }
-        // The other lines have random passwords and certificates.
+        // Lines that differ between two renderings of the same values hold random passwords or certificates.
         let stable = first.indices.filter { first[$0] == second[$0] }
-        return keys.prefix(Self.mostKeys).compactMap { key in
-            var fewer = merged
-            fewer[at: key.path] = nil
-            guard let without = lines(fewer), without.count == first.count,
+        return keys.prefix(Self.maxKeys).compactMap { key in
+            var valuesWithoutKey = merged
+            valuesWithoutKey[at: key.path] = nil
+            guard let without = lines(valuesWithoutKey), without.count == first.count,
                 stable.allSatisfy({ without[$0] == first[$0] })
             else { return nil }
             return Diagnostic(

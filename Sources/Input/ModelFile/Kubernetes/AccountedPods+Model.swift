@@ -10,20 +10,22 @@ import Settings
 import SystemModel
 
 extension AccountedPods {
+    /// Assembles the model that the manifests and the environment describe.
+    ///
     /// - Parameter setsInRollout: the indices of the sets that still have pods of an older revision.
     func draft(setsInRollout: Set<Int>) -> ModelDraft {
         let model: SystemModel = model()
-        var all: Notes = manifests.remarks
+        var allNotes: Notes = manifests.remarks
         if directory.environment == nil {
-            all.assume(
+            allNotes.assume(
                 "environment.yaml", "there is none; rehearse check \(directory.path) --starter prints a starter file")
         }
-        all += notes
+        allNotes += notes
         var structure: ServerFactsReader.Structure = structure
         structure.setsInRollout = setsInRollout
         return ModelDraft(
             model: model, directory: directory, structure: structure, conf: conf,
-            confOfServer: { server in pods[deployment.roster.seats[server].set].conf }, notes: all)
+            confOfServer: { server in pods[deployment.roster.seats[server].set].conf }, notes: allNotes)
     }
 
     private func model() -> SystemModel {

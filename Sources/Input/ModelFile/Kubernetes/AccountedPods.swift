@@ -9,14 +9,17 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The finished deployment, with everything that reaches the servers: logins, operators, policies and jobs.
+/// The stage of `KubernetesModelReader` that completes the deployment. It accounts for everything else in the
+/// manifests that can affect the servers: logins, operators, NetworkPolicies and jobs.
+///
+/// Input whose effect is unknown is recorded with `Notes.doubt`, which leaves the affected verdicts undecided.
 struct AccountedPods: ClusterStage {
     let cluster: ShapedCluster
     let defect: Defect?
     let servers: ServerRecords
     let structure: ServerFactsReader.Structure
     private(set) var deployment: KubernetesDeployment
-    /// The failback job of the manifests, if there is one that works.
+    /// The job that moves masters back after a failover, if the manifests have one that works.
     private(set) var failbackJob: FailbackJob?
     private(set) var notes: Notes
 
@@ -27,11 +30,11 @@ struct AccountedPods: ClusterStage {
         structure = placed.structure
         deployment = placed.deployment
         notes = placed.notes
-        describe()
+        readReleaseAndContainers()
         deployment.hasRejoinHook = placed.pods.allSatisfy { $0.hasRejoinHook(&notes) }
         readOperator()
         deployment.clientEndpoint = clientEndpoint
-        account()
+        readSurroundingObjects()
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
@@ -41,16 +44,17 @@ struct AccountedPods: ClusterStage {
     }
 
     /// Adds the settings that follow from the release and the containers.
-    private mutating func describe() {
+    private mutating func readReleaseAndContainers() {
         deployment.release = release
         // Without a release the current rules apply, unless the model names 1.17.
         if let release { deployment.rhythm = KubeletTiming(of: release) }
         deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
         deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
-        let access = pods.map { (pods: $0, access: LoginReader($0)) }
-        let strictest = access.first { $0.access.login != ServerLogin() } ?? access[0]
-        deployment.login = strictest.access.login
-        deployment.login.client = ClientSpecReader(strictest.pods, strictest.access).spec
+        let logins = pods.map { (pods: $0, reader: LoginReader($0)) }
+        // The first StatefulSet that needs more than the default login decides for all.
+        let strictest = logins.first { $0.reader.login != ServerLogin() } ?? logins[0]
+        deployment.login = strictest.reader.login
+        deployment.login.client = ClientSpecReader(strictest.pods, strictest.reader).spec
     }
 
     private mutating func readOperator() {
@@ -64,18 +68,19 @@ struct AccountedPods: ClusterStage {
         notes += reader.notes
     }
 
+    /// The kind of address that the servers give to clients.
     private var clientEndpoint: ClientEndpoint {
         let endpoints = zip(pods, deployment.announced).map {
             AnnouncedAddressReader.clientEndpoint($0, announcing: $1)
         }
         if endpoints.contains(.hostname) { return .hostname }
-        // The operators' images correct the address, and a new nodes.conf has no old one.
+        // A server keeps its old address only if nodes.conf outlives the pod, and no operator's image corrects it.
         let keepsAddress = deployment.resource == nil && deployment.files.allSatisfy { $0.identity >= .worker }
         return keepsAddress && endpoints.allSatisfy { $0 == .savedAddress } ? .savedAddress : .currentAddress
     }
 
-    /// Accounts for everything that reaches the servers, apart from probes and the preStop hook.
-    private mutating func account() {
+    /// Reads everything that can affect the servers, apart from probes and the preStop hook.
+    private mutating func readSurroundingObjects() {
         let isReplicated: Bool = cluster.shape.isReplicated
         for (set, address) in zip(pods, deployment.announced) {
             notes += set.linkNotes(among: pods, announcing: address, isReplicated: isReplicated)
@@ -102,14 +107,19 @@ struct AccountedPods: ClusterStage {
         if let policy = policies.blockingDNS {
             deployment.login.unavailableCommands["getent"] = "\(policy.key.reference) keeps the servers from DNS"
         }
+        readFailbackJob(policies)
+    }
+
+    /// Reads an existing failback job, and finds the NetworkPolicy rules that a new one would need.
+    private mutating func readFailbackJob(_ policies: NetworkPolicies) {
         let port = deployment.login.tlsPort ?? conf.conf.port
         let blocked = policies.obstacles(toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
         deployment.login.client.needsIngressRule = blocked.contains(.ingress)
         deployment.login.client.needsEgressRule = blocked.contains(.egress)
         // The server of a pod that is down looks lost too, but returns with its pod.
         let lostNodes = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
-        let absentPods = Set(servers.down.map(deployment.roster.name) + directory.outcomes.flatMap(\.repairedServers))
-            .count
+        let repairedPods = directory.outcomes.flatMap(\.repairedServers)
+        let absentPods = Set(servers.down.map(deployment.roster.name) + repairedPods).count
         let failback = FailbackJobReader(
             directory.manifests, deployment, port: port, policies: policies,
             listsLostNodes: lostNodes > absentPods)

@@ -18,7 +18,7 @@ struct CompletedObjects: ClusterStage {
         objects = cluster.serverSets.manifests.objects
         notes = cluster.notes
         completeClaims()
-        if objects.nodes.isEmpty { assumeNodes() } else { measureNodes() }
+        if objects.nodes.isEmpty { assumeNodes() } else { assumeMissingCapacity() }
         // Every kubelet sets this label.
         for index in objects.nodes.indices where objects.nodes[index].labels["kubernetes.io/hostname"] == nil {
             objects.nodes[index].labels["kubernetes.io/hostname"] = objects.nodes[index].name
@@ -32,6 +32,11 @@ struct CompletedObjects: ClusterStage {
                     + "its name label; add the output of kubectl get ns -o yaml"
             )
         }
+        completeStorageClasses(for: templates)
+    }
+
+    /// Adds the StorageClasses that the servers' claims name and the manifests lack.
+    private mutating func completeStorageClasses(for templates: [PodSpec]) {
         let implied = ImpliedClasses(manifests)
         let named = Set(templates.flatMap(\.claimNames))
         let claims =
@@ -58,14 +63,14 @@ struct CompletedObjects: ClusterStage {
         notes += implied.remark(at: .start(of: directory.manifestRoot), shownBy: command("nodes", "nodes"))
     }
 
-    /// Nodes whose manifests were saved without their status get room for all pods.
-    private mutating func measureNodes() {
-        let silent = objects.nodes.indices.filter { objects.nodes[$0].isUnmeasured }
-        guard !silent.isEmpty else { return }
-        let room = ImpliedNodes.room(objects, roster, rules)
-        for index in silent { objects.nodes[index].allocatable = room }
-        let some = silent.prefix(4).map { objects.nodes[$0].name }.joined(separator: ", ")
-        let names = silent.count > 4 ? some + ", ..." : some
+    /// Nodes that were saved without their status are assumed to have enough capacity for all pods.
+    private mutating func assumeMissingCapacity() {
+        let unreported = objects.nodes.indices.filter { objects.nodes[$0].isUnmeasured }
+        guard !unreported.isEmpty else { return }
+        let capacity = ImpliedNodes.room(objects, roster, rules)
+        for index in unreported { objects.nodes[index].allocatable = capacity }
+        let firstNames = unreported.prefix(4).map { objects.nodes[$0].name }.joined(separator: ", ")
+        let names = unreported.count > 4 ? firstNames + ", ..." : firstNames
         notes.findings.append(
             Finding(
                 .unknownWorkerCapacity, .note, "nodes",
@@ -81,15 +86,15 @@ struct CompletedObjects: ClusterStage {
         "kubectl get \(objects) -o yaml \(directory.newFile(name))"
     }
 
-    /// A kubelet always reports its ephemeral storage.
+    /// A kubelet always reports its ephemeral storage. If a Node's manifest omits it, it is assumed to be unlimited.
     private mutating func giveNodesStorage(for templates: [PodSpec]) {
         let storage = ResourceAmounts.ephemeralStorage
-        let silent = objects.nodes.indices.filter { objects.nodes[$0].allocatable.others[storage] == nil }
-        guard let first = silent.first,
+        let unreported = objects.nodes.indices.filter { objects.nodes[$0].allocatable.others[storage] == nil }
+        guard let first = unreported.first,
             templates.contains(where: { $0.requests(.current).others[storage] ?? 0 > 0 })
         else { return }
-        for index in silent { objects.nodes[index].allocatable.others[storage] = .max }
-        let names = silent.count == 1 ? objects.nodes[first].name : "\(silent.count) nodes"
+        for index in unreported { objects.nodes[index].allocatable.others[storage] = .max }
+        let names = unreported.count == 1 ? objects.nodes[first].name : "\(unreported.count) nodes"
         notes.assume("nodes", "enough ephemeral-storage for all pods on \(names), whose status does not report it")
     }
 }

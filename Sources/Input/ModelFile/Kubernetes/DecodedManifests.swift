@@ -6,7 +6,8 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The manifests as typed objects, in their namespace, and with the workloads that only their pods show.
+/// The first stage of `KubernetesModelReader`: the manifests as typed objects. Missing namespaces are filled in, and a
+/// workload that the files lack is inferred from its pods.
 struct DecodedManifests {
     let input: ReaderInput
     private(set) var manifests: ManifestSet

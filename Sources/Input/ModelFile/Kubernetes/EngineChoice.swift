@@ -6,13 +6,14 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Chooses the engine for a container's servers if none is specified.
+/// Chooses the engine (the Redis or Valkey version to simulate) from a container's image, if the user names none.
 ///
 /// It reports once: an assumption if the image gives the version, a warning if another version's rules are used.
 struct EngineChoice {
     private(set) var engine: Engine
 
-    /// Some pod runs another version than its template names. A stated or reported engine is then that of the pods.
+    /// Whether some pod runs another version than its template names, as during an upgrade. The version that the user
+    /// states or the servers report is then the old one, and does not apply to the template.
     static func isChanging(_ container: Container, of set: StatefulSet, in manifests: ManifestSet) -> Bool {
         let pods = manifests.objects.pods.filter { $0.namespace == set.namespace && set.ordinal(ofPod: $0.name) != nil }
         let images = Set(pods.flatMap(\.spec.containers).filter { $0.name == container.name }.map(\.image))
@@ -39,6 +40,7 @@ struct EngineChoice {
         let location = server.location ?? .start(of: "kubernetes")
         let image = "image \(YAMLNode.shortened(container.image))"
         if let otherProduct = server.image.otherProduct {
+            // Only forks of Redis have an origin.
             guard otherProduct.origin != nil else {
                 log.error(
                     at: location, image,

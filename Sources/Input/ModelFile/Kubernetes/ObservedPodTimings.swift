@@ -16,43 +16,51 @@ struct ObservedPodTimings {
     private(set) var restarts: [Int] = []
 
     /// With fewer samples the defaults are more reliable.
-    private static let enough = 5
+    private static let minSamples = 5
     /// The coefficient of variation of start times, used if the pods' own times hardly differ.
     private static let defaultVariation = 0.4
 
     init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
-        var first: [String: (at: Int, took: Int)] = [:]
-        var others: [Int] = []
+        var firstStartByWorker: [String: (at: Int, took: Int)] = [:]
+        var laterStarts: [Int] = []
         let documents = manifests.podDocumentsByName(in: roster.namespace)
         for number in roster.seats.indices {
             let source = documents[roster.name(of: number)]
             let container = containers[roster.seats[number].set].name
             guard let status = source?["status"], let node = source?["spec"]?["nodeName"]?.text,
-                let own = status["containerStatuses"]?.elements?.first(where: { $0["name"]?.text == container })
+                let containerStatus = status["containerStatuses"]?.elements?.first(where: {
+                    $0["name"]?.text == container
+                })
             else { continue }
-            let restartCount = own["restartCount"]?.text.flatMap { Int($0) } ?? 0
-            let running = Self.time(own["state"]?["running"]?["startedAt"])
-            let last = own["lastState"]?["terminated"]
-            if restartCount == 1, let running, let ended = Self.time(last?["finishedAt"]), running >= ended {
+            let restartCount = containerStatus["restartCount"]?.text.flatMap { Int($0) } ?? 0
+            let running = Self.time(containerStatus["state"]?["running"]?["startedAt"])
+            let previous = containerStatus["lastState"]?["terminated"]
+            if restartCount == 1, let running, let ended = Self.time(previous?["finishedAt"]), running >= ended {
                 restarts.append(running - ended)
             }
-            let firstOfTwo = restartCount == 1 ? Self.time(last?["startedAt"]) : nil
-            let started = restartCount == 0 ? running : firstOfTwo
-            guard let started, let bound = Self.bound(status), started >= bound else { continue }
+            // The status shows only the last two containers, so the first start is lost after two restarts.
+            let started: Int? =
+                switch restartCount {
+                case 0: running
+                case 1: Self.time(previous?["startedAt"])
+                default: nil
+                }
+            guard let started, let bound = Self.bindingTime(status), started >= bound else { continue }
             let start = (at: started, took: started - bound)
-            guard let known = first[node] else {
-                first[node] = start
+            guard let known = firstStartByWorker[node] else {
+                firstStartByWorker[node] = start
                 continue
             }
-            others.append(start.at < known.at ? known.took : start.took)
-            if start.at < known.at { first[node] = start }
+            laterStarts.append(start.at < known.at ? known.took : start.took)
+            if start.at < known.at { firstStartByWorker[node] = start }
         }
-        // The first pod on a worker may have waited for its image.
-        let slowest = others.max() ?? 0
-        starts = others + first.values.map(\.took).filter { $0 <= slowest + 1 }.sorted()
+        // The first pod on a worker may have waited for its image, so it counts only if it was about as fast as the
+        // later ones.
+        let slowest = laterStarts.max() ?? 0
+        starts = laterStarts + firstStartByWorker.values.map(\.took).filter { $0 <= slowest + 1 }.sorted()
     }
 
-    private static func bound(_ status: YAMLNode) -> Int? {
+    private static func bindingTime(_ status: YAMLNode) -> Int? {
         let condition = status["conditions"]?.elements?.first {
             $0["type"]?.text == "PodScheduled" && $0["status"]?.text == "True"
         }
@@ -69,41 +77,48 @@ struct ObservedPodTimings {
         return day.days * 86_400 + parts[0] * 3600 + parts[1] * 60 + parts[2]
     }
 
-    /// - Parameter open: whether a source marks a duration as not measured.
-    func fillIn(_ environment: inout Environment, asksRegistry: Bool, insteadOf open: (String) -> Bool) {
+    /// Replaces estimated start and restart times with the measured ones, if there are enough samples.
+    ///
+    /// - Parameters:
+    ///   - asksRegistry: whether each start contacts the image registry (`imagePullPolicy: Always`).
+    ///   - isEstimate: whether a setting with this source may be replaced.
+    func fillIn(_ environment: inout Environment, asksRegistry: Bool, insteadOf isEstimate: (String) -> Bool) {
         func source(_ path: String) -> String? {
-            environment.provenance.first { $0.path == path && open($0.source) }?.source
+            environment.provenance.first { $0.path == path && isEstimate($0.source) }?.source
         }
         let start = "kubernetesTimings.podStart"
-        if starts.count >= Self.enough, let guess = source(start) {
+        if starts.count >= Self.minSamples, let oldSource = source(start) {
             environment.fillIn(
                 start, \.kubernetes.podStart, Self.distribution(of: starts),
-                "measured: \(starts.count) starts of the listed pods", insteadOf: guess)
-            fillRetryDefault(&environment, insteadOf: open)
+                "measured: \(starts.count) starts of the listed pods", insteadOf: oldSource)
+            fillRetryDefault(&environment, insteadOf: isEstimate)
         }
-        let again = "kubernetesTimings.containerRestart"
+        let restart = "kubernetesTimings.containerRestart"
         let check = "kubernetesTimings.registryCheck"
-        guard restarts.count >= Self.enough, let guess = source(again) else { return }
+        guard restarts.count >= Self.minSamples, let oldSource = source(restart) else { return }
         let phrase = "measured: \(restarts.count) restarts of the listed pods' containers"
         environment.fillIn(
-            again, \.kubernetes.containerRestart, Self.distribution(of: restarts), phrase, insteadOf: guess)
-        guard asksRegistry, let guess = source(check) else { return }
+            restart, \.kubernetes.containerRestart, Self.distribution(of: restarts), phrase, insteadOf: oldSource)
+        guard asksRegistry, let oldSource = source(check) else { return }
         environment.fillIn(
-            check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: guess)
+            check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: oldSource)
     }
 
     /// The measured starts already include any retries.
-    private func fillRetryDefault(_ environment: inout Environment, insteadOf open: (String) -> Bool) {
+    private func fillRetryDefault(_ environment: inout Environment, insteadOf isEstimate: (String) -> Bool) {
         let path = "kubernetesTimings.startRetryProbability"
-        guard let guess = environment.provenance.first(where: { $0.path == path && open($0.source) }) else { return }
+        guard let oldSource = environment.provenance.first(where: { $0.path == path && isEstimate($0.source) }) else {
+            return
+        }
         environment.kubernetes.startRetryProbability = 0
-        environment.recordDefault(path, "0.0", "included in podStart", insteadOf: guess.source)
+        environment.recordDefault(path, "0.0", "included in podStart", insteadOf: oldSource.source)
     }
 
-    /// Fits a distribution to the mean if the times hardly differ, else uses the individual times.
+    /// Fits a lognormal distribution if the times are within 3 s of each other, or else uses their quantiles.
     static func distribution(of seconds: [Int]) -> Distribution {
         let sorted = seconds.sorted().map(Double.init)
         let count = Double(sorted.count)
+        // The mean must be positive even if every time was rounded down to 0.
         let mean = max(sorted.reduce(0, +) / count, 1 / (count + 1))
         guard let first = sorted.first, let last = sorted.last, last - first > 3 else {
             let variance = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / count
@@ -111,13 +126,16 @@ struct ObservedPodTimings {
             let spread = max(max(0, variance - 0.25).squareRoot() / mean, defaultVariation)
             let sigma = log(1 + spread * spread).squareRoot()
             let median = mean * exp(-sigma * sigma / 2)
-            return .lognormal(p50: rounded(median), p99: rounded(median * exp(2.3263 * sigma)))
+            let normalP99 = 2.3263
+            return .lognormal(p50: rounded(median), p99: rounded(median * exp(normalP99 * sigma)))
         }
         let levels =
             sorted.count > 20 ? [0, 0.1, 0.25, 0.5, 0.75, 0.9, 1] : sorted.indices.map { Double($0) / (count - 1) }
+        let shortestSeconds = 0.2
         return .quantiles(
             levels.map { level in
-                (p: level, value: max(sorted[Int((level * (count - 1)).rounded())], 0.2) * 1e9)
+                let index = Int((level * (count - 1)).rounded())
+                return (p: level, value: max(sorted[index], shortestSeconds) * 1e9)
             })
     }
 

@@ -22,10 +22,12 @@ struct OutdatedPods {
         func hash(_ pod: ListedObject) -> String? {
             pod.node.value(at: ["metadata", "labels", "controller-revision-hash"])?.text
         }
-        let own = objects.filter { $0.key.namespace ?? roster.namespace == roster.namespace }
-        let byName = Dictionary(own.filter { $0.key.kind == "Pod" && hash($0) != nil }.map { ($0.key.name, $0) }) { $1 }
+        let inNamespace = objects.filter { $0.key.namespace ?? roster.namespace == roster.namespace }
+        let podsWithRevision = inNamespace.filter { $0.key.kind == "Pod" && hash($0) != nil }
+        let byName = Dictionary(podsWithRevision.map { ($0.key.name, $0) }) { _, last in last }
         for (index, set) in roster.sets.enumerated() where !byName.isEmpty {
-            guard let workload = own.first(where: { $0.key.kind == "StatefulSet" && $0.key.name == set.name }) else {
+            guard let workload = inNamespace.first(where: { $0.key.kind == "StatefulSet" && $0.key.name == set.name })
+            else {
                 continue
             }
             let pods = (0..<set.replicas).compactMap { byName[set.podName(ordinal: $0)] }
@@ -41,6 +43,9 @@ struct OutdatedPods {
     /// The indices of the sets that have such pods.
     var sets: Set<Int> { Set(groups.map(\.set)) }
 
+    /// Records each outdated pod's revision in the model.
+    ///
+    /// - Parameter read: reads the model of an older revision from its files.
     func describe(in model: inout SystemModel, read: (ModelDirectory) -> SystemModel?) {
         guard !groups.isEmpty, !directory.outcomes.contains(where: \.finishesRollout), let deployment = model.kubernetes
         else { return }
@@ -51,7 +56,7 @@ struct OutdatedPods {
             for pod in group.pods { model.outdatedPods[pod.key.name] = revisions[pod.key.name] ?? current }
             let known = model.evidence.unread.map(\.id)
             model.evidence.unread += (old?.evidence.unread ?? []).filter { !known.contains($0.id) }
-            guard old?.evidence.unreadConfiguration.isEmpty != true || old?.defect != nil else { continue }
+            if let old, old.evidence.unreadConfiguration.isEmpty, old.defect == nil { continue }
             let pod = group.pods[0]
             model.evidence.unread.append(
                 UnreadItem(
@@ -61,15 +66,17 @@ struct OutdatedPods {
         }
     }
 
-    /// The controller adds a volume for each claim template, and the scheduler adds the worker.
+    /// The files with the spec of the group's first pod as the template. The fields that Kubernetes added to the pod
+    /// are removed: `nodeName`, and a volume for each claim template.
     private func directory(withTemplateOf group: Group, _ set: StatefulSet) -> ModelDirectory {
         var spec = group.pods[0].node["spec"]?.setting(["nodeName"], to: nil)
         if let volumes = spec?["volumes"] {
-            let own = (volumes.elements ?? []).filter { volume in
+            let templateVolumes = (volumes.elements ?? []).filter { volume in
                 volume["persistentVolumeClaim"] == nil
                     || !set.volumeClaimTemplates.contains { $0.name == volume["name"]?.text }
             }
-            spec = spec?.setting(["volumes"], to: YAMLNode(content: .sequence(own), location: volumes.location))
+            spec = spec?.setting(
+                ["volumes"], to: YAMLNode(content: .sequence(templateVolumes), location: volumes.location))
         }
         let workload = group.workload.node.setting(WorkloadPath.podSpec, to: spec)
         return directory.reverted(to: ListedObject.editing(directory.manifests, [group.workload.position: workload]))

@@ -44,11 +44,11 @@ struct PlacedPods: ClusterStage {
         let pins = Dictionary(pinned) { _, last in last }
         var nodes = roster.seats.indices.map { pins[$0] ?? nodeName(ofPod: $0, of: roster) }
         let added = placeAddedPods(&nodes)
-        let known = nodes.count { $0 != nil }
-        guard known > 0 else { return }
-        var down = DownPods(manifests, roster, deployment.containers)
-        let waiting = down.pods.filter { $0.why == "Pending" }.map(\.number)
-        let missing = nodes.indices.filter { nodes[$0] == nil && !waiting.contains($0) }
+        let placedCount = nodes.count { $0 != nil }
+        guard placedCount > 0 else { return }
+        let down = DownPods(manifests, roster, deployment.containers)
+        let pending = down.pods.filter { $0.why == "Pending" }.map(\.number)
+        let missing = nodes.indices.filter { nodes[$0] == nil && !pending.contains($0) }
         if !missing.isEmpty, file.isResized {
             return notes.assume(
                 "placement", "the placement in the files is for a different cluster size; the scheduler places the pods"
@@ -57,10 +57,25 @@ struct PlacedPods: ClusterStage {
         if let first = missing.first, let pin = file.placement.first {
             return log.error(
                 at: pin.location, "a placement without \(roster.name(of: first))",
-                "\(known) of \(nodes.count) pods have a node, and the scheduler places all or none",
+                "\(placedCount) of \(nodes.count) pods have a node, and the scheduler places all or none",
                 instead: "write a node for each pod, or delete the placement")
         }
         deployment.placement = nodes
+        markDownPods(down, nodes: nodes, pins: pins, added: added, missing: missing)
+    }
+
+    /// Records the pods that are down or not Ready. All pods are given by number.
+    ///
+    /// - Parameters:
+    ///   - nodes: the worker of each pod.
+    ///   - pins: the workers that environment.yaml assigns.
+    ///   - added: the pods that a scale-up adds.
+    ///   - missing: the pods that have no worker and are not Pending.
+    private mutating func markDownPods(
+        _ reported: DownPods, nodes: [String?], pins: [Int: String], added: Set<Int>, missing: [Int]
+    ) {
+        let roster = deployment.roster
+        var down = reported
         let moved = moved(by: pins, roster)
         let unhealthy = (down.pods.map(\.number) + down.notReady).filter(moved.contains)
         if !unhealthy.isEmpty, file.placement.contains(where: { $0.location.file != nil }) {
@@ -68,8 +83,8 @@ struct PlacedPods: ClusterStage {
                 .init(servers: unhealthy, clause: "kubernetes.placement moves pods that are not Ready"))
         }
         down.forget(moved)
-        // Rescheduling all pods because of the added ones could make a worker look safe although its loss is fatal
-        // today.
+        // Added pods have no Pod object yet, so they count with the worker chosen for them. The others stay in place:
+        // rescheduling them could make a worker look safe although its loss is fatal today.
         let listed = nodes.indices.map { added.contains($0) ? nodes[$0] : listedNode(ofPod: $0, of: roster) }
         let isDump = listed.contains { $0 != nil } && !file.isResized
         down.add(isDump ? listed.indices.filter { listed[$0] == nil } : missing, why: "no Pod object with a node")
@@ -88,7 +103,10 @@ struct PlacedPods: ClusterStage {
     /// The pods that environment.yaml places on another worker than their Pod objects do. This is a what-if question,
     /// so their status is ignored. The placement may also be outdated, hence the warning.
     private mutating func moved(by pins: [Int: String], _ roster: PodRoster) -> Set<Int> {
-        let moved = pins.filter { (listedNode(ofPod: $0.key, of: roster) ?? $0.value) != $0.value }.keys.sorted()
+        let moved = pins.filter { pod, pinnedNode in
+            guard let actualNode = listedNode(ofPod: pod, of: roster) else { return false }
+            return actualNode != pinnedNode
+        }.keys.sorted()
         guard let pin = file.placement.first, let first = moved.first else { return [] }
         let actual = YAMLNode.shortened(listedNode(ofPod: first, of: roster) ?? "")
         notes.warn(
@@ -109,10 +127,10 @@ struct PlacedPods: ClusterStage {
             structure.listed = listed.lines(of: deployment.roster)
         }
         // Slots that are down now must be reported, even if their master's pod is unknown.
-        let silent = hasStaleAddresses ? listing.unreachableMasters : listing.silentMasters
-        let known = (0..<shape.masters).count { servers[$0].health == Fact(.down, .server) }
-        guard known == 0 else { return }
-        for master in silent { servers[min(master, shape.masters - 1)].report(.down, from: .server) }
+        let unresponsive = hasStaleAddresses ? listing.unreachableMasters : listing.silentMasters
+        let mastersMarkedDown = (0..<shape.masters).count { servers[$0].health == Fact(.down, .server) }
+        guard mastersMarkedDown == 0 else { return }
+        for master in unresponsive { servers[min(master, shape.masters - 1)].report(.down, from: .server) }
     }
 
     private func check(_ pin: EnvironmentFile.Pin, of roster: PodRoster) {

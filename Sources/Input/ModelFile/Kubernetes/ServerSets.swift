@@ -12,13 +12,13 @@ struct ServerSets {
     let input: ReaderInput
     let manifests: ManifestSet
     let sets: [StatefulSet]
-    /// If the environment names no engine, this has the image's.
+    /// environment.yaml. If it names no engine, the image's engine is filled in.
     private(set) var file: EnvironmentFile
-    /// One for each of `sets`.
+    /// The pod configuration of each of `sets`.
     private(set) var pods: [PodConfigurationReader] = []
     private(set) var notes: Notes
     /// The index of a StatefulSet whose pods are masters.
-    private let leading: Int
+    private let masterSet: Int
 
     private var log: DiagnosticLog { input.log }
 
@@ -29,29 +29,29 @@ struct ServerSets {
         manifests = decoded.manifests
         file = input.file
         notes = decoded.notes
-        let choice = RedisSetFinder(manifests: manifests, directory: input.directory, log: input.log)
-        sets = choice.statefulSets(named: file.statefulSets)
-        leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
+        let finder = RedisSetFinder(manifests: manifests, directory: input.directory, log: input.log)
+        sets = finder.statefulSets(named: file.statefulSets)
+        masterSet = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
         guard !sets.isEmpty, let containers = containers(of: sets),
             ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: .start(of: input.directory.manifestRoot), log)
         else { return nil }
-        remarkOnChoice(of: sets, choice)
-        resolveEngine(containers[leading], of: sets[leading])
+        remarkOnChoice(of: sets, finder)
+        resolveEngine(containers[masterSet], of: sets[masterSet])
         let count: Int = sets.reduce(0) { $0 + $1.replicas }
-        pods = zip(sets, containers).map { PodConfigurationReader(choice, $0, $1, file.engine, ofAll: count) }
+        pods = zip(sets, containers).map { PodConfigurationReader(finder, $0, $1, file.engine, ofAll: count) }
         for index in pods.indices { pods[index].read(input.overrides) }
-        var leadingNotes: Notes = pods[leading].notes
-        leadingNotes.findings = pods.flatMap(\.notes.findings)
-        notes += leadingNotes
-        notes += ExternalControllers(choice: choice, sets: sets).notes
+        var podNotes: Notes = pods[masterSet].notes
+        podNotes.findings = pods.flatMap(\.notes.findings)
+        notes += podNotes
+        notes += ExternalControllers(choice: finder, sets: sets).notes
     }
 
     /// The common configuration is that of the masters.
-    var conf: RedisConfReader { pods[leading].conf }
+    var conf: RedisConfReader { pods[masterSet].conf }
 
-    /// It is incomplete if the StatefulSets differ.
+    /// The configuration in the masters' files. It is marked as incomplete if other StatefulSets have another one.
     var writtenConfiguration: WrittenConfiguration? {
-        var common: WrittenConfiguration? = pods[leading].writtenConfiguration
+        var common: WrittenConfiguration? = pods[masterSet].writtenConfiguration
         if pods.contains(where: { $0.writtenConfiguration?.startup != common?.startup }) { common?.isComplete = false }
         return common
     }
@@ -60,7 +60,8 @@ struct ServerSets {
         manifests.source("StatefulSet", set.namespace, set.name)?.node.location ?? file.location
     }
 
-    /// Errors for a `--set` size that differs from the manifests, which no environment.yaml of that size would fit.
+    /// An error for each StatefulSet that `--set` has resized. They are reported only if the user asks for a starter
+    /// environment.yaml, whose size would contradict the manifests.
     func sizeConflicts(of roster: PodRoster) -> [Diagnostic] {
         roster.sets.compactMap { set in
             let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
@@ -83,12 +84,12 @@ struct ServerSets {
         return containers.contains(nil) ? nil : containers.compactMap(\.self)
     }
 
-    private mutating func remarkOnChoice(of sets: [StatefulSet], _ choice: RedisSetFinder) {
-        guard file.statefulSets.isEmpty else { return warnOfPartialCluster(sets, choice) }
-        if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, choice) }
+    private mutating func remarkOnChoice(of sets: [StatefulSet], _ finder: RedisSetFinder) {
+        guard file.statefulSets.isEmpty else { return warnOfPartialCluster(sets, finder) }
+        if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, finder) }
     }
 
-    private mutating func assumeChoice(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
+    private mutating func assumeChoice(_ sets: [StatefulSet], _ finder: RedisSetFinder) {
         guard sets.count > 1 else {
             notes.assume(
                 sets.reference,
@@ -97,14 +98,14 @@ struct ServerSets {
         }
         notes.assume(
             sets.reference,
-            "they run one cluster: \(choice.family(of: sets[0])?.tie ?? ""); redis: {statefulSet: NAME}, or a list, in "
+            "they run one cluster: \(finder.family(of: sets[0])?.tie ?? ""); redis: {statefulSet: NAME}, or a list, in "
                 + "environment.yaml selects different ones"
         )
     }
 
     /// Warns if only part of a cluster is selected: masters would lack replicas, or replicas would count as masters.
-    private mutating func warnOfPartialCluster(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
-        guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
+    private mutating func warnOfPartialCluster(_ sets: [StatefulSet], _ finder: RedisSetFinder) {
+        guard let family = finder.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
         let names = family.sets.map(\.name).joined(separator: ", ")
         notes.warn(
             at: file.statefulSets[0].location, "only some of the \(family.sets.displayName)",

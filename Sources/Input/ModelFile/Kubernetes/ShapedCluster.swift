@@ -19,6 +19,7 @@ final class ShapedCluster {
     let roles: RoleKnowledge
     /// CLUSTER NODES, if it lists these pods.
     let listed: ListedPods?
+    /// The commands that created the cluster, if they are known.
     let creation: ClusterCreation?
     /// The addresses of each pod, by name.
     let podAddresses: [String: [String]]
@@ -57,15 +58,15 @@ extension ServerSets {
     /// A `--set` that gives the cluster's current size changes nothing, so CLUSTER NODES still applies.
     fileprivate func fileWithoutRedundantResize(_ addresses: [String: [String]]) -> EnvironmentFile {
         guard file.isResized, input.directory.listing != nil else { return file }
-        var plain: EnvironmentFile = file
-        plain.masters = nil
-        plain.replicasPerMaster = nil
+        var withoutSize: EnvironmentFile = file
+        withoutSize.masters = nil
+        withoutSize.replicasPerMaster = nil
         var unused = Notes()
-        var reader: ShapeReader = shapeReader(plain, addresses, DiagnosticLog())
+        var reader: ShapeReader = shapeReader(withoutSize, addresses, DiagnosticLog())
         guard let cluster = reader.read(sets, &unused), reader.listed != nil, file.hasSize(of: cluster.shape) else {
             return file
         }
-        return plain
+        return withoutSize
     }
 }
 

@@ -8,11 +8,12 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The deployment as the pod templates describe it: probes, hooks, files and addresses.
+/// A stage of `KubernetesModelReader`: the deployment as the pod templates describe it, with probes, hooks, files and
+/// addresses. The pods have no workers yet.
 struct UnplacedPods: ClusterStage {
     let cluster: ShapedCluster
     private(set) var deployment: KubernetesDeployment
-    /// A defect that a finding on the finished model reports.
+    /// Set if several servers share a data directory. `SharedDirectories` reports the finding later.
     let defect: Defect?
     let notes: Notes
 
@@ -48,6 +49,7 @@ struct UnplacedPods: ClusterStage {
         return release.rules
     }
 
+    /// How long each StatefulSet's files last. A start script that deletes nodes.conf shortens that, and is reported.
     private static func files(_ data: [DataVolume], _ pods: [PodConfigurationReader], _ notes: inout Notes)
         -> [ServerFiles]
     {

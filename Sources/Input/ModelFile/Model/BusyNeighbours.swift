@@ -5,9 +5,11 @@ package import SystemModel
 
 /// The CPU load from other pods on the servers' workers, and how much it slows an event loop.
 ///
-/// CPU limits only slow loading and copying, not elections: in real failovers at 50m and 100m, a quota was used up in
-/// one of 12,000 periods. With a request for memory alone on a busy cgroup v1 worker, real elections take 0.5 s longer
-/// than simulated ones from the vote request to the win, for an unknown reason.
+/// A CPU limit is simulated as slowing loading and resyncs, but not elections: in real failovers with limits of 50m and
+/// 100m, only one of 12,000 CFS periods was throttled.
+///
+/// One known difference is unexplained. For pods that request no CPU on a busy cgroup v1 worker, real elections take
+/// 0.5 s longer than simulated ones, from the vote request to the win.
 extension LoadedModel {
     /// Whether a duration was derived from the workload's dataset rather than measured.
     package func isFromWorkload(_ path: String) -> Bool {
@@ -24,8 +26,9 @@ extension LoadedModel {
         guard model.environment.process.busyNeighbours > 0 else { return withIdleNeighbours }
         var loaded = self
         loaded.model.environment.process.work(atShare: share)
-        let steps = share < 0.01 ? 100.0 : 10
-        let percent = (share * 100 * steps).rounded() / steps
+        // Two decimals below 1 %, and otherwise one.
+        let roundingScale = share < 0.01 ? 100.0 : 10
+        let percent = (share * 100 * roundingScale).rounded() / roundingScale
         let text =
             "next to busy pods, a server gets \(percent) % of a core when it needs one, "
             + (areListed
@@ -35,7 +38,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// Reports the assumption of idle neighbours if the dataset loads long enough for it to matter.
+    /// Reports the assumption of idle neighbours if it matters: if the dataset takes more than 1 s to load.
     private var withIdleNeighbours: LoadedModel {
         let settings = model.environment.provenance
         guard isFromWorkload("process.loading"), model.environment.process.loading.quantile(0.5) > 1e9,

@@ -16,8 +16,8 @@ package struct FindingLocations: Sendable {
     init(_ directory: ModelDirectory, _ conf: RedisConfReader) {
         var objects: [String: InputLocation] = [:]
         let expansion = OperatorExpansion(directory.manifests, ManifestNotes(log: DiagnosticLog()))
-        for object in (expansion.resources.map(\.node) + expansion.documents).flatMap({ $0["items"]?.elements ?? [$0] })
-        {
+        let documents = expansion.resources.map(\.node) + expansion.documents
+        for object in documents.flatMap({ $0["items"]?.elements ?? [$0] }) {
             guard let kind = object["kind"]?.text, let name = object["metadata"]?["name"]?.text else { continue }
             objects["\(kind.lowercased())/\(name)"] = object.location
         }
@@ -33,7 +33,8 @@ package struct FindingLocations: Sendable {
         if let location = objects[object] { return location }
         let words = finding.sentence.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.lowercased() }
         if let directive = directives.last(where: { words.contains($0.name) }) { return directive.location }
-        return object == "redis.conf" ? redisConf ?? model : model
+        if object == "redis.conf", let redisConf { return redisConf }
+        return model
     }
 }
 

@@ -28,7 +28,8 @@ extension LoadedModel {
         guard case .processes(let deployment) = model.deployment, deployment.hosts.count == 1,
             deployment.domains.isEmpty, model.shape.nodes >= HostLayout.minServers
         else { return nil }
-        var (model, spread) = (model, HostLayout.usual(model.shape).deployment(model.shape, deployment.storage))
+        var model = model
+        var spread = HostLayout.usual(model.shape).deployment(model.shape, deployment.storage)
         spread.names = deployment.names
         spread.restartPolicy = deployment.restartPolicy
         model.deployment = .processes(spread)

@@ -6,7 +6,6 @@ package import SavedText
 
 /// The files of a model, for writing a patch.
 extension LoadedModel {
-
     /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
     /// it has passwords.
     package var fileTexts: [(path: String, text: String)] {

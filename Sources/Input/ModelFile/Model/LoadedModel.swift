@@ -13,7 +13,9 @@ package struct LoadedModel: Sendable {
     @Indirect package internal(set) var model: SystemModel
     /// A readable summary of how the files were interpreted.
     package let understood: [ModelStatement]
+    /// The assumptions made for values that the files don't specify.
     package internal(set) var assumed: [ModelStatement]
+    /// The settings of the environment that are estimates.
     package internal(set) var guessed: [ModelStatement]
     package let ignored: [IgnoredField]
     /// Input that is valid but may not do what the user expects.
@@ -23,9 +25,9 @@ package struct LoadedModel: Sendable {
     /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
     package let replacedObjects: [String]
 
-    /// The reports from which `withDataset` has yet to measure the workload; empty if a file states it.
+    /// The servers' replies from which `withDataset` will measure the workload; empty if a file states the workload.
     package internal(set) var workloadReports: [ServerReport] = []
-    /// The date to which that workload grows once it is measured.
+    /// The current date. The workload's growth is projected up to it.
     package internal(set) var today: CivilDate?
     /// The scenarios among the model's files.
     package let ownScenarios: [ScenarioFile]
@@ -68,11 +70,11 @@ package struct LoadedModel: Sendable {
         writtenConfiguration: WrittenConfiguration? = nil, sizeConflicts: [Diagnostic] = [],
         editable: EditableObjects? = nil
     ) {
-        var all = directory.notes
-        all += arranged.notes
-        all += conf.notes
+        var notes = directory.notes
+        notes += arranged.notes
+        notes += conf.notes
         self.sizeConflicts = sizeConflicts
-        warnings = all.warnings
+        warnings = notes.warnings
         var model = arranged.model
         func value(_ name: String) -> String? { conf.others.last { $0.name == name }?.arguments.first?.lowercased() }
         model.formatOptions.writesPlainAOF = value("aof-use-rdb-preamble") == "no"
@@ -92,20 +94,25 @@ package struct LoadedModel: Sendable {
             (name: $0.name, arguments: [$0.value], location: $0.location)
         }
         otherDirectives = conf.others + savePoints
-        readersFindings = all.findings
+        readersFindings = notes.findings
         givenDirectives = conf.given.map(\.name)
         let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
-        writtenDirectives = conf.writtenOthers.merging(written) { $1 }
+        writtenDirectives = conf.writtenOthers.merging(written) { _, last in last }
         self.writtenConfiguration = writtenConfiguration
         self.editable = editable ?? EditableObjects(directory)
         locations = FindingLocations(directory, conf)
         understood = ModelInterpretation.lines(of: model, conf: conf)
-        assumed = all.assumed + ModelInterpretation.defaults(of: model)
+        assumed = notes.assumed + ModelInterpretation.defaults(of: model)
         guessed = ModelInterpretation.guesses(of: model)
-        ignored = all.ignored + directory.unread
+        ignored = notes.ignored + directory.unread
+        findRuntimeChanges(in: directory, conf: conf)
+    }
+
+    /// Records the settings and users that the running servers have and their files lack.
+    private mutating func findRuntimeChanges(in directory: ModelDirectory, conf: RedisConfReader) {
         guard !directory.reports.isEmpty, let startup else { return }
         var changes = RuntimeChanges(of: directory.reports, startingWith: startup, version: model.engine.version)
-        // The servers' answers are older than a patch, and --set asks about other values than theirs.
+        // A directive that a patch or --set changes is meant to differ from the value that the servers reported.
         let patched = directory.outcomes.flatMap(\.settings).map { String($0.prefix { $0 != "=" }) }
         let replaced =
             patched.map(TunableDirectives.currentName) + conf.given.filter { $0.source == .option }.map(\.name)

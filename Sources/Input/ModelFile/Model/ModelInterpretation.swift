@@ -26,26 +26,31 @@ enum ModelInterpretation {
     }
 
     private static func sizingDirectives(_ conf: RedisConfReader) -> [ModelStatement] {
-        let names = conf.others.map(\.name).filter(SizingDirectiveReader.follows)
-        let distinct = names.enumerated().filter { names.firstIndex(of: $0.element) == $0.offset }.map(\.element)
+        let distinct = withoutDuplicates(conf.others.map(\.name).filter(SizingDirectiveReader.follows))
         guard !distinct.isEmpty else { return [] }
         return [ModelStatement("redis.conf", "used by capacity only: \(distinct.joined(separator: ", "))")]
     }
 
-    /// The directives that each text sets and no later text overrides.
+    /// Keeps the first occurrence of each text.
+    private static func withoutDuplicates(_ texts: [String]) -> [String] {
+        var seen = Set<String>()
+        return texts.filter { seen.insert($0).inserted }
+    }
+
+    /// One line for each source of configuration, with the directives that no later source overrides.
     private static func directives(_ conf: RedisConfReader, _ engine: Engine) -> [ModelStatement] {
         let origins = conf.given.map(\.origin)
         guard !origins.isEmpty else {
             return [ModelStatement("redis.conf", "nothing is set: the defaults of \(engine.server)")]
         }
-        return origins.enumerated().filter { origins.firstIndex(of: $0.element) == $0.offset }.map { _, origin in
+        return withoutDuplicates(origins).map { origin in
             let set = conf.given.filter { $0.origin == origin }.map { "\($0.name) \($0.value)" }
             let text = set.joined(separator: ", ")
             return ModelStatement("redis.conf", origin == "redis.conf" ? text : "\(origin): \(text)")
         }
     }
 
-    /// Describes only the existing cluster state that environment.yaml gives.
+    /// The slots and epochs of an existing cluster; empty if the input does not give them.
     private static func created(_ model: SystemModel) -> [ModelStatement] {
         let initialState = model.initialState
         guard initialState != InitialClusterState() else { return [] }
@@ -87,8 +92,9 @@ enum ModelInterpretation {
             lines.append(ModelStatement("nodes", "\(domains.joined(separator: ", ")); no Node object describes them"))
         }
         for node in objects.nodes where !node.isAssumed {
-            let taints = node.taints.map { "\($0.key):\($0.effect.rawValue)" }
-            let notes = taints + (node.unschedulable ? ["cordoned"] : []) + (node.ready ? [] : ["not ready"])
+            var notes = node.taints.map { "\($0.key):\($0.effect.rawValue)" }
+            if node.unschedulable { notes.append("cordoned") }
+            if !node.ready { notes.append("not ready") }
             let remarks = notes.isEmpty ? "" : "; " + notes.joined(separator: ", ")
             let memory = node.allocatable.memoryBytes >> 20
             let devices = node.allocatable.others.entries.filter { $0.key != ResourceAmounts.ephemeralStorage }
@@ -99,9 +105,7 @@ enum ModelInterpretation {
         }
         lines += sets(of: deployment)
         if !objects.persistentVolumes.isEmpty {
-            let servers = objects.persistentVolumes.compactMap { $0.nfs?.server }
-            let distinct = servers.enumerated().filter { servers.firstIndex(of: $0.element) == $0.offset }.map(
-                \.element)
+            let distinct = withoutDuplicates(objects.persistentVolumes.compactMap { $0.nfs?.server })
             let from = distinct.isEmpty ? "" : ", NFS server \(distinct.joined(separator: ", "))"
             lines.append(ModelStatement("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(from)"))
         }
@@ -135,11 +139,13 @@ enum ModelInterpretation {
             let first = sets[0]
             let last = sets[sets.count - 1]
             let pods = "\(first.replicas) pod\(first.replicas == 1 ? "" : "s")"
-            lines.append(
-                sets.count < 3
-                    ? ModelStatement(sets.reference, "\(pods)\(sets.count > 1 ? " each" : ""), \(text)")
-                    : ModelStatement(
-                        "\(sets.count) \(sets.kind)", "\(first.name) to \(last.name), \(pods) each, \(text)"))
+            switch sets.count {
+            case 1: lines.append(ModelStatement(sets.reference, "\(pods), \(text)"))
+            case 2: lines.append(ModelStatement(sets.reference, "\(pods) each, \(text)"))
+            default:
+                let range = "\(first.name) to \(last.name)"
+                lines.append(ModelStatement("\(sets.count) \(sets.kind)", "\(range), \(pods) each, \(text)"))
+            }
         }
         if roster.sets.count > 1 {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
@@ -147,8 +153,10 @@ enum ModelInterpretation {
         }
         // One line per StatefulSet if they differ.
         let isAlike = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
-        for (pod, stop) in zip(isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }, deployment.stops) {
-            let steps = stop.hook.map(\.displayName) + (stop.signalReachesServer ? [] : ["waits for SIGKILL"])
+        let subjects = isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }
+        for (pod, stop) in zip(subjects, deployment.stops) {
+            var steps = stop.hook.map(\.displayName)
+            if !stop.signalReachesServer { steps.append("waits for SIGKILL") }
             if !steps.isEmpty { lines.append(ModelStatement("stopping \(pod)", steps.joined(separator: ", then "))) }
         }
         return lines + probes(of: deployment)
@@ -159,9 +167,9 @@ enum ModelInterpretation {
         return kinds.flatMap { name, probe in
             let all = deployment.containers.map { $0[keyPath: probe] }
             let isAlike = all.allSatisfy { $0 == all[0] }
-            return zip(isAlike ? [""] : deployment.roster.sets.map { " of \($0.name)" }, all).compactMap {
-                whose, probe in
-                probe.map { ModelStatement("\(name) probe\(whose)", $0.displayName) }
+            let suffixes = isAlike ? [""] : deployment.roster.sets.map { " of \($0.name)" }
+            return zip(suffixes, all).compactMap { suffix, probe in
+                probe.map { ModelStatement("\(name) probe\(suffix)", $0.displayName) }
             }
         }
     }

@@ -8,9 +8,9 @@ package struct ModelRereader: Sendable {
     package let rendersChart: Bool
     /// Nil if the result can't be read.
     package let read: @Sendable (ModelPatch) -> LoadedModel?
-    private let effects = Memo<Edits, Bool>()
+    private let confirmations = Memo<Edits, Bool>()
 
-    /// The edits of one of the input's clusters.
+    /// A cache key: a list of file edits, and the name of the cluster that they apply to.
     package struct Edits: Equatable, Sendable {
         let cluster: String
         let change: FileChange
@@ -26,12 +26,13 @@ package struct ModelRereader: Sendable {
         self.read = read
     }
 
-    /// Whether the last of some edits has its effect. `check` runs once for them, because many plans begin alike.
-    package func confirms(_ edits: Edits, by check: () -> Bool) -> Bool { effects.value(for: edits, check) }
+    /// Caches the result of `check`, which tests whether the last of the edits takes effect when the model is read
+    /// again. Many plans begin with the same edits, so this saves many readings.
+    package func confirms(_ edits: Edits, by check: () -> Bool) -> Bool { confirmations.value(for: edits, check) }
 }
 
 extension PatchOutcome {
-    /// - Parameter after: nil if its placement is only an example.
+    /// - Parameter after: the cluster after the patch; nil if the patch should not fix its placement and roles.
     package init(from loaded: LoadedModel, to after: SystemModel?, settings: [String]) {
         self.init(from: loaded.model, in: loaded.editable.namespace, to: after, settings: settings)
     }

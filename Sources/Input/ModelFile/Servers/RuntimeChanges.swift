@@ -8,8 +8,9 @@ import SystemModel
 /// The settings and users that running servers have and their files lack, so that a restart loses them.
 package struct RuntimeChanges: Sendable {
     package struct Setting: Sendable {
-        /// The directive's current name, and the one that the servers know.
+        /// The directive's name in current releases.
         package let name: String
+        /// Its name in the servers' release, which may be an older one such as `slave-priority`.
         package let spelling: String
         package let running: String
         package let afterRestart: String
@@ -24,7 +25,7 @@ package struct RuntimeChanges: Sendable {
         private static func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : PrintableText.line(of: value) }
     }
 
-    /// The start of their IDs in a policy file.
+    /// The prefix of the IDs by which a policy file refers to runtime changes.
     package static let idPrefix: String = "runtime/"
 
     package var settings: [Setting] = []
@@ -36,27 +37,29 @@ package struct RuntimeChanges: Sendable {
         if let written = startup.users {
             users = Set(reports.flatMap(\.users)).subtracting(written + ["default"]).sorted()
         }
-        // Otherwise the files have changed since the server's start, which their author wants to take effect.
+        // Only servers that have run CONFIG SET count. On the others, a difference means that the files were edited
+        // after the start, and that edit is meant to take effect.
         let changed = reports.filter(\.mayHaveRunConfigSet)
         for directive in TunableDirectives.all where !changed.isEmpty && !startup.unknown.contains(directive.name) {
             let name = directive.name
             for report in changed {
-                let own = report.version ?? version
+                let serverVersion = report.version ?? version
                 guard let running = report.tunables[name],
-                    let written = startup.values[name] ?? TunableDirectives.defaultValue(of: name, in: own),
+                    let written = startup.values[name] ?? TunableDirectives.defaultValue(of: name, in: serverVersion),
                     !TunableDirectives.isSame(name, running, written)
                 else { continue }
                 // A server lowers maxclients by itself to fit its limit of open files.
                 if name == "maxclients", Int(running) ?? 0 < Int(written) ?? 0 { continue }
                 settings.append(
                     Setting(
-                        name: name, spelling: directive.names(knownTo: own).first ?? name, running: running,
+                        name: name, spelling: directive.names(knownTo: serverVersion).first ?? name, running: running,
                         afterRestart: written, isOnAllServers: reports.allSatisfy { $0.tunables[name] == running }))
                 break
             }
         }
     }
 
+    /// One reason against a restart for each setting or user that it would lose.
     package var objections: [Objection] {
         settings.map { Objection($0.name, $0.clause, line: $0.line) }
             + users.map { Objection("user:\($0)", "the user \(PrintableText.line(of: $0)) is in no file") }
@@ -71,8 +74,8 @@ extension ServerReport {
 }
 
 extension LoadedModel {
-    /// Simulated servers get the files' values when they restart. The verdicts' rules and the sizes use the running
-    /// ones, so a difference that matters leaves each event with a restart undecided.
+    /// Records the changes in the model. Simulated servers get the files' values when they restart, but verdicts and
+    /// sizing use the running values. So unless a difference is harmless, every event with a restart is undecided.
     mutating func setRuntimeChanges(_ changes: RuntimeChanges) {
         runtimeChanges = changes
         let simulated = changes.settings.filter { RedisDirective.named($0.name)?.isSimulated == true }
@@ -86,7 +89,8 @@ extension LoadedModel {
         }
     }
 
-    /// Nil unless the files alone decide it. An operator configures its servers after their start.
+    /// The settings of a server that has just started. Nil if the files don't show them all, or if an operator
+    /// configures the servers after their start.
     package var startup: StartupSettings? {
         guard let writtenConfiguration, writtenConfiguration.isComplete else { return nil }
         if case .resource = owner { return nil }

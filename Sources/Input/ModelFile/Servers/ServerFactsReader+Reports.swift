@@ -4,15 +4,19 @@ import RedisText
 import SavedText
 import SystemModel
 
-/// Matches reports with servers, and copies their facts into the records.
+/// Matches each report (a server's replies to INFO and CONFIG GET) with a server of the model, and copies its facts
+/// into that server's record. Servers are given by number, with the masters first.
 extension ServerFactsReader {
     private static let recaptureAdvice = "save CLUSTER NODES and INFO at the same time, or use rehearse import"
 
+    /// - Parameter isHypothetical: the model is another cluster than the reported one, for example after a resize.
     mutating func readReports(isHypothetical: Bool) {
         let reports = directory.reports.filter { !$0.isForAllServers }
         readConflictingAnswers()
         guard !isHypothetical else {
-            if reports.contains(where: \.hasWholeConfig) { for server in servers { resolveConfiguration(of: server) } }
+            if reports.contains(where: \.hasWholeConfig) {
+                for server in servers { markConfigurationKnown(of: server) }
+            }
             return
         }
         var matched: [Int: [ServerReport]] = [:]
@@ -29,11 +33,11 @@ extension ServerFactsReader {
             }
         }
         match(unnamed, into: &matched)
-        for (server, own) in matched.sorted(by: { $0.key < $1.key }) {
-            for report in own {
-                takeConfiguration(report, of: server)
-                takeState(report, of: server)
-                takeReplicas(report, of: server, except: matched)
+        for (server, serverReports) in matched.sorted(by: { $0.key < $1.key }) {
+            for report in serverReports {
+                readConfiguration(report, of: server)
+                readState(report, of: server)
+                readReplicas(report, of: server, except: matched)
             }
         }
         if reports.contains(where: \.isDocument), directory.usesReportedSettings { markUnqueried(matched) }
@@ -58,7 +62,8 @@ extension ServerFactsReader {
 
     // MARK: Pasted INFO
 
-    /// A report that shows trouble is never dropped: if several servers may have printed it, the others are in doubt.
+    /// Matches reports that don't name their server. A report that shows a problem is never dropped: it is assigned to
+    /// one of the servers that may have printed it, and the health of the others becomes unknown.
     private mutating func match(_ reports: [ServerReport], into matched: inout [Int: [ServerReport]]) {
         var ambiguous: [(report: ServerReport, candidates: [Int])] = []
         for report in reports {
@@ -84,29 +89,32 @@ extension ServerFactsReader {
     }
 
     private func showsProblem(_ report: ServerReport) -> Bool {
-        if report.replicaHealth ?? .ready != .ready || refusal(report, model.conf)?.value != nil { return true }
+        if let health = report.replicaHealth, health != .ready { return true }
+        if refusal(report, model.conf)?.value != nil { return true }
         guard let replicas = report.connectedReplicas else { return false }
         return replicas.count(where: \.isOnline) < model.shape.replicasPerMaster
     }
 
     /// Takes the health of replicas that have no report of their own from their master's list.
-    private mutating func takeReplicas(_ report: ServerReport, of master: Int, except matched: [Int: [ServerReport]]) {
+    private mutating func readReplicas(_ report: ServerReport, of master: Int, except matched: [Int: [ServerReport]]) {
         guard let connected = report.connectedReplicas, master < model.shape.masters else { return }
         let replicas = model.shape.replicas(of: master)
         var missing = replicas.filter { matched[$0] == nil && model.servers[$0].health.value == .ready }
-        var unrecognized: [Bool] = []
+        var hasUnrecognized = false
+        var unrecognizedOnline = 0
         for entry in connected {
             guard let replica = lookup.server(at: entry.host, port: entry.port), replicas.contains(replica) else {
-                unrecognized.append(entry.isOnline)
+                hasUnrecognized = true
+                if entry.isOnline { unrecognizedOnline += 1 }
                 continue
             }
             guard missing.contains(replica) else { continue }
             missing.removeAll { $0 == replica }
             update(replica) { $0.report(entry.isOnline ? .ready : .cannotTakeOver(.neverSynced), from: .server) }
         }
-        if unrecognized.isEmpty {
+        if !hasUnrecognized {
             for replica in missing { update(replica) { $0.report(.cannotTakeOver(.linkDown), from: .server) } }
-        } else if unrecognized.count(where: \.self) < missing.count {
+        } else if unrecognizedOnline < missing.count {
             doubt(
                 missing, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
                 at: report.location, instead: Self.recaptureAdvice)
@@ -115,21 +123,21 @@ extension ServerFactsReader {
 
     // MARK: One server
 
-    private mutating func resolveConfiguration(of server: Int) {
+    private mutating func markConfigurationKnown(of server: Int) {
         update(server) { $0.configuration = .server }
         unread[server] = []
     }
 
-    private mutating func takeConfiguration(_ report: ServerReport, of server: Int) {
+    private mutating func readConfiguration(_ report: ServerReport, of server: Int) {
         if report.hasWholeConfig {
-            resolveConfiguration(of: server)
+            markConfigurationKnown(of: server)
         } else if report.listsDifferences, directory.redisConf == nil {
             unread[server, default: []].append("the reports list differences from a redis.conf that is missing")
         } else if report.listsDifferences {
             update(server) { $0.configuration = .server }
         }
-        let ofInfo = report.config == nil ? report.directivesOfInfo : [:]
-        for (name, value) in (report.config ?? ofInfo).sorted(by: { $0.key < $1.key }) {
+        let directives = report.config ?? report.directivesOfInfo
+        for (name, value) in directives.sorted(by: { $0.key < $1.key }) {
             guard let directive = RedisDirective.named(name), directive.isSimulated else { continue }
             if let text = directive.accepted(value, by: model.engine) {
                 update(server) { $0.set(name, to: Fact(text, .server)) }
@@ -139,12 +147,13 @@ extension ServerFactsReader {
         }
     }
 
-    private mutating func takeState(_ report: ServerReport, of server: Int) {
+    private mutating func readState(_ report: ServerReport, of server: Int) {
         let isMaster = server < model.shape.masters
-        if let says = report.isMaster, says != isMaster, model.evidence.roles.source != .assumed {
+        if let reportsMaster = report.isMaster, reportsMaster != isMaster, model.evidence.roles.source != .assumed {
             guard model.servers[server].health.value == .ready else { return }
+            let role = reportsMaster ? "master" : "replica"
             return doubt(
-                [server], "\(model.name(ofProcess: server)) reports that it is a \(says ? "master" : "replica")",
+                [server], "\(model.name(ofProcess: server)) reports that it is a \(role)",
                 at: report.location, instead: Self.recaptureAdvice)
         }
         if isMaster, report.isMaster != false, report.isLoading {
@@ -155,21 +164,23 @@ extension ServerFactsReader {
         } else if let health = report.isMaster == true ? .ready : report.replicaHealth {
             update(server) { $0.report(health, from: .server) }
         }
-        var own = model.conf(of: server)
+        // Values from --set replace those that the server reported.
+        var serverConf = model.conf(of: server)
         for given in conf.given where given.source == .option {
             guard let directive = RedisDirective.named(given.name) else { continue }
-            _ = directive.take(&own, directive.text(model.conf))
+            _ = directive.take(&serverConf, directive.text(model.conf))
         }
-        if let refusal = refusal(report, own), model.servers[server].writeRefusal.value == nil {
+        if let refusal = refusal(report, serverConf), model.servers[server].writeRefusal.value == nil {
             update(server) { $0.writeRefusal.merge(refusal) }
         }
     }
 
-    /// Nil if the report does not show whether it refuses writes.
-    private func refusal(_ report: ServerReport, _ own: RedisConf) -> Fact<WriteRefusal?>? {
+    /// Why the server refuses writes. The fact's value is nil if it accepts them, and the result itself is nil if the
+    /// report does not show that.
+    private func refusal(_ report: ServerReport, _ serverConf: RedisConf) -> Fact<WriteRefusal?>? {
         let isFull = report.isOutOfMemory(
             limit: memorySetting("maxmemory", report), policy: memorySetting("maxmemory-policy", report))
-        let cannotSave = report.cannotSave(own)
+        let cannotSave = report.cannotSave(serverConf)
         if isFull == true { return Fact(.outOfMemory, .server) }
         if cannotSave == true { return Fact(.cannotSave, .server) }
         return isFull == nil || cannotSave == nil ? nil : Fact(nil, .server)
@@ -184,7 +195,9 @@ extension ServerFactsReader {
         }
         if case .option? = written?.location { return common }
         let reported = report.directivesOfInfo[name]
-        return report.config?[name] ?? (report.listsDifferences ? common ?? reported : reported ?? common)
+        if let configured = report.config?[name] { return configured }
+        if report.listsDifferences { return common ?? reported }
+        return reported ?? common
     }
 
     /// If servers were queried, a running server that gave no configuration is marked as unknown, unless the user names

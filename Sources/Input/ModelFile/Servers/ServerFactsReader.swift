@@ -26,6 +26,7 @@ struct ServerFactsReader {
     struct Uncertainty {
         /// Nil means all servers.
         var servers: [Int]?
+        /// The reason, as a part of a sentence.
         var clause: String
     }
 
@@ -51,7 +52,7 @@ struct ServerFactsReader {
         listing = structure.listing
         uncertainties = structure.uncertainties
         lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
-        for server in servers { take(draft.confOfServer(server), for: server) }
+        for server in servers { recordConfiguration(draft.confOfServer(server), for: server) }
         readReports(isHypothetical: structure.isHypothetical)
         model.evidence.clients = directory.clients(ofServers: model.shape.nodes)
         readMigrations()
@@ -66,6 +67,7 @@ struct ServerFactsReader {
 
     mutating func update(_ server: Int, _ change: (inout ServerRecord) -> Void) { change(&model.servers[server]) }
 
+    /// Marks the health of these servers as unknown, and warns about it.
     mutating func doubt(_ servers: [Int], _ clause: String, at location: InputLocation, instead: String) {
         guard !servers.isEmpty else { return }
         uncertainties.append(Uncertainty(servers: servers, clause: clause))
@@ -76,48 +78,50 @@ struct ServerFactsReader {
         notes.warn(at: location, what, why, instead: instead)
     }
 
-    private mutating func take(_ own: RedisConfReader, for server: Int) {
-        model.servers[server].configuration = own.origin
-        unread[server] = own.unreadClauses
-        guard own.conf != conf.conf else { return }
-        for directive in RedisConf.directives where !directive.isHostSpecific && directive.differs(own.conf, conf.conf)
-        {
-            model.servers[server].set(directive.name, to: Fact(directive.text(own.conf), .manifest))
+    /// Records the directives in which a server's files differ from the common configuration.
+    private mutating func recordConfiguration(_ serverConf: RedisConfReader, for server: Int) {
+        model.servers[server].configuration = serverConf.origin
+        unread[server] = serverConf.unreadClauses
+        guard serverConf.conf != conf.conf else { return }
+        for directive in RedisConf.directives
+        where !directive.isHostSpecific && directive.differs(serverConf.conf, conf.conf) {
+            model.servers[server].set(directive.name, to: Fact(directive.text(serverConf.conf), .manifest))
         }
     }
 
-    /// Only a server's own line shows its migrations. The importing master's line decides if both are known.
+    /// Finds unfinished slot migrations. In CLUSTER NODES, only the `myself` line shows them. If the lines of both
+    /// masters are known, that of the importing master decides.
     private mutating func readMigrations() {
         let lines = (listing?.ownLines ?? []) + directory.reports.compactMap(\.node)
         func master(_ id: NodeName) -> Int? { lookup.server(withID: id).map { model.shape.master(of: $0) ?? $0 } }
-        var sources: [Int: Set<Int>] = [:]
+        var sourcesByTarget: [Int: Set<Int>] = [:]
         for line in lines {
             guard let server = lookup.server(withID: line.id), server < model.shape.masters else { continue }
             let imports = line.moves.filter { $0.direction == .importingFrom }
-            sources[server, default: []].formUnion(imports.compactMap { master($0.node) })
+            sourcesByTarget[server, default: []].formUnion(imports.compactMap { master($0.node) })
         }
-        let observed = Set(sources.keys)
+        let observed = Set(sourcesByTarget.keys)
         for line in lines {
             for move in line.moves where move.direction == .migratingTo {
                 guard let source = master(line.id), let target = lookup.server(withID: move.node),
                     target < model.shape.masters, !observed.contains(target)
                 else { continue }
-                sources[target, default: []].insert(source)
+                sourcesByTarget[target, default: []].insert(source)
             }
         }
-        for (server, shards) in sources {
+        for (server, shards) in sourcesByTarget {
             model.servers[server].importsFrom = Fact(shards.subtracting([server]).sorted(), .server)
         }
     }
 
-    /// Keeps only real differences, and none in a directive that `--set` names.
+    /// Drops the per-server directives that equal the common configuration, or that `--set` overrides.
     private mutating func dropRedundantDirectives() {
         let overridden = Set(conf.given.filter { $0.source == .option }.map(\.name))
         for server in servers where !model.servers[server].directives.isEmpty {
-            let own = model.conf(of: server)
+            let serverConf = model.conf(of: server)
             model.servers[server].directives = model.servers[server].directives.filter { name, _ in
-                !overridden.contains(name)
-                    && RedisDirective.named(name).map { $0.text(own) != $0.text(conf.conf) } == true
+                guard !overridden.contains(name), let directive = RedisDirective.named(name) else { return false }
+                return directive.text(serverConf) != directive.text(conf.conf)
             }
         }
     }
@@ -142,18 +146,19 @@ struct ServerFactsReader {
         markUnread("some slots have no master, and the input does not show \(coverage)")
     }
 
-    /// A broken link shows up to a node timeout before `fail?` does.
+    /// Marks the health of `disconnected` servers as unknown. CLUSTER NODES shows that up to a node timeout before it
+    /// shows `fail?`.
     private mutating func readBrokenLinks(_ listed: [Int: ClusterView.Node]) {
         guard let listing, listed.values.contains(where: { $0.isConnected && !$0.flags.has(.myself) }) else { return }
-        let silent = servers.filter { server in
+        let disconnected = servers.filter { server in
             listed[server]?.isConnected == false && model.servers[server].health == Fact(.ready, .assumed)
         }
         doubt(
-            silent, "CLUSTER NODES shows \(model.names(of: silent)) as disconnected", at: listing.location,
+            disconnected, "CLUSTER NODES shows \(model.names(of: disconnected)) as disconnected", at: listing.location,
             instead: "save CLUSTER NODES again, or query every server")
     }
 
-    /// A pod may run another command than its template although no revision shows that.
+    /// Marks a pod's configuration as unknown if it runs another command than its template, outside of a rollout.
     private mutating func readChangedCommands(except setsInRollout: Set<Int>) {
         guard case .kubernetes(let deployment) = model.deployment else { return }
         let pods = deployment.objects.podsByName(in: deployment.roster.namespace)
@@ -167,8 +172,8 @@ struct ServerFactsReader {
             let name = deployment.roster.name(of: server)
             let template = deployment.container(of: server)
             let pod = pods[name]
-            guard let own = pod?.spec.containers.first(where: { $0.name == template.name }), !own.words.isEmpty,
-                own.words != template.words
+            guard let running = pod?.spec.containers.first(where: { $0.name == template.name }), !running.words.isEmpty,
+                running.words != template.words
             else { continue }
             unread[server, default: []].append("pod \(name) runs a different command from its template")
         }
@@ -178,7 +183,8 @@ struct ServerFactsReader {
         for server in servers { unread[server, default: []].append(clause) }
     }
 
-    /// A server whose health is in doubt also counts as not queried, so that no gate passes.
+    /// Copies the unknowns into the model. If a server's health is unknown, its configuration counts as unknown too,
+    /// so that no CI check can pass on it.
     private mutating func recordUnknowns() {
         for doubt in uncertainties {
             for server in doubt.servers ?? Array(servers) where model.servers[server].health.value == .ready {

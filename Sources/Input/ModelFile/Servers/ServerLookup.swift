@@ -56,7 +56,10 @@ struct ServerLookup {
 
     func server(at host: String, port: Int?) -> Int? {
         let host = IPAddress.canonical(host)
-        return servers.firstIndex { $0.hosts.contains(host) && (port == nil || $0.port ?? port == port) }
+        return servers.firstIndex { server in
+            let matchesPort = port == nil || server.port == nil || server.port == port
+            return matchesPort && server.hosts.contains(host)
+        }
     }
 
     /// The server that a report names; nil if it names none of the model's.

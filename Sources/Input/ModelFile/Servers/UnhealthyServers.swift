@@ -22,7 +22,7 @@ struct UnhealthyServers {
         for refusal in WriteRefusal.allCases { describe(refusal) }
         describeUnownedSlots()
         describeMigrations()
-        describeOwnDirectives()
+        describeDifferingDirectives()
     }
 
     private var shape: ClusterShape { model.shape }
@@ -78,12 +78,18 @@ struct UnhealthyServers {
 
     private mutating func describe(_ refusal: WriteRefusal) {
         let servers = (0..<shape.nodes).filter { model.servers[$0].writeRefusal.value == refusal }
-        let (cause, reply, remedy) =
-            refusal == .outOfMemory
-            ? (
-                "above maxmemory, and unable to evict keys", "OOM",
-                "raise maxmemory, delete keys, or set a maxmemory-policy that can evict them"
-            ) : ("the last snapshot or AOF write failed", "MISCONF", "check the free space and permissions of its disk")
+        let cause: String
+        let reply: String
+        let remedy: String
+        if refusal == .outOfMemory {
+            cause = "above maxmemory, and unable to evict keys"
+            reply = "OOM"
+            remedy = "raise maxmemory, delete keys, or set a maxmemory-policy that can evict them"
+        } else {
+            cause = "the last snapshot or AOF write failed"
+            reply = "MISCONF"
+            remedy = "check the free space and permissions of its disk"
+        }
         add(
             .problem, servers.filter { $0 < shape.masters }, cause, "writes get \(reply) now", remedy: remedy,
             rule: .masterRefusesWrites)
@@ -124,21 +130,24 @@ struct UnhealthyServers {
     }
 
     /// Differences between StatefulSets are deliberate; those between running servers often are not.
-    private mutating func describeOwnDirectives() {
+    private mutating func describeDifferingDirectives() {
         for directive in RedisConf.directives {
-            let own = (0..<shape.nodes).compactMap { server in
+            let differing = (0..<shape.nodes).compactMap { server in
                 model.servers[server].directives[directive.name].map { (server: server, fact: $0) }
             }
             let common = directive.text(model.conf)
-            for value in Set(own.map(\.fact.value)).sorted() {
-                let alike = own.filter { $0.fact.value == value }
+            for value in Set(differing.map(\.fact.value)).sorted() {
+                let alike = differing.filter { $0.fact.value == value }
                 let setting = "\(directive.name) is \(value.isEmpty ? "\"\"" : value)"
                 let written = alike.filter { $0.fact.origin != .server }.map(\.server)
                 if !written.isEmpty { notes.assume("redis.conf", "\(setting) for \(model.names(of: written))") }
                 let live = alike.filter { $0.fact.origin == .server }.map(\.server)
+                // A replica with cluster-replica-no-failover has a finding already.
+                let unreported = live.filter {
+                    directive.name != "cluster-replica-no-failover" || replicaProblems[$0] == nil
+                }
                 add(
-                    .warning,
-                    live.filter { directive.name != "cluster-replica-no-failover" || replicaProblems[$0] == nil },
+                    .warning, unreported,
                     "\(setting), not \(common)", "each server is simulated with its own value",
                     remedy: "make them equal with CONFIG SET; --set \(directive.name)=VALUE tries one value for all",
                     rule: .serversDiffer)

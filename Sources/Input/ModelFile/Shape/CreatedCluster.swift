@@ -5,7 +5,8 @@ import RedisText
 import Settings
 import SystemModel
 
-/// The masters, and the master of each replica, after the commands that create a cluster.
+/// The roles that result from the commands that create a cluster: `redis-cli --cluster create`, `add-node` and
+/// CLUSTER REPLICATE. A seat identifies a pod by its StatefulSet and ordinal.
 struct CreatedCluster {
     /// Pods that no command names.
     let unmatched: [PodRoster.Seat]
@@ -38,13 +39,18 @@ struct CreatedCluster {
             switch step {
             case .create: continue
             case .add(let server, let existing, let isReplica, let id):
+                // If the address does not identify a pod, assume the next pod that has not joined.
                 let isUnknown = !ShellText.isKnown(server) || IPAddress.isNumeric(server)
                 let unnamed = isUnknown ? names.seats.first { members[$0] == nil } : nil
                 guard let seat = names.seats(in: server).first ?? unnamed, members[seat] == nil else { continue }
                 isSingleCommand = false
                 let namedMaster = id.flatMap(names.seat(ofID:)).flatMap { members[$0] }
-                let asked = names.seats(in: existing).first.flatMap { members[$0] }
-                members.add(seat, following: isReplica ? namedMaster ?? members.leastFollowed(from: asked) : nil)
+                let contacted = names.seats(in: existing).first.flatMap { members[$0] }
+                if isReplica {
+                    members.add(seat, following: namedMaster ?? members.masterWithFewestReplicas(from: contacted))
+                } else {
+                    members.add(seat, following: nil)
+                }
             case .replicate(let server, let id):
                 if members.isEmpty { for seat in names.seats { members.add(seat, following: nil) } }
                 guard let replica = names.seats(in: server).first.flatMap({ members[$0] }),
@@ -56,7 +62,7 @@ struct CreatedCluster {
         }
         guard !members.isEmpty else { return nil }
         unmatched = names.seats.filter { members[$0] == nil }
-        for seat in unmatched { members.add(seat, following: members.leastFollowed(from: nil)) }
+        for seat in unmatched { members.add(seat, following: members.masterWithFewestReplicas(from: nil)) }
         (order, shape) = members.result
     }
 }
@@ -66,7 +72,8 @@ private struct Members {
     private var seats: [PodRoster.Seat] = []
     /// The master of each server, by index; nil for a master.
     private var masters: [Int?] = []
-    private var followers: [Int] = []
+    private var replicaCounts: [Int] = []
+    /// The index of each server, by the `key` of its seat.
     private var indices: [Int: Int] = [:]
 
     var isEmpty: Bool { seats.isEmpty }
@@ -81,33 +88,34 @@ private struct Members {
         indices[Self.key(seat)] = seats.count
         seats.append(seat)
         masters.append(nil)
-        followers.append(0)
+        replicaCounts.append(0)
         if let master { attach(seats.count - 1, to: master) }
     }
 
     /// A replica can't have replicas, and a master with replicas can't become one.
     mutating func attach(_ replica: Int, to master: Int) {
-        guard replica != master, masters[master] == nil, followers[replica] == 0 else { return }
-        if let before = masters[replica] { followers[before] -= 1 }
+        guard replica != master, masters[master] == nil, replicaCounts[replica] == 0 else { return }
+        if let before = masters[replica] { replicaCounts[before] -= 1 }
         masters[replica] = master
-        followers[master] += 1
+        replicaCounts[master] += 1
     }
 
     /// The first master with the fewest replicas, starting with the server that was queried
     /// (clusterManagerNodeWithLeastReplicas). The other servers come in the random order of CLUSTER NODES.
-    func leastFollowed(from asked: Int?) -> Int? {
+    func masterWithFewestReplicas(from contacted: Int?) -> Int? {
         let others = masters.indices.filter { masters[$0] == nil }
-        let first = asked.flatMap { masters[$0] == nil ? [$0] : nil } ?? []
-        return (first + others).min { followers[$0] < followers[$1] }
+        var candidates = others
+        if let contacted, masters[contacted] == nil { candidates.insert(contacted, at: 0) }
+        return candidates.min { replicaCounts[$0] < replicaCounts[$1] }
     }
 
     var result: (order: [PodRoster.Seat], shape: ClusterShape) {
-        let leading = masters.indices.filter { masters[$0] == nil }
-        let following = masters.indices.filter { masters[$0] != nil }
-        let numbers = Dictionary(uniqueKeysWithValues: leading.enumerated().map { ($0.element, $0.offset) })
-        let shape = ClusterShape(masters: leading.count, replicasPerMaster: 0).with(
-            masterOfEach: following.map { numbers[masters[$0] ?? 0] ?? 0 })
-        return ((leading + following).map { seats[$0] }, shape)
+        let masterIndices = masters.indices.filter { masters[$0] == nil }
+        let replicaIndices = masters.indices.filter { masters[$0] != nil }
+        let numbers = Dictionary(uniqueKeysWithValues: masterIndices.enumerated().map { ($0.element, $0.offset) })
+        let shape = ClusterShape(masters: masterIndices.count, replicasPerMaster: 0).with(
+            masterOfEach: replicaIndices.map { numbers[masters[$0] ?? 0] ?? 0 })
+        return ((masterIndices + replicaIndices).map { seats[$0] }, shape)
     }
 }
 
@@ -128,8 +136,10 @@ extension Members {
             return
         }
         guard let stated = creation.statedReplicas else { return nil }
-        // The Job may add replicas, so there may have been fewer. If it names no pods, they have all been added.
-        let shardSize = (1...(stated + 1)).last { (size: Int) in old.count.isMultiple(of: size) && old.count >= 3 * size
+        // The Job may add replicas, so the old shards may be smaller than it states. Take the largest size that
+        // divides the old pods into at least three shards.
+        let shardSize = (1...(stated + 1)).last { (size: Int) in
+            old.count.isMultiple(of: size) && old.count >= 3 * size
         }
         let shape = ClusterShape(servers: old.count, replicas: (shardSize ?? 1) - 1)
         for (index, seat) in old.enumerated() { add(seat, following: shape.master(of: index)) }
@@ -186,6 +196,7 @@ struct PodNames {
         let areAddresses = hosts.allSatisfy { !ShellText.isKnown($0) || IPAddress.isNumeric($0) }
         // `$POD_0:6379 $POD_1:6379 $POD_2:6379` counts as three servers.
         let count = areAddresses && hosts.count > 2 ? min(hosts.count, seats.count) : seats.count
+        // Host names with a hyphen look like the pods of another StatefulSet, unless their number fits this cluster.
         guard areAddresses || hosts.count == seats.count || !hosts.contains(where: { $0.contains("-") }) else {
             return nil
         }

@@ -4,17 +4,20 @@ import RedisCluster
 import RedisText
 import SystemModel
 
-/// CLUSTER NODES matched with the pods: which member runs in which pod, and what the others are.
+/// Matches the lines of CLUSTER NODES (the listing) with pods.
+///
+/// A member is a server of the listing, given by its index in `listing.members`. A seat identifies a pod by its
+/// StatefulSet and ordinal.
 struct ListedPods {
     let listing: ClusterListing
-    /// By member: the words that identify its pod.
+    /// For each member, the text that identifies its pod: a pod name, a host name or an address.
     private(set) var names: [String]
     /// Members that run in none of the pods.
     private(set) var unmatched: [Int]
     private let pods: PodNames
     private let podsWithoutMember: Int
 
-    /// The words that identify the pods of nodes that the listing leaves out.
+    /// The same as `names`, for the lines of CLUSTER NODES that don't count as members.
     private let leftOut: [String]
     /// Some members were given a pod arbitrarily.
     private(set) var isArbitrary = false
@@ -27,37 +30,39 @@ struct ListedPods {
         reports: [ServerReport]
     ) {
         let pods = PodNames(sets, pods: objects)
-        let own = addresses.filter { !pods.seats(in: $0.key).isEmpty }
         // Pods on the host's network share an address.
-        let holders = Dictionary(own.flatMap { pod, ips in ips.map { ($0, Set([pod])) } }) { $0.union($1) }
+        var podsByAddress: [String: Set<String>] = [:]
+        for (pod, ips) in addresses where !pods.seats(in: pod).isEmpty {
+            for ip in ips { podsByAddress[ip, default: []].insert(pod) }
+        }
         func identity(_ node: ClusterView.Node) -> String {
             if let pod = reports.first(where: { $0.id == node.id })?.pod { return pod }
             // A server's own line may have an old address, so its host name alone decides.
             if node.flags.has(.myself), let host = node.address.hostname, !pods.seats(in: host).isEmpty { return host }
             let written = ClusterListing.identity(of: node)
             guard pods.seats(in: node.address.hostname ?? "").isEmpty,
-                let found = holders[IPAddress.canonical(node.address.ip)], found.count == 1
+                let found = podsByAddress[IPAddress.canonical(node.address.ip)], found.count == 1
             else { return written }
             return found.first ?? written
         }
         var names = listing.members.map(identity)
         leftOut = listing.leftOut.map(identity)
         var unmatched = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
-        let known = (names + leftOut).flatMap(pods.seats(in:))
-        var others = pods.seats.filter { !known.contains($0) }
+        let matchedSeats = (names + leftOut).flatMap(pods.seats(in:))
+        var freeSeats = pods.seats.filter { !matchedSeats.contains($0) }
         // The server that printed the listing keeps its old address after a restart. It was running, so its pod has
         // an address, unlike the pods that are pending or that a change adds.
-        let running = others.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
+        let running = freeSeats.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
         if running.count == 1, let observer = unmatched.first(where: { listing.members[$0].flags.has(.myself) }) {
             names[observer] = sets[running[0].set].podName(ordinal: running[0].ordinal)
             unmatched.removeAll { $0 == observer }
-            others.removeAll { $0 == running[0] }
+            freeSeats.removeAll { $0 == running[0] }
         }
-        podsWithoutMember = others.count
+        podsWithoutMember = freeSeats.count
         // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
         // pod may have come back with a new identity.
-        if unmatched.count == 1, others.count == 1, !listing.silentMasters.contains(unmatched[0]) {
-            names[unmatched[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
+        if unmatched.count == 1, freeSeats.count == 1, !listing.silentMasters.contains(unmatched[0]) {
+            names[unmatched[0]] = sets[freeSeats[0].set].podName(ordinal: freeSeats[0].ordinal)
             unmatched = []
         }
         self.listing = listing
@@ -122,7 +127,10 @@ struct ListedPods {
         initialState.configEpochs = initialState.configEpochs.map { epochs in masters.map { epochs[$0] } }
         initialState.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
         initialState.endpoints = initialState.endpoints.map { known in
-            members.map { $0.map { known[$0] } ?? .init(ip: "", port: 0) }
+            members.map { member in
+                guard let member else { return .init(ip: "", port: 0) }
+                return known[member]
+            }
         }
         return initialState
     }

@@ -3,10 +3,13 @@ import PodAnalysis
 import Settings
 import SystemModel
 
-/// Maps the nodes of a cluster to the pods of its StatefulSets, masters first as far as the manifests identify them.
+/// Infers the masters and the shards from the labels and names of StatefulSets and pods.
+///
+/// A seat identifies a pod by its StatefulSet and ordinal.
 struct SetLayout {
+    /// The evidence that the layout rests on.
     enum Basis: Equatable {
-        /// Labels or names give the role of every pod.
+        /// Labels or names give the role of every pod. The text names them, for messages.
         case roles(String)
         /// Each StatefulSet is a shard, and its first pod is the master.
         case shards
@@ -15,10 +18,11 @@ struct SetLayout {
     }
 
     let basis: Basis
+    /// All pods, with the known masters first. A pod's index here is its server's number.
     let order: [PodRoster.Seat]
-    /// 0 if unknown.
+    /// The number of masters; 0 if it is unknown.
     let masters: Int
-    /// The master of each other pod, by number.
+    /// The number of each replica's master.
     let pairing: [Int]
     /// An operator's labels on the pods give their current roles.
     private(set) var hasCurrentRoles = false
@@ -37,23 +41,23 @@ struct SetLayout {
         let areLeaders = sets.filter { $0.replicas > 0 }.allSatisfy { set in
             set.template.labels["redis_setup_type"] == "cluster" && set.template.labels["role"] == "leader"
         }
-        let isAlone = sets.count == 1 && !areLeaders
-        let roleHint = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: isAlone) }
-        let hasRoleHints =
-            !roleHint.contains { $0 == nil } && roleHint.contains { $0?.role == .master }
-            && (areLeaders || roleHint.contains { $0?.role == .replica })
+        let isOnlySet = sets.count == 1 && !areLeaders
+        let roleHints = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isOnlySet: isOnlySet) }
+        let hasMaster = roleHints.contains { $0?.role == .master }
+        let hasReplica = roleHints.contains { $0?.role == .replica }
+        let hasRoleHints = roleHints.allSatisfy { $0 != nil } && hasMaster && (areLeaders || hasReplica)
         let labels = zip(seats, objects).map { seat, pod in
             sets[seat.set].template.labels.merging(pod?.labels ?? [:])
         }
         let hasCurrentRoles =
             hasRoleHints && seats.indices.allSatisfy { Self.currentRole(of: objects[$0], sets[seats[$0].set]) != nil }
-        if let numbers = ShardNumbers(sets, seats, labels), numbers.shards == stated ?? numbers.shards {
-            self.init(seats, numbers, roleHint)
+        if let numbers = ShardNumbers(sets, seats, labels), stated == nil || stated == numbers.shards {
+            self.init(seats, numbers, roleHints)
             knowsShards = true
-        } else if hasRoleHints, sets.count == 1, let layout = SetLayout(created: seats, roleHint) {
+        } else if hasRoleHints, sets.count == 1, let layout = SetLayout(created: seats, roleHints) {
             self = layout
         } else {
-            self.init(seats, sets, roleHint, hasRoleHints: hasRoleHints, stated: stated)
+            self.init(seats, sets, roleHints, hasRoleHints: hasRoleHints, stated: stated)
             knowsShards = basis == .shards
         }
         self.hasCurrentRoles = hasCurrentRoles
@@ -61,13 +65,13 @@ struct SetLayout {
 
     /// Uses the roles alone, or else treats the StatefulSets as shards.
     private init(
-        _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ roleHint: [SetRole.RoleHint?], hasRoleHints: Bool,
+        _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ roleHints: [SetRole.RoleHint?], hasRoleHints: Bool,
         stated: Int?
     ) {
         // An election needs at least three shards. A single-pod StatefulSet is a server, unless its name says shard.
         let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.hasShardName)
         let isZoned = !sets.allSatisfy(\.hasShardName) && StatefulSet.areZonal(sets)
-        let isSharded = sets.count >= 3 && areShards && !isZoned && sets.count == stated ?? sets.count
+        let isSharded = sets.count >= 3 && areShards && !isZoned && (stated == nil || stated == sets.count)
         guard hasRoleHints || isSharded else {
             // With one StatefulSet per zone, masters are assumed to be spread over all zones.
             let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
@@ -77,20 +81,22 @@ struct SetLayout {
             pairing = []
             return
         }
-        basis = hasRoleHints ? .roles(Self.phrase(roleHint.compactMap(\.self))) : .shards
+        basis = hasRoleHints ? .roles(Self.phrase(roleHints.compactMap(\.self))) : .shards
         func isMaster(_ index: Int) -> Bool {
-            hasRoleHints ? roleHint[index]?.role == .master : seats[index].ordinal == 0
+            hasRoleHints ? roleHints[index]?.role == .master : seats[index].ordinal == 0
         }
         let ranked = seats.indices.sorted {
             (seats[$0].ordinal, seats[$0].set) < (seats[$1].ordinal, seats[$1].set)
         }
-        let first = ranked.filter(isMaster).map { seats[$0] }
-        let others = ranked.filter { !isMaster($0) }.map { seats[$0] }
-        let hasOneEach = sets.indices.allSatisfy { set in first.count { $0.set == set } == 1 }
-        order = first + others
-        masters = first.count
-        pairing = others.enumerated().map { index, seat in
-            hasOneEach ? first.firstIndex { $0.set == seat.set } ?? 0 : index % first.count
+        let masterSeats = ranked.filter(isMaster).map { seats[$0] }
+        let replicaSeats = ranked.filter { !isMaster($0) }.map { seats[$0] }
+        let hasOneEach = sets.indices.allSatisfy { set in masterSeats.count { $0.set == set } == 1 }
+        order = masterSeats + replicaSeats
+        masters = masterSeats.count
+        pairing = replicaSeats.enumerated().map { index, seat in
+            // A replica follows the master of its StatefulSet if each has one. Otherwise the masters take turns.
+            guard hasOneEach else { return index % masterSeats.count }
+            return masterSeats.firstIndex { $0.set == seat.set } ?? 0
         }
     }
 
@@ -100,40 +106,40 @@ struct SetLayout {
     }
 
     /// Uses numbered shards. The master of each is the server that is marked as such, or else its first server.
-    private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ roleHint: [SetRole.RoleHint?]) {
+    private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ roleHints: [SetRole.RoleHint?]) {
         let ranked = seats.indices.sorted {
             (numbers.positions[$0].node, numbers.positions[$0].shard, $0)
                 < (numbers.positions[$1].node, numbers.positions[$1].shard, $1)
         }
-        let leading = (0..<numbers.shards).compactMap { shard in
-            let own = ranked.filter { numbers.positions[$0].shard == shard }
-            let called = own.filter { roleHint[$0]?.role == .master }
-            return called.count == 1 ? called[0] : own.first
+        let masterIndices = (0..<numbers.shards).compactMap { shard in
+            let members = ranked.filter { numbers.positions[$0].shard == shard }
+            let markedAsMaster = members.filter { roleHints[$0]?.role == .master }
+            return markedAsMaster.count == 1 ? markedAsMaster[0] : members.first
         }
-        let others = ranked.filter { !leading.contains($0) }
-        let currentRole = leading.lazy.compactMap { roleHint[$0]?.by }.first
+        let replicaIndices = ranked.filter { !masterIndices.contains($0) }
+        let currentRole = masterIndices.lazy.compactMap { roleHints[$0]?.by }.first
         basis = .roles([numbers.phrase, currentRole].compactMap(\.self).joined(separator: " and "))
-        order = (leading + others).map { seats[$0] }
-        masters = leading.count
-        pairing = others.map { numbers.positions[$0].shard }
+        order = (masterIndices + replicaIndices).map { seats[$0] }
+        masters = masterIndices.count
+        pairing = replicaIndices.map { numbers.positions[$0].shard }
     }
 
     /// For a single StatefulSet whose current roles are known. Shards are assumed to be as redis-cli created them,
     /// possibly with another master by now. Nil if the roles don't fit that.
-    private init?(created seats: [PodRoster.Seat], _ roleHint: [SetRole.RoleHint?]) {
-        let count = roleHint.count { $0?.role == .master }
+    private init?(created seats: [PodRoster.Seat], _ roleHints: [SetRole.RoleHint?]) {
+        let count = roleHints.count { $0?.role == .master }
         guard seats.count % count == 0 else { return nil }
         let shape = ClusterShape(masters: count, replicasPerMaster: seats.count / count - 1).asCreatedByRedisCLI
         let shards = seats.indices.map { shape.master(of: $0) ?? $0 }
-        let leading = (0..<count).compactMap { shard in
-            seats.indices.first { shards[$0] == shard && roleHint[$0]?.role == .master }
+        let masterIndices = (0..<count).compactMap { shard in
+            seats.indices.first { shards[$0] == shard && roleHints[$0]?.role == .master }
         }
-        guard leading.count == count else { return nil }
-        let others = seats.indices.filter { !leading.contains($0) }
-        basis = .roles(Self.phrase(roleHint.compactMap(\.self)))
-        order = (leading + others).map { seats[$0] }
+        guard masterIndices.count == count else { return nil }
+        let replicaIndices = seats.indices.filter { !masterIndices.contains($0) }
+        basis = .roles(Self.phrase(roleHints.compactMap(\.self)))
+        order = (masterIndices + replicaIndices).map { seats[$0] }
         masters = count
-        pairing = others.map { shards[$0] }
+        pairing = replicaIndices.map { shards[$0] }
     }
 
     /// The Pod object of each seat, if there is one.
@@ -144,18 +150,18 @@ struct SetLayout {
     }
 
     /// An operator's labels on a live pod give its current role; the template gives its initial role.
-    private static func role(of pod: Pod?, _ set: StatefulSet, isAlone: Bool) -> SetRole.RoleHint? {
-        currentRole(of: pod, set) ?? (isAlone ? nil : SetRole.roleHint(by: set))
+    private static func role(of pod: Pod?, _ set: StatefulSet, isOnlySet: Bool) -> SetRole.RoleHint? {
+        currentRole(of: pod, set) ?? (isOnlySet ? nil : SetRole.roleHint(by: set))
     }
 
     private static func currentRole(of pod: Pod?, _ set: StatefulSet) -> SetRole.RoleHint? {
-        let own = pod?.labels.entries.filter { set.template.labels[$0.key] != $0.value } ?? []
-        return SetRole.roleHint(by: Labels(own.map { (key: $0.key, value: $0.value) }))
+        let addedLabels = pod?.labels.entries.filter { set.template.labels[$0.key] != $0.value } ?? []
+        return SetRole.roleHint(by: Labels(addedLabels.map { (key: $0.key, value: $0.value) }))
     }
 
     /// The evidence for the master role and for the replica role.
-    private static func phrase(_ roleHint: [SetRole.RoleHint]) -> String {
-        [SetRole.master, .replica].compactMap { role in roleHint.first { $0.role == role }?.by }.joined(
+    private static func phrase(_ roleHints: [SetRole.RoleHint]) -> String {
+        [SetRole.master, .replica].compactMap { role in roleHints.first { $0.role == role }?.by }.joined(
             separator: " and ")
     }
 
@@ -167,14 +173,14 @@ struct SetLayout {
             return scaled
         }
         let roles = sets.map { SetRole.roleHint(by: $0)?.role }
-        let leading = roles.count { $0 == .master }
-        let following = roles.count { $0 == .replica }
-        if leading > 0, following > 0, leading + following == sets.count, shape.masters % leading == 0,
-            (shape.nodes - shape.masters) % following == 0
+        let masterSets = roles.count { $0 == .master }
+        let replicaSets = roles.count { $0 == .replica }
+        if masterSets > 0, replicaSets > 0, masterSets + replicaSets == sets.count, shape.masters % masterSets == 0,
+            (shape.nodes - shape.masters) % replicaSets == 0
         {
             for index in scaled.indices {
                 scaled[index].replicas =
-                    roles[index] == .master ? shape.masters / leading : (shape.nodes - shape.masters) / following
+                    roles[index] == .master ? shape.masters / masterSets : (shape.nodes - shape.masters) / replicaSets
             }
             return scaled
         }

@@ -10,6 +10,9 @@ import SystemModel
 
 /// Reads the cluster's size, masters and replication from, in order of priority: environment.yaml, the StatefulSets,
 /// the commands in the manifests, and redis-cli's defaults.
+///
+/// The shape is the number of masters and the pairing, which is the master of each replica. The roster numbers the
+/// pods, with the masters first.
 struct ShapeReader {
     private let file: EnvironmentFile
     private let directory: ModelDirectory
@@ -48,43 +51,46 @@ struct ShapeReader {
     /// StatefulSets; returns nil, with an error logged, if they don't.
     mutating func read(_ sets: [StatefulSet], _ notes: inout Notes) -> (roster: PodRoster, shape: ClusterShape)? {
         defer { notes += self.notes }
-        observe(sets)
+        matchClusterNodes(sets)
         let count = sets.reduce(0) { $0 + $1.replicas }
         guard count > 0 || file.masters != nil else {
-            log.error(at: location, "\(displayName(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
+            log.error(
+                at: location, "\(subjectWithHave(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
             return nil
         }
         var layout = SetLayout(sets, pods: pods, stated: written("masters"))
         let created = created(sets, layout)
         roles = file.isResized ? resizedRoles(count) : roles(layout, created)
-        let before = writtenShape(count, layout, created)
-        let plain = ClusterShape(
-            masters: file.masters?.value ?? before.masters,
-            replicasPerMaster: file.replicasPerMaster?.value ?? before.replicasPerMaster)
-        if let created, (plain.masters, plain.replicasPerMaster) == (before.masters, before.replicasPerMaster) {
-            return take(created, sets, count)
+        let inFiles = writtenShape(count, layout, created)
+        let requested = ClusterShape(
+            masters: file.masters?.value ?? inFiles.masters,
+            replicasPerMaster: file.replicasPerMaster?.value ?? inFiles.replicasPerMaster)
+        if let created, requested.masters == inFiles.masters, requested.replicasPerMaster == inFiles.replicasPerMaster {
+            return adopt(created, sets, count)
         }
         if file.masters == nil || file.replicasPerMaster == nil {
-            assumeShape(layout.paired(whole(before, layout)), count, layout, sets)
+            assumeShape(layout.paired(includingAllPods(inFiles, layout)), count, layout, sets)
         }
-        let given = [file.masters, file.replicasPerMaster].compactMap { $0?.location }.first ?? location
-        guard ModelLimits.admit(plain, at: given, log) else { return nil }
+        let sizeLocation = [file.masters, file.replicasPerMaster].compactMap { $0?.location }.first ?? location
+        guard ModelLimits.admit(requested, at: sizeLocation, log) else { return nil }
         var sets = sets
         if file.isResized {
-            guard let scaled = SetLayout.scaled(sets, to: plain) else {
+            guard let scaled = SetLayout.scaled(sets, to: requested) else {
                 log.error(
-                    at: given, "\(plain.displayName) in \(sets.count) StatefulSets",
+                    at: sizeLocation, "\(requested.displayName) in \(sets.count) StatefulSets",
                     "it is unclear which of them to scale",
                     instead: "change them in kubernetes/")
                 return nil
             }
             sets = scaled
-            layout = SetLayout(sets, pods: [], stated: plain.masters)
+            layout = SetLayout(sets, pods: [], stated: requested.masters)
         }
-        let shape = layout.paired(whole(plain, layout))
-        guard (file.replicasPerMaster == nil ? shape : plain).nodes == layout.order.count else {
+        let shape = layout.paired(includingAllPods(requested, layout))
+        let expectedPods = file.replicasPerMaster == nil ? shape.nodes : requested.nodes
+        guard expectedPods == layout.order.count else {
             log.error(
-                at: given, plain.displayName, "that is \(plain.nodes) pods, and \(displayName(sets)) \(count)",
+                at: sizeLocation, requested.displayName,
+                "that is \(requested.nodes) pods, and \(subjectWithHave(sets)) \(count)",
                 instead: "write numbers that fit: masters × (1 + replicasPerMaster) = replicas")
             return nil
         }
@@ -92,6 +98,7 @@ struct ShapeReader {
         return paired(shape, layout, roster).map { (roster, $0) }
     }
 
+    /// How well the roles are known, for a cluster that `--set` has not resized.
     private func roles(_ layout: SetLayout, _ created: CreatedCluster?) -> RoleKnowledge {
         if directory.listing != nil {
             // The listing fits neither the pods nor environment.yaml, or the two name different pairs.
@@ -106,7 +113,8 @@ struct ShapeReader {
         return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
     }
 
-    /// A different size describes a new cluster. Numbers that fit the existing pods only give the number of masters.
+    /// How well the roles are known after `--set` gives a size. Another size describes a new cluster, whose roles count
+    /// as stated. A size that fits the existing pods does not say which of them are the masters.
     private func resizedRoles(_ count: Int) -> RoleKnowledge {
         let replicas = file.replicasPerMaster?.value ?? impliedReplicas(count)
         let fitsPods = file.masters.map { $0.value * (1 + replicas) == count } ?? (replicas == impliedReplicas(count))
@@ -115,7 +123,7 @@ struct ShapeReader {
     }
 
     /// CLUSTER NODES overrides commands and labels, if it lists these pods or as many servers.
-    private mutating func observe(_ sets: [StatefulSet]) {
+    private mutating func matchClusterNodes(_ sets: [StatefulSet]) {
         guard let listing = directory.listing else { return }
         func match(_ listing: ClusterListing) -> ListedPods {
             ListedPods(listing, sets, pods: pods, addresses: addresses, reports: directory.reports)
@@ -123,8 +131,9 @@ struct ShapeReader {
         let matched = match(listing)
         staleAddresses = StaleAddresses(listing, sets, addresses: addresses)
         if matched.fits, CreatedCluster(matched.creation, PodNames(sets, pods: pods))?.isByName == true {
-            return take(matched)
+            return adopt(matched)
         }
+        // The addresses don't match. If there are as many servers as pods, assign them to the pods in any order.
         let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
         if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
@@ -135,7 +144,7 @@ struct ShapeReader {
                         + "NODES again"
                     : "dump the pods of all servers, or pass only CLUSTER NODES")
         }
-        if let arbitrary { take(arbitrary) }
+        if let arbitrary { adopt(arbitrary) }
         guard !hasStaleAddresses else { return }
         let count = matched.names.count - matched.unmatched.count
         notes.warn(
@@ -146,14 +155,14 @@ struct ShapeReader {
             instead: "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
     }
 
-    private mutating func take(_ matched: ListedPods) {
+    private mutating func adopt(_ matched: ListedPods) {
         creation = matched.creation
         listed = matched
         notes += matched.listing.notes
     }
 
     /// "StatefulSet redis has", "StatefulSets a, b have".
-    private func displayName(_ sets: [StatefulSet]) -> String {
+    private func subjectWithHave(_ sets: [StatefulSet]) -> String {
         "\(sets.displayName) \(sets.count == 1 ? "has" : "have")"
     }
 
@@ -172,33 +181,37 @@ struct ShapeReader {
         case .roles:
             // The command's pairing is used if its masters are the pods that are labelled as masters.
             let masters = created.order.prefix(created.shape.masters)
-            let called = layout.order.prefix(layout.masters)
-            guard masters.count == called.count, created.isByName, created.isSingleCommand,
-                called.allSatisfy(masters.contains)
+            let labelledMasters = layout.order.prefix(layout.masters)
+            guard masters.count == labelledMasters.count, created.isByName, created.isSingleCommand,
+                labelledMasters.allSatisfy(masters.contains)
             else { return nil }
         case .shards where !created.isByName: return nil
         case .shards, .none: break
         }
-        let masters = written("masters")
-        let replicas = written("replicasPerMaster")
-        let agrees =
-            masters ?? created.shape.masters == created.shape.masters
-            && replicas ?? created.shape.replicasPerMaster == created.shape.replicasPerMaster
-        return agrees ? created : nil
+        if let masters = written("masters"), masters != created.shape.masters { return nil }
+        if let replicas = written("replicasPerMaster"), replicas != created.shape.replicasPerMaster { return nil }
+        return created
     }
 
     /// The shape according to the files alone: only the counts, without the pairing.
     private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
-        let fromLayout = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
-        let left = written("masters").map { $0 > 0 ? max(0, count / $0 - 1) : 0 }
-        let perMaster = written("replicasPerMaster") ?? fromLayout ?? left ?? impliedReplicas(count)
+        let perMaster: Int
+        if let stated = written("replicasPerMaster") {
+            perMaster = stated
+        } else if layout.masters > 0 {
+            perMaster = layout.pairing.count / layout.masters
+        } else if let masters = written("masters") {
+            perMaster = masters > 0 ? max(0, count / masters - 1) : 0
+        } else {
+            perMaster = impliedReplicas(count)
+        }
         let masters = layout.masters > 0 ? layout.masters : max(1, count / (1 + max(0, perMaster)))
         return ClusterShape(masters: written("masters") ?? masters, replicasPerMaster: perMaster)
     }
 
     /// The shape with all pods. If the number of replicas is not given, every pod that is not a master is one.
-    private func whole(_ shape: ClusterShape, _ layout: SetLayout) -> ClusterShape {
+    private func includingAllPods(_ shape: ClusterShape, _ layout: SetLayout) -> ClusterShape {
         let others = layout.order.count - shape.nodes
         guard layout.basis == .none, file.replicasPerMaster == nil, others > 0 else { return shape }
         return ClusterShape(masters: shape.masters, servers: layout.order.count)
@@ -218,15 +231,15 @@ struct ShapeReader {
     private mutating func assumeShape(
         _ shape: ClusterShape, _ count: Int, _ layout: SetLayout, _ sets: [StatefulSet]
     ) {
-        let said = "\(count) pods are \(shape.displayName)"
+        let summary = "\(count) pods are \(shape.displayName)"
         switch layout.basis {
-        case .roles(let phrase): return assume("\(said), judging by \(phrase)")
+        case .roles(let phrase): return assume("\(summary), judging by \(phrase)")
         case .shards:
-            assume("\(said): each of the \(sets.count) StatefulSets is a shard, and its first pod is the master")
+            assume("\(summary): each of the \(sets.count) StatefulSets is a shard, and its first pod is the master")
             if sets.allSatisfy({ $0.name.contains("shard") }) { return }
         case .none:
-            assume(said)
-            // The smallest cluster that has replicas, and the only one of its size that has one for each master.
+            assume(summary)
+            // Six pods are almost always three masters with a replica each, so that needs no warning.
             if count == 6, shape.masters == 3, creation == nil { return }
         }
         notes.warn(
@@ -238,7 +251,8 @@ struct ShapeReader {
 
     // MARK: Pairing
 
-    private mutating func take(
+    /// Uses the roles of the creation commands, unless `cluster.follows` in environment.yaml gives other pairs.
+    private mutating func adopt(
         _ created: CreatedCluster, _ sets: [StatefulSet], _ count: Int
     ) -> (roster: PodRoster, shape: ClusterShape)? {
         guard let creation, ModelLimits.admit(created.shape, at: creation.location, log) else { return nil }
@@ -300,13 +314,13 @@ struct ShapeReader {
         }
     }
 
-    private mutating func reportPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {
+    private mutating func reportPairs(_ shape: ClusterShape, _ roster: PodRoster, _ explanation: String) {
         guard shape.nodes > shape.masters else { return }
         let pairs = (shape.masters..<shape.nodes).prefix(6).map { replica in
             "\(roster.name(of: replica)) follows \(roster.name(of: shape.master(of: replica) ?? 0))"
         }
         assume(
-            "replicas follow masters \(custom): \(pairs.joined(separator: ", "))"
+            "replicas follow masters \(explanation): \(pairs.joined(separator: ", "))"
                 + "\(shape.nodes - shape.masters > 6 ? ", ..." : ""); if CLUSTER NODES says otherwise, write "
                 + "follows: \(shape.pairing.prefix(12)) under cluster, with each replica's master")
     }

@@ -4,9 +4,9 @@ import PodAnalysis
 /// Each pod's shard and its index in the shard, from operators' labels (`valkey.io/shard-index` and
 /// `valkey.io/node-index`, `shard: "0"`) or from names (`redis-shard0-1`).
 struct ShardNumbers {
-    /// For each seat: its shard, numbered in the order of the shards' first pods, and its index in the shard.
+    /// For each pod: its shard, numbered in the order of the shards' first pods, and its index in the shard.
     private(set) var positions: [(shard: Int, node: Int)] = []
-    /// The evidence, in words.
+    /// The labels or names that gave the numbers, for messages.
     let phrase: String
 
     var shards: Int { (positions.map(\.shard).max() ?? -1) + 1 }
@@ -19,16 +19,20 @@ struct ShardNumbers {
             let values = labels.compactMap { $0[key] }
             return values.count == seats.count ? values : nil
         }
-        let shard = keys.lazy.filter(Self.isShardLabel).compactMap { key in values(key).map { (key, $0) } }
-            .first { Set($0.1).count > 1 || $0.0 == "valkey.io/shard-index" }
-        if let shard {
-            let numbers = Self.numbers(of: shard.1)
-            let node = keys.lazy.filter(Self.isNodeLabel).compactMap { key -> (String, [Int])? in
+        let shardLabel = keys.lazy.filter(Self.isShardLabel)
+            .compactMap { key in values(key).map { (key: key, values: $0) } }
+            .first { Set($0.values).count > 1 || $0.key == "valkey.io/shard-index" }
+        if let shardLabel {
+            let shards = Self.numbers(of: shardLabel.values)
+            // A label gives the index in the shard if it is a number that no two pods of a shard share.
+            let nodeLabel = keys.lazy.filter(Self.isNodeLabel).compactMap { key -> (key: String, indices: [Int])? in
                 guard let found = values(key)?.compactMap({ Int($0) }), found.count == seats.count else { return nil }
-                return Set(zip(numbers, found).map { "\($0)/\($1)" }).count == seats.count ? (key, found) : nil
+                let distinctPositions = Set(zip(shards, found).map { shard, index in [shard, index] })
+                return distinctPositions.count == seats.count ? (key, found) : nil
             }.first
-            phrase = ([shard.0] + (node.map { [$0.0] } ?? [])).joined(separator: " and ")
-            positions = Array(zip(numbers, node?.1 ?? seats.map(\.ordinal))).map { (shard: $0, node: $1) }
+            phrase = [shardLabel.key, nodeLabel?.key].compactMap(\.self).joined(separator: " and ")
+            let indices = nodeLabel?.indices ?? seats.map(\.ordinal)
+            positions = zip(shards, indices).map { (shard: $0, node: $1) }
             return
         }
         guard sets.allSatisfy(\.isOneServer), let named = Self.numbers(in: sets.map(\.name)) else { return nil }
@@ -74,11 +78,12 @@ struct ShardNumbers {
         }
         let shards = Dictionary(grouping: positions, by: \.shard)
         let lowest = positions.map(\.node).min()
-        guard Set(positions.map(\.stem)).count == 1, shards.count >= 3, shards.count < names.count,
-            shards.values.allSatisfy({ shard in
-                shard.map(\.node).min() == lowest && Set(shard.map(\.node)).count == shard.count
-            })
-        else { return nil }
+        let areNumberedAlike = shards.values.allSatisfy { shard in
+            let indices = shard.map(\.node)
+            return indices.min() == lowest && Set(indices).count == indices.count
+        }
+        let haveOneStem = Set(positions.map(\.stem)).count == 1
+        guard haveOneStem, areNumberedAlike, shards.count >= 3, shards.count < names.count else { return nil }
         return zip(numbers(of: positions.map { "\($0.shard)" }), positions).map { (shard: $0, node: $1.node) }
     }
 }

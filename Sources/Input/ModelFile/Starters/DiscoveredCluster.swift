@@ -46,13 +46,14 @@ package struct DiscoveredCluster: Sendable {
             name: name, engine: engine, conf: engine.defaults, shape: listing.shape,
             deployment: .processes(deployment), environment: environment, initialState: listing.initialState)
         let knowsHosts = !listing.addresses.looksLikePods || listing.members.allSatisfy { hosts[$0.id] != nil }
-        let domains =
-            StarterEnvironment.cluster(of: model)
-            + (knowsHosts ? StarterEnvironment.hosts(of: deployment) : StarterEnvironment.unknownHosts)
-            + ["  # storage: local or nfs. Redis doesn't report this, so a local disk is assumed."]
-        let lines =
-            StarterEnvironment.header(heading, kind: "Environment", name: name)
-            + ["  engine: \(engine.rawValue)"] + (isOfPods ? [] : domains) + StarterEnvironment.settings(of: model)
+        var lines = StarterEnvironment.header(heading, kind: "Environment", name: name)
+        lines.append("  engine: \(engine.rawValue)")
+        if !isOfPods {
+            lines += StarterEnvironment.cluster(of: model)
+            lines += knowsHosts ? StarterEnvironment.hosts(of: deployment) : StarterEnvironment.unknownHosts
+            lines.append("  # storage: local or nfs. Redis doesn't report this, so a local disk is assumed.")
+        }
+        lines += StarterEnvironment.settings(of: model)
         let remarks = listing.notes.assumed.map(\.text)
         return (lines.joined(separator: "\n") + "\n", remarks)
     }

@@ -26,8 +26,8 @@ package enum StarterDemand {
             default: lines.append("  \(setting.path): {value: \(setting.value), source: \(source)}")
             }
         }
-        let serverSettings = stated.filter { $0.path.hasPrefix(servers) }.map { setting in
-            "    \(setting.path.dropFirst(servers.count)): {value: \(setting.value), "
+        let serverSettings = stated.filter { $0.path.hasPrefix(serverPrefix) }.map { setting in
+            "    \(setting.path.dropFirst(serverPrefix.count)): {value: \(setting.value), "
                 + "source: \(Scalars.quoted(setting.source))}"
         }
         if !serverSettings.isEmpty { lines += ["  server:"] + serverSettings }
@@ -35,7 +35,7 @@ package enum StarterDemand {
     }
 
     /// The path prefix of the server settings.
-    private static let servers = "server."
+    private static let serverPrefix = "server."
 
     private static func value(_ value: Demand.ValueClass, _ source: String) -> String {
         let isPlain = value.kind == .string

@@ -54,8 +54,8 @@ package enum StarterEnvironment {
         return lines
     }
 
-    /// The settings that are not durations, apart from the rates of disturbances.
-    private static let switches = [
+    /// The settings whose value is not a distribution. The same holds for the rates whose names end in `PerMonth`.
+    private static let scalarSettings = [
         "network.delayedAcknowledgements", "network.linearSynTimeouts", "network.backend", "nfs.export", "nfs.version",
         "nfs.server", "kubernetesTimings.startRetryProbability", SettingPath.busyNeighbours, "load",
     ]
@@ -65,13 +65,13 @@ package enum StarterEnvironment {
         SettingsReader.builtIn, QuantityReader.missingSource, LoadedModel.copyTimeSource,
     ]
 
-    /// A setting's value in the file's syntax; nil if the release determines it.
+    /// A setting's value in the file's syntax; nil if the file should omit it, so that it is still derived.
     private static func value(of setting: Environment.Provenance) -> String? {
         // Omitted, so that it continues to be derived from the workload.
         if [SettingsReader.noDataset, LoadedModel.workloadDatasetSource].contains(setting.source) { return nil }
         let isBuiltIn = builtInSources.contains(setting.source)
         let source = isBuiltIn ? "guess" : Scalars.quoted(setting.source)
-        if switches.contains(setting.path) || setting.path.hasSuffix("PerMonth") {
+        if scalarSettings.contains(setting.path) || setting.path.hasSuffix("PerMonth") {
             if setting.source == Environment.Provenance.defaultSource { return Scalars.quoted(setting.value) }
             return "{value: \(Scalars.quoted(setting.value)), source: \(source)}"
         }
@@ -82,6 +82,7 @@ package enum StarterEnvironment {
     /// `lognormal(p50 4ms, p99 90ms)` as the mapping `lognormal: {p50: 4ms, p99: 90ms}`.
     private static func distribution(_ text: String) -> String {
         guard let open = text.firstIndex(of: "("), text.hasSuffix(")") else { return "constant: \(text)" }
+        // The arguments of `uniform(1ms, 2ms)` have no names in the text.
         let names = ["min", "max"]
         let arguments = text[text.index(after: open)...].dropLast().split(separator: ",").enumerated()
             .map { index, argument in

@@ -8,12 +8,12 @@ import SystemModel
 extension StarterEnvironment {
     static func system(of model: SystemModel) -> [String] {
         switch model.deployment {
-        case .kubernetes(let deployment): pods(of: deployment) + cluster(of: model)
+        case .kubernetes(let deployment): return pods(of: deployment) + cluster(of: model)
         case .processes(let deployment):
-            cluster(of: model) + (model.evidence.placement == .unknown ? unknownHosts : hosts(of: deployment)) + [
-                "  storage: \(deployment.storage.rawValue)"
-            ]
-                + directives(of: model)
+            var lines = cluster(of: model)
+            lines += model.evidence.placement == .unknown ? unknownHosts : hosts(of: deployment)
+            lines.append("  storage: \(deployment.storage.rawValue)")
+            return lines + directives(of: model)
         }
     }
 
@@ -22,16 +22,16 @@ extension StarterEnvironment {
         let objects = deployment.objects
         var lines = ["  kubernetes:", "    version: \(Scalars.quoted(deployment.version.rawValue))"]
         // A placement that the Pod objects give is not pinned, so that newer listings take effect.
-        let told = roster.names.map { name in
+        let listedPlacement = roster.names.map { name in
             objects.pods.first { $0.name == name && $0.namespace == roster.namespace }?.nodeName
         }
-        if let placement = deployment.placement, placement != told {
+        if let placement = deployment.placement, placement != listedPlacement {
             lines.append("    placement:")
             lines += zip(roster.names, placement).map { "      \(Scalars.quoted($0)): \(Scalars.quoted($1 ?? ""))" }
         }
         let names = roster.sets.map { set in
-            let isAlone = objects.statefulSets.count { $0.name == set.name } < 2
-            return Scalars.quoted(isAlone ? set.name : "\(set.namespace)/\(set.name)")
+            let isUnique = objects.statefulSets.count { $0.name == set.name } < 2
+            return Scalars.quoted(isUnique ? set.name : "\(set.namespace)/\(set.name)")
         }
         lines.append("  redis: {statefulSet: \(names.count == 1 ? names[0] : list(names))}")
         return lines
@@ -57,14 +57,16 @@ extension StarterEnvironment {
         }
         if let epochs = initialState.configEpochs { created.append("configEpochs: \(epochs)") }
         if let slots = initialState.slots {
-            created.append("slots: \(list(slots.map { $0.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none" }))")
+            let ranges = slots.map { range in range.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none" }
+            created.append("slots: \(list(ranges))")
         }
         if let epoch = initialState.currentEpoch { created.append("currentEpoch: \(epoch)") }
         if !initialState.lastAddresses.isEmpty {
             let last = initialState.lastAddresses.map { "\(Scalars.quoted($0.worker)): \($0.address)" }
             created.append("lastAddresses: {\(last.joined(separator: ", "))}")
         }
-        return lines + (created.isEmpty ? [] : ["    created:"]) + created.map { "      \($0)" }
+        if !created.isEmpty { lines.append("    created:") }
+        return lines + created.map { "      \($0)" }
     }
 
     /// Written instead of a host list if the hosts are unknown.
@@ -91,13 +93,15 @@ extension StarterEnvironment {
     private static func directives(of model: SystemModel) -> [String] {
         var defaults = model.engine.defaults
         defaults.clusterEnabled = model.conf.clusterEnabled
-        let others = zip(model.conf.texts, defaults.texts).filter { $0.value != $1.value }.map(\.0)
-        if others.isEmpty { return [] }
+        let changed = zip(model.conf.texts, defaults.texts).compactMap { actual, standard in
+            actual.value == standard.value ? nil : actual
+        }
+        if changed.isEmpty { return [] }
         return [
             "  # redisConf: overrides a redis.conf in this directory, but not one given on the command line.",
             "  redisConf:",
         ]
-            + others.map { "    \($0.name): \(directive($0.value))" }
+            + changed.map { "    \($0.name): \(directive($0.value))" }
     }
 
     /// Most values are one word, or `""`. Other values have redis.conf quoting inside YAML quoting.

@@ -9,31 +9,33 @@ extension BuiltInScenarios {
 
     /// - Parameter layout: a description of the assumed layout, if the files give none.
     func topologyScenarios(taking layout: String? = nil) -> [ScenarioFile] {
-        let taken = layout.map { " Assumed: \($0)." } ?? ""
+        let assumption = layout.map { " Assumed: \($0)." } ?? ""
         let zones = names.domains("zone")
         let racks = names.domains("rack")
         var files: [ScenarioFile] = []
-        if racks.count > 1 { files.append(loss("rack", of: racks, taken)) }
+        if racks.count > 1 { files.append(loss("rack", of: racks, assumption)) }
         let large = zones.filter { $0.nodes.count > 1 }
-        if zones.count > 1, !large.isEmpty { files.append(loss("zone", of: large, taken, isHalf: true)) }
-        if zones.count > 1 { files.append(loss("zone", of: zones, taken)) }
+        if zones.count > 1, !large.isEmpty { files.append(loss("zone", of: large, assumption, isHalf: true)) }
+        if zones.count > 1 { files.append(loss("zone", of: zones, assumption)) }
         return files
     }
 
     private func loss(
-        _ kind: String, of domains: [SystemNames.TopologyDomain], _ taken: String, isHalf: Bool = false
+        _ kind: String, of domains: [SystemNames.TopologyDomain], _ assumption: String, isHalf: Bool = false
     ) -> ScenarioFile {
         let what = isHalf ? "Half of a \(kind)" : "A \(kind)"
         let domain: SystemNames.TopologyDomain = riskiest(of: domains)
         let fault = Fault.loseDomain(FaultDomain(key: kind, name: domain.name, workers: domain.nodes))
+        let description = isHalf ? "which one loses half of its machines" : "the \(kind)"
+        let share = isHalf ? "share: 50%, " : ""
         return file(
             isHalf ? "lose-half-\(kind)" : "lose-\(kind)",
-            "\(what) loses power. Which slots survive, and what comes back?\(taken)",
+            "\(what) loses power. Which slots survive, and what comes back?\(assumption)",
             parameters: [
                 "\(kind): {type: \(kind), default: \(Scalars.quoted(domain.name)), "
-                    + "description: \(isHalf ? "which one loses half of its machines" : "the \(kind)")}",
+                    + "description: \(description)}",
                 "for: {type: duration, default: forever, description: how long it is down}",
-            ], steps: [fault.action.text("\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for")])
+            ], steps: [fault.action.text("\(kind): $\(kind), \(share)for: $for")])
     }
 
     /// A zone or rack whose loss is fatal, if there is one; otherwise one that has servers.
@@ -41,10 +43,13 @@ extension BuiltInScenarios {
         guard case .kubernetes = model.deployment else { return domains[0] }
         let fatal = model.placedPods.flatMap { situation in
             domains.first { domain in
-                !situation.losing { situation.workers[$0].map(domain.nodes.contains) ?? false }.recovers
+                let loss = situation.losing { pod in situation.workers[pod].map(domain.nodes.contains) ?? false }
+                return !loss.recovers
             }
         }
-        return fatal ?? domains.first { domain in defaultWorker.map(domain.nodes.contains) ?? false } ?? domains[0]
+        if let fatal { return fatal }
+        guard let defaultWorker else { return domains[0] }
+        return domains.first { $0.nodes.contains(defaultWorker) } ?? domains[0]
     }
 
     /// Restarts 5 % of the servers at a time, so that 1,000 servers take no longer than a few dozen.

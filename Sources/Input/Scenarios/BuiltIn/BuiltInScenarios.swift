@@ -7,14 +7,13 @@ import SystemModel
 
 /// Scenarios that fit any model and need no file. A model's own scenario of the same name overrides one.
 ///
-/// They are texts in the format of scenarios/, so that one reader handles both and users can copy them. Those of a
-/// `Fault` take their steps from it, and add parameters.
+/// They are YAML texts like the files in scenarios/, so that one reader handles both and users can copy them. `$name`
+/// in a step refers to a parameter. If a `Fault` describes the same event, the scenario takes its steps from it.
 struct BuiltInScenarios {
     /// The built-in scenarios that apply to the model.
     var files: [ScenarioFile] {
-        (names.isKubernetes ? podScenarios + workerTurnoverScenarios : []) + serverScenarios + workerScenarios
-            + topologyScenarios() + clusterWideScenarios
-            + storageScenarios
+        let common = serverScenarios + workerScenarios + topologyScenarios() + clusterWideScenarios + storageScenarios
+        return names.isKubernetes ? podScenarios + workerTurnoverScenarios + common : common
     }
 
     /// The default scenario, in which a master dies.
@@ -37,10 +36,11 @@ struct BuiltInScenarios {
     private static func defaultWorker(of model: SystemModel) -> String? {
         switch model.deployment {
         case .processes(let deployment):
-            workerToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
+            return workerToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            deployment.placement.flatMap { workerToLose(Situations(model)) ?? $0.compactMap(\.self).first }
-                ?? worker(of: deployment)
+            guard let placement = deployment.placement else { return worker(of: deployment) }
+            if let worker = workerToLose(Situations(model)) { return worker }
+            return placement.compactMap(\.self).first ?? worker(of: deployment)
         }
     }
 
@@ -56,8 +56,8 @@ struct BuiltInScenarios {
             ?? workers.first
     }
 
-    /// If the scheduler places the pods, a worker that is named beforehand may hold none. So it is named only if its
-    /// loss is more likely fatal than not.
+    /// The default of the `node` parameter. If the scheduler places the pods, a fixed worker may get none of them. So a
+    /// worker is named only if its loss is probably fatal; otherwise each run picks the worker of a master.
     private static func workerToFail(of model: SystemModel, otherwise defaultWorker: String) -> String {
         guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil else {
             return defaultWorker
@@ -85,7 +85,7 @@ struct BuiltInScenarios {
             + workerScenarioFile(
                 "drain",
                 "kubectl drain empties a worker. How long are slots without a master, and where do the pods go?",
-                Fault.drain("$node").action.text("node: $node"), lasts: false, then: uncordon)
+                Fault.drain("$node").action.text("node: $node"), hasDuration: false, then: uncordon)
     }
 
     private var workerTurnoverScenarios: [ScenarioFile] {
@@ -98,7 +98,7 @@ struct BuiltInScenarios {
         let warning: Scenario.Step = spotSteps[0]
         let loss: Scenario.Step = spotSteps[1]
         let notice = DurationText.text(ofNanoseconds: Double(loss.at))
-        let story: String =
+        let event: String =
             switch SpotInterruption(model).warning {
             case .drain: "is drained and shut down at a deadline, as for a spot instance or by Karpenter"
             case .nodeShutdown: "stops its pods and shuts down at a deadline, as GKE's spot workers do"
@@ -111,7 +111,7 @@ struct BuiltInScenarios {
                 steps: [Fault.upgrade(names.nodes).action.text("node: all, strategy: $strategy")]),
             file(
                 "spot-interruption",
-                "A worker \(story). Is it empty in time?",
+                "A worker \(event). Is it empty in time?",
                 parameters: [
                     "node: {type: node, default: \(worker), description: which one}",
                     "deadline: {type: duration, default: \(notice), description: when it is shut down}",
@@ -188,7 +188,8 @@ struct BuiltInScenarios {
                 "cut: {node: $node, for: $for}", then: then)
     }
 
-    /// An operator's action after the fault, at a time that a parameter sets.
+    /// An administrator's action after the fault. `name` and `description` are those of the parameter that sets its
+    /// time, and `verb` is the text of its step.
     struct Intervention {
         let name: String
         let description: String
@@ -226,21 +227,25 @@ struct BuiltInScenarios {
 
     // MARK: Scenario files
 
-    /// - Parameter lasts: whether the worker or host is down for a while.
+    /// - Parameter hasDuration: whether the worker or host is down for a while.
     private func workerScenarioFile(
-        _ name: String, _ question: String, _ step: String, lasts: Bool = true, then intervention: Intervention? = nil
+        _ name: String, _ question: String, _ step: String, hasDuration: Bool = true,
+        then intervention: Intervention? = nil
     ) -> [ScenarioFile] {
         guard let defaultWorker else { return [] }
         var parameters: [String] = []
-        if lasts { parameters.append("for: {type: duration, default: forever, description: how long it is down}") }
+        if hasDuration {
+            parameters.append("for: {type: duration, default: forever, description: how long it is down}")
+        }
         if let intervention {
             parameters.append(
                 "\(intervention.name): {type: duration, default: never, description: '\(intervention.description)'}")
         }
         let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
-            let node = lasts ? Self.workerToFail(of: model, otherwise: defaultWorker) : defaultWorker
-            let which = "node: {type: node, default: \(Scalars.quoted(node)), description: which one}"
-            return Self.text(name, question, parameters: [which] + parameters, steps: [step], later: intervention)
+            let node = hasDuration ? Self.workerToFail(of: model, otherwise: defaultWorker) : defaultWorker
+            let nodeParameter = "node: {type: node, default: \(Scalars.quoted(node)), description: which one}"
+            return Self.text(
+                name, question, parameters: [nodeParameter] + parameters, steps: [step], later: intervention)
         }
         return [scenario]
     }

@@ -24,7 +24,8 @@ package struct ExperimentFile: Sendable {
     package var maximumRuns: Int?
     package var seed: Int?
 
-    /// Whether a file is an experiment. Files of other kinds are models or parts of models.
+    /// Whether to read a file as an experiment: anything except CLUSTER NODES and Kubernetes manifests, which are
+    /// models. `read` checks its kind.
     package static func isOne(_ path: String, in files: InputFiles) -> Bool {
         guard path != "-", let file = try? files.read(named: path), !PastedListing.isOne(file) else {
             return false

@@ -118,27 +118,28 @@ package struct Factor: Sendable, Equatable {
         let low = text[..<dots.lowerBound].trimmed
         let high = text[dots.upperBound..<colon].trimmed
         let step = text[text.index(after: colon)...].trimmed
-        let isMultiple = step.first == "*"
+        let isGeometric = step.first == "*"
         if let from = number(low), let to = number(high) {
-            guard let by = number(isMultiple ? String(step.dropFirst()) : step) else { throw refusal(ofStep: step) }
-            return try steps(from, to, by, isMultiple) { plain($0) }
+            guard let by = number(isGeometric ? String(step.dropFirst()) : step) else { throw refusal(ofStep: step) }
+            return try steps(from, to, by, isGeometric) { plain($0) }
         }
         let from = try duration(low)
         let to = try duration(high)
-        let by = isMultiple ? number(String(step.dropFirst())) : DurationText.nanoseconds(step).map(Double.init)
+        let by = isGeometric ? number(String(step.dropFirst())) : DurationText.nanoseconds(step).map(Double.init)
         guard let by else { throw refusal(ofStep: step) }
-        return try steps(from, to, by, isMultiple) { DurationText.text(ofNanoseconds: $0) }
+        return try steps(from, to, by, isGeometric) { DurationText.text(ofNanoseconds: $0) }
     }
 
     private static func steps(
-        _ from: Double, _ to: Double, _ by: Double, _ isMultiple: Bool, _ displayName: (Double) -> String
+        _ from: Double, _ to: Double, _ by: Double, _ isGeometric: Bool, _ displayName: (Double) -> String
     ) throws(Refusal) -> [String] {
         guard from <= to else {
             throw Refusal(
                 "a range from \(displayName(from)) down to \(displayName(to))", "a range must be ascending",
                 "write the lower end first")
         }
-        guard isMultiple ? by > 1 && from > 0 : by > 0 else {
+        let advances = isGeometric ? (by > 1 && from > 0) : by > 0
+        guard advances else {
             throw Refusal("a step that does not advance", "the range would never end", example)
         }
         var values: [String] = []
@@ -151,7 +152,7 @@ package struct Factor: Sendable, Equatable {
                     "more than \(maxValues) values", "each value is simulated separately", "use a larger step")
             }
             values.append(displayName(value))
-            value = isMultiple ? value * by : from + Double(values.count) * by
+            value = isGeometric ? value * by : from + Double(values.count) * by
         }
         return values
     }

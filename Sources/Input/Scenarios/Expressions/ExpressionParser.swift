@@ -2,7 +2,7 @@ import Quantities
 import SavedText
 import SystemModel
 
-/// Reads what people write about a forecast, from left to right:
+/// Parses the expressions of `--expect`, `--precision` and similar options, by recursive descent:
 ///
 ///     expectation  statistic comparison limit       milestones.healed p99 < 12s
 ///     precision    statistic "within" width         outage.anySlot p99 within 5%
@@ -237,10 +237,10 @@ struct ExpressionParser {
         }
         let written = ["≤": "<=", "≥": ">="][token.text] ?? token.text
         if let comparison = Comparison(rawValue: written) { return comparison }
+        let correction = ["=<": "<=", "=>": ">="][token.text] ?? example
         throw error(
             at: token, "\"\(shown(token))\" as a comparison", "it must be one of <, <=, > and >=",
-            instead: token.text == "=<" || token.text == "=>"
-                ? "write \(token.text == "=<" ? "<=" : ">=")" : "write \(example)")
+            instead: "write \(correction)")
     }
 
     private static func example(of kind: Quantity.Kind) -> String {
@@ -282,15 +282,15 @@ struct ExpressionParser {
     private mutating func share(of what: String) throws(Diagnostic) -> Limit {
         let isPercent = isPercent(at: next)
         guard let token = take() else { throw missing(what, "it must be a percentage", "99%") }
-        let isAlone = isPercent && !token.text.hasSuffix("%")
-        if isAlone { next += 1 }
-        let number = ExpressionParser.number(isPercent && !isAlone ? String(token.text.dropLast()) : token.text)
+        let isSignSeparate = isPercent && !token.text.hasSuffix("%")
+        if isSignSeparate { next += 1 }
+        let number = ExpressionParser.number(isPercent && !isSignSeparate ? String(token.text.dropLast()) : token.text)
         guard let number, number <= (isPercent ? 100 : 1) else {
             throw error(
                 at: token, "\"\(shown(token))\" as \(what)", "it must be from 0% to 100%, or from 0 to 1",
                 instead: "write 99% or 0.99")
         }
-        return Limit(value: isPercent ? number / 100 : number, text: token.text + (isAlone ? "%" : ""))
+        return Limit(value: isPercent ? number / 100 : number, text: token.text + (isSignSeparate ? "%" : ""))
     }
 
     /// `99%`, or with a space before the percent sign.

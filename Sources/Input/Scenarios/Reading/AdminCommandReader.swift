@@ -3,7 +3,8 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// Reads operator commands: the server that receives each, and the other servers involved.
+/// Reads the scenario steps that are administrative commands: CLUSTER REPLICATE, FORGET, RESET and MEET, and slot
+/// migrations. Each method returns nil, with an error logged, if its step is invalid.
 struct AdminCommandReader {
     let extent: TargetExtent
     let targets: TargetReader
@@ -32,7 +33,7 @@ struct AdminCommandReader {
         let node = fields.take("by")
         guard let target = targets.read(fields) else { return nil }
         guard let node else { return .forget(target, by: .all) }
-        guard let others = targets.alone(node) else { return nil }
+        guard let others = targets.standalone(node) else { return nil }
         if let forgotten = extent.processes(of: target), let recipients = extent.processes(of: others),
             recipients.isSubset(of: forgotten)
         {
@@ -77,7 +78,8 @@ struct AdminCommandReader {
             count = Scalars.count(slots, "slots", in: 1...SlotLayout.slotCount, log)
             guard count != nil else { return nil }
         }
-        guard let from, let to, let duration, let source = targets.alone(from), let target = singleServer(to, "to"),
+        guard let from, let to, let duration, let source = targets.standalone(from),
+            let target = singleServer(to, "to"),
             isMaster(source, from, "only masters have slots"), isMaster(target, to, "only masters have slots"),
             source == .all || areDistinct(source, target, to)
         else { return nil }
@@ -92,7 +94,7 @@ struct AdminCommandReader {
 
     /// A target that must be exactly one server.
     private func singleServer(_ node: YAMLNode, _ key: String) -> Target? {
-        guard let target = targets.alone(node) else { return nil }
+        guard let target = targets.standalone(node) else { return nil }
         switch target {
         case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
         case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union:

@@ -84,11 +84,11 @@ struct DomainReader {
             return nil
         }
         // Users write "a" for a zone that the cloud calls "eu-central-1a".
-        let ends = known.filter { $0.hasSuffix(name) && !name.isEmpty }
+        let suffixMatches = known.filter { $0.hasSuffix(name) && !name.isEmpty }
         log.error(
             at: node.location, "no \(kind) \(shown)", "the model has \(known.joined(separator: ", "))",
-            instead: ends.count == 1
-                ? "did you mean \"\(ends[0])\"?" : Suggestion.sentence(for: name, among: known, noun: kind))
+            instead: suffixMatches.count == 1
+                ? "did you mean \"\(suffixMatches[0])\"?" : Suggestion.sentence(for: name, among: known, noun: kind))
         return nil
     }
 }

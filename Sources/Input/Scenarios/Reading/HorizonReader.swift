@@ -3,14 +3,15 @@ import InputFields
 import SavedText
 import SystemModel
 
-/// Decides how long a scenario is simulated. All times are in ns after its first step.
+/// Decides a scenario's horizon: how long it is simulated. All times are in ns after its first step.
 struct HorizonReader {
     private static let day: Int64 = 86_400_000_000_000
 
     let model: SystemModel
     let log: DiagnosticLog
 
-    /// The horizon of a scenario that states none. At least half of the standard one is left for the recovery.
+    /// The horizon of a scenario that states none. After the last fault ends, it leaves at least half of the model's
+    /// standard horizon for the recovery.
     func defaultHorizon(of steps: [Scenario.Step]) -> Int64 {
         let recovery = model.standardHorizon / 2
         let lastStep = span(of: steps)
@@ -45,8 +46,9 @@ struct HorizonReader {
         return limit
     }
 
-    /// Moves the horizon with the end of the faults, if parameters take more than half of the time for the recovery. A
-    /// horizon that leaves no such time in the file itself is kept.
+    /// The file's horizon leaves some time for the recovery after the faults. If `--set` makes the faults end later
+    /// and uses up more than half of that time, the horizon moves by the same delay. It never moves if the file leaves
+    /// no time for a recovery.
     private func extended(_ horizon: Int64, from written: [Scenario.Step], to steps: [Scenario.Step]) -> Int64 {
         let recovery = horizon - end(of: written)
         let delay = end(of: steps) - end(of: written)
@@ -74,8 +76,9 @@ struct HorizonReader {
         let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }
         let rounds = Int64((model.shape.nodes + atOnce - 1) / atOnce + 1)
         // Whole seconds, because results print this time.
-        let seconds = (downtime + Int64(loading)) / 1_000_000_000 + 30
-        let (time, isEndless) = (seconds * 1_000_000_000).multipliedReportingOverflow(by: rounds)
-        return isEndless ? Self.day : min(time, Self.day)
+        let marginSeconds: Int64 = 30
+        let seconds = (downtime + Int64(loading)) / 1_000_000_000 + marginSeconds
+        let (time, overflows) = (seconds * 1_000_000_000).multipliedReportingOverflow(by: rounds)
+        return overflows ? Self.day : min(time, Self.day)
     }
 }

@@ -23,6 +23,8 @@ struct ScenarioParameters {
     private(set) var parameters: [Parameter] = []
     /// Names whose declarations are invalid. That is already reported, so using them is not another error.
     private var misdeclared: [String] = []
+    /// The allowed values of each parameter of the type `choice`.
+    private var choicesByName: [String: [String]] = [:]
     private var used: Set<String> = []
     private let names: SystemNames
     private let log: DiagnosticLog
@@ -65,7 +67,7 @@ struct ScenarioParameters {
                 misdeclared.append(entry.key)
                 continue
             }
-            if kind == .choice { legal[entry.key] = texts(choices, entry) }
+            if kind == .choice { choicesByName[entry.key] = texts(choices, entry) }
             if !entry.key.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" }) || entry.key.isEmpty {
                 log.error(
                     at: entry.keyLocation, "the parameter name \"\(YAMLNode.shortened(entry.key))\"",
@@ -76,9 +78,6 @@ struct ScenarioParameters {
                     name: entry.key, kind: kind, description: description, value: value, location: entry.keyLocation))
         }
     }
-
-    /// The legal values of each choice.
-    private var legal: [String: [String]] = [:]
 
     private func texts(_ node: YAMLNode?, _ entry: YAMLNode.Entry) -> [String] {
         let texts = node?.elements?.compactMap(\.text) ?? []
@@ -93,7 +92,7 @@ struct ScenarioParameters {
     /// The parameter's allowed values, if they can be listed.
     func choices(of parameter: Parameter) -> [String] {
         switch parameter.kind {
-        case .choice: legal[parameter.name] ?? []
+        case .choice: choicesByName[parameter.name] ?? []
         case .boolean: ["true", "false"]
         case .pod: names.pods
         case .node: names.nodes
@@ -131,7 +130,7 @@ struct ScenarioParameters {
         case .zone, .rack: DomainReader(names: names, log: log).check(value, as: parameter.kind.rawValue)
         case .process: _ = names.process(value, log)
         case .choice:
-            let choices = legal[name] ?? []
+            let choices = choicesByName[name] ?? []
             guard let text = Scalars.text(value, name, log), !choices.contains(text), !choices.isEmpty else { return }
             log.error(
                 at: value.location, "\(value.displayName) as \(name)",

@@ -72,14 +72,15 @@ struct ScenarioReader {
             guard let stated = horizons.read(until, steps: steps, written: written ?? steps) else { return nil }
             horizon = stated
         }
-        let plain = question.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let oneLineQuestion = question.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         var scenario = Scenario(
-            name: name, question: plain, parameters: parameters.parameters.map { ($0.name, $0.value.text ?? "") },
+            name: name, question: oneLineQuestion,
+            parameters: parameters.parameters.map { ($0.name, $0.value.text ?? "") },
             timeline: Self.fromFirstStep(steps), horizon: horizon)
         scenario.expectations = expectations
         scenario.observed = observed
         let summary = ScenarioSummary(
-            name: name, question: plain,
+            name: name, question: oneLineQuestion,
             parameters: parameters.parameters.map {
                 ScenarioSummary.Parameter(
                     name: $0.name, type: $0.kind.rawValue, value: $0.value.text ?? "",
@@ -91,8 +92,8 @@ struct ScenarioReader {
     /// Removes the steps that a parameter disables with `at: never`.
     private func withoutNever(_ timeline: YAMLNode) -> YAMLNode {
         guard let elements = timeline.elements else { return timeline }
-        let left = elements.filter { $0["at"]?.text?.lowercased() != "never" }
-        return left.isEmpty ? timeline : YAMLNode(content: .sequence(left), location: timeline.location)
+        let enabled = elements.filter { $0["at"]?.text?.lowercased() != "never" }
+        return enabled.isEmpty ? timeline : YAMLNode(content: .sequence(enabled), location: timeline.location)
     }
 
     private func steps(_ timeline: YAMLNode, _ names: SystemNames) -> [Scenario.Step]? {

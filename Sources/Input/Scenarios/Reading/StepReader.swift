@@ -20,7 +20,7 @@ struct StepReader {
     let log: DiagnosticLog
 
     private var names: SystemNames { targets.names }
-    private var orders: AdminCommandReader { AdminCommandReader(extent: extent, targets: targets, log: log) }
+    private var commands: AdminCommandReader { AdminCommandReader(extent: extent, targets: targets, log: log) }
 
     /// The step and its label; nil, with errors logged, if it is invalid.
     func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
@@ -62,10 +62,10 @@ struct StepReader {
                 return targets.read(fields).map { .terminate($0, restartAfter: after, newAddress: isNew) }
             }
         case .outOfMemory: return mapping(entry, outOfMemory)
-        case .freeze: return lasting(entry, targets.read) { .freeze($0, duration: $1) }
-        case .fillDisk: return lasting(entry, targets.read) { .fillDisk($0, duration: $1) }
-        case .crash: return lasting(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
-        case .cut: return lasting(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
+        case .freeze: return timedFault(entry, targets.read) { .freeze($0, duration: $1) }
+        case .fillDisk: return timedFault(entry, targets.read) { .fillDisk($0, duration: $1) }
+        case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
+        case .cut: return timedFault(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
             return mapping(entry, partition)
@@ -94,11 +94,11 @@ struct StepReader {
             }
         case .preStop: return preStop(entry)
         case .create: return create(entry)
-        case .replicate: return mapping(entry, orders.replicate)
-        case .forget: return mapping(entry, orders.forget)
-        case .reset: return mapping(entry, orders.reset)
-        case .meet: return mapping(entry, orders.meet)
-        case .moveSlots: return mapping(entry, orders.moveSlots)
+        case .replicate: return mapping(entry, commands.replicate)
+        case .forget: return mapping(entry, commands.forget)
+        case .reset: return mapping(entry, commands.reset)
+        case .meet: return mapping(entry, commands.meet)
+        case .moveSlots: return mapping(entry, commands.moveSlots)
         }
     }
 
@@ -113,7 +113,7 @@ struct StepReader {
     }
 
     /// A verb that affects a target for a duration.
-    private func lasting(
+    private func timedFault(
         _ entry: YAMLNode.Entry, _ read: (Fields) -> Target?, _ action: (Target, Int64?) -> Action
     ) -> Action? {
         mapping(entry) { fields in
@@ -124,16 +124,16 @@ struct StepReader {
 
     /// `outOfMemory: {role: master, when: copying, for: 10min}`
     private func outOfMemory(_ fields: Fields) -> Action? {
-        let need = fields.choice("when", MemoryShortage.self) ?? .now
-        let lasting = fields.take("for")
+        let shortage = fields.choice("when", MemoryShortage.self) ?? .now
+        let durationNode = fields.take("for")
         let duration = duration(fields)
         let after = restartAfter(fields)
-        if need == .now, let lasting {
+        if shortage == .now, let durationNode {
             log.error(
-                at: lasting.location, "a duration (for) on a single OOM kill", "a single kill has no duration",
+                at: durationNode.location, "a duration (for) on a single OOM kill", "a single kill has no duration",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
-        return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
+        return targets.read(fields).map { .outOfMemory($0, shortage, duration: duration, restartAfter: after) }
     }
 
     private func drain(_ fields: Fields, _ location: InputLocation) -> Action? {
@@ -305,7 +305,7 @@ struct StepReader {
                 instead: "write groups: [node/a, [process/3, process/4]]")
             return nil
         }
-        let groups = elements.compactMap { targets.alone($0) }
+        let groups = elements.compactMap { targets.standalone($0) }
         for (index, group) in groups.enumerated() {
             for (position, other) in groups.enumerated().dropFirst(index + 1) {
                 guard let shared = extent.overlap(group, other), position < elements.count else { continue }
@@ -347,7 +347,7 @@ struct StepReader {
             .flatMap { Scalars.choice($0, "kind", NFSKind.self, log) }
         let delay = fields.take("by")
         let duration = duration(fields)
-        let target = fields.take("target").map { targets.alone($0) } ?? .all
+        let target = fields.take("target").map { targets.standalone($0) } ?? .all
         guard let kind, let target else { return nil }
         if kind != .slow, let delay {
             log.error(
@@ -382,7 +382,7 @@ struct StepReader {
                 instead: "write [node/a, node/b]")
             return nil
         }
-        guard let first = targets.alone(ends[0]), let second = targets.alone(ends[1]) else { return nil }
+        guard let first = targets.standalone(ends[0]), let second = targets.standalone(ends[1]) else { return nil }
         if let shared = extent.overlap(first, second) {
             log.error(
                 at: ends[1].location, "\(shared) at both ends of a link", "there is no link from something to itself",

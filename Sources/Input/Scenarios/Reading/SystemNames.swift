@@ -7,9 +7,9 @@ package struct SystemNames {
     /// Workers, or hosts of bare processes.
     package let nodes: [String]
     /// The workers with their topology labels.
-    let labelled: [KubernetesNode]
+    let labelledNodes: [KubernetesNode]
     /// The zones and racks of bare hosts.
-    let hostPlaces: [FaultDomain]
+    let hostDomains: [FaultDomain]
     package let processCount: Int
     package let isKubernetes: Bool
 
@@ -19,14 +19,14 @@ package struct SystemNames {
         case .processes(let deployment):
             pods = []
             nodes = deployment.hosts
-            labelled = []
-            hostPlaces = deployment.domains
+            labelledNodes = []
+            hostDomains = deployment.domains
             isKubernetes = false
         case .kubernetes(let deployment):
             pods = deployment.roster.names
             nodes = deployment.objects.nodes.map(\.name)
-            labelled = deployment.objects.nodes
-            hostPlaces = []
+            labelledNodes = deployment.objects.nodes
+            hostDomains = []
             isKubernetes = true
         }
     }
@@ -35,8 +35,7 @@ package struct SystemNames {
     package static let nodeOfMaster = "with-master"
 
     /// Workers that are cordoned from the start.
-    package var cordoned: [String] { labelled.filter(\.unschedulable).map(\.name) }
-
+    package var cordoned: [String] { labelledNodes.filter(\.unschedulable).map(\.name) }
 }
 
 extension SystemNames {
@@ -49,10 +48,10 @@ extension SystemNames {
     /// The domains of a kind (`zone`, `rack`, or any label), by name.
     package func domains(_ kind: String) -> [TopologyDomain] {
         if !isKubernetes {
-            return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.workers) }
+            return hostDomains.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.workers) }
         }
         var domains: [TopologyDomain] = []
-        for node in labelled {
+        for node in labelledNodes {
             guard let name = SystemNames.domain(of: node, kind) else { continue }
             if let index = domains.firstIndex(where: { $0.name == name }) {
                 domains[index].nodes.append(node.name)
@@ -74,7 +73,9 @@ extension SystemNames {
     /// The distinct keys of the workers' labels.
     package var labels: [String] {
         var labels: [String] = []
-        for key in labelled.flatMap({ $0.labels.entries.map(\.key) }) where !labels.contains(key) { labels.append(key) }
+        for key in labelledNodes.flatMap({ $0.labels.entries.map(\.key) }) where !labels.contains(key) {
+            labels.append(key)
+        }
         return labels
     }
 }

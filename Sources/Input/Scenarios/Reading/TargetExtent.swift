@@ -1,6 +1,6 @@
 import SystemModel
 
-/// The facts about a step's targets that are known before the simulation runs.
+/// Works out which servers a step's targets select, as far as that is known before the simulation runs.
 struct TargetExtent {
     let model: SystemModel
     let names: SystemNames

@@ -48,7 +48,7 @@ struct TargetReader {
         case "replicasOf": return replicasOf(node)
         case "sameAs": return step(called: node, "sameAs").map { .sameAs(step: $0) }
         case "successorOf": return successorOf(node)
-        case "target": return alone(node)
+        case "target": return standalone(node)
         default: return domainReader.read(entry.key, node)
         }
     }
@@ -83,9 +83,9 @@ struct TargetReader {
         }
         if let domain = fields.firstKey(among: DomainReader.keys) {
             let share = fields.take("share")
-            return domainReader.read(domain.key, domain.value).flatMap { target in
-                share.map { domainReader.part(of: target, $0) } ?? target
-            }
+            guard let target = domainReader.read(domain.key, domain.value) else { return nil }
+            guard let share else { return target }
+            return domainReader.part(of: target, share)
         }
         if fields.take("node")?.text == "all", !names.nodes.contains("all") {
             return .union(names.nodes.map { .node($0) })
@@ -96,9 +96,9 @@ struct TargetReader {
     }
 
     /// A standalone target: a string, a mapping with one of the keys, or a list of these.
-    func alone(_ node: YAMLNode) -> Target? {
+    func standalone(_ node: YAMLNode) -> Target? {
         if let elements = node.elements {
-            let targets = elements.compactMap { alone($0) }
+            let targets = elements.compactMap { standalone($0) }
             if targets.isEmpty {
                 log.error(
                     at: node.location, "an empty list of targets", "it needs at least one target", instead: Self.example
@@ -180,7 +180,7 @@ struct TargetReader {
                 instead: "set cluster.replicas-per-master, or target a master")
             return nil
         }
-        guard let target = alone(node) else { return nil }
+        guard let target = standalone(node) else { return nil }
         guard !selectsReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
                 at: node.location, "replicasOf a replica",

@@ -33,6 +33,7 @@ package struct ByteSizesReader {
             return size(entry.value).map { Reading(sizes: ByteSizes(constant: $0), source: source) }
         }
         guard let arguments = arguments(of: entry) else { return nil }
+        // A lognormal has no maximum, so the limit applies to all but about one size in a million.
         guard let form = form(entry.key, arguments), let distribution = try? Distribution(form),
             distribution.quantile(1 - 0x1p-20) <= Self.largest * 2
         else {
@@ -71,12 +72,9 @@ package struct ByteSizesReader {
         func argument(_ name: String) -> Double? { arguments.first { $0.name == name }?.value }
         switch kind {
         case "quantiles":
-            let points = arguments.compactMap { argument in
-                argument.name.first == "p"
-                    ? Double(argument.name.dropFirst()).map {
-                        Distribution.Quantile(p: $0 / 100, value: argument.value)
-                    }
-                    : nil
+            let points = arguments.compactMap { argument -> Distribution.Quantile? in
+                guard argument.name.first == "p", let percent = Double(argument.name.dropFirst()) else { return nil }
+                return Distribution.Quantile(p: percent / 100, value: argument.value)
             }
             return points.count == arguments.count ? .quantiles(points) : nil
         case "lognormal" where arguments.count == 2:

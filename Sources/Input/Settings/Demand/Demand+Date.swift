@@ -1,5 +1,6 @@
 package import SystemModel
 
+/// Projects a workload from the date of its numbers (`asOf`) to the current date.
 extension Demand {
     /// The amounts that can grow, with their keys in demand.yaml.
     package static var growingAmounts: [(key: String, path: WritableKeyPath<Demand, Amount>)] {
@@ -13,7 +14,7 @@ extension Demand {
     /// The largest amount that a file may state. Decades of compound growth would exceed it.
     private static let largestAmount: Double = 1e12
 
-    /// The date that the user stated, if the workload has grown from there to a later `asOf`.
+    /// The `asOf` that the user stated, if `advanced(to:)` has since changed the amounts; otherwise nil.
     package var grownSince: CivilDate? {
         let stated = provenance.first { $0.path == "asOf" }.flatMap { CivilDate($0.value) }
         let changes = Self.growingAmounts.contains { self[keyPath: $0.path].growth != .none }

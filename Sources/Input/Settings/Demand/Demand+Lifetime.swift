@@ -1,11 +1,13 @@
 import InputFields
 package import SystemModel
 
+/// Derives the number of keys from their TTL (`lifetime`) and the rate at which they are created.
 extension Demand {
+    // The sources that mark an amount as derived.
     private static let derivedWrites: String = "guess: one for each new key"
     private static let derivedKeys: String = "new keys per second times their lifetime"
 
-    /// The key of the amount from which this one was derived, or else its own.
+    /// The name of the setting from which `key` was derived, such as `newKeys`; `key` itself if it was not derived.
     package func statedAmount(behind key: String) -> String {
         guard [Self.derivedWrites, Self.derivedKeys].contains(source(of: key)) else { return key }
         return newKeys.value > 0 ? "newKeys" : "writes"
@@ -26,6 +28,7 @@ extension Demand {
             record("expiring", "100%", from: "guess: a lifetime is stated")
         }
         guard lacksKeys else { return }
+        // By Little's law, rate × lifetime keys have a TTL. They are the fraction `expiring` of all keys.
         keys = Amount(rate.value * lifetime / (expiring > 0 ? expiring : 1), growth: rate.growth)
         if case .linear(let perMonth) = rate.growth { keys.growth = .linear(perMonth: perMonth * lifetime) }
         record("keys", QuantityUnit.plain.text(keys.value), from: Self.derivedKeys)

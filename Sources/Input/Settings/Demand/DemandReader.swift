@@ -85,18 +85,19 @@ package enum DemandReader {
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }
             let value = amount["value"] ?? amount
             let location = growth.location
-            let source =
-                amount["source"].map { [YAMLNode.Entry(key: "source", keyLocation: location, value: $0)] } ?? []
-            let grown = YAMLNode(
-                content: .mapping(
-                    [
-                        YAMLNode.Entry(key: "value", keyLocation: location, value: value),
-                        YAMLNode.Entry(key: "growth", keyLocation: location, value: growth),
-                    ] + source), location: amount.location)
+            var entries = [
+                YAMLNode.Entry(key: "value", keyLocation: location, value: value),
+                YAMLNode.Entry(key: "growth", keyLocation: location, value: growth),
+            ]
+            if let source = amount["source"] {
+                entries.append(YAMLNode.Entry(key: "source", keyLocation: location, value: source))
+            }
+            let grown = YAMLNode(content: .mapping(entries), location: amount.location)
             return root.replacing(["spec", name][...], by: grown) ?? root
         }
     }
 
+    /// The document with one `--set demand.PATH=VALUE` applied.
     package static func apply(_ text: String, to root: YAMLNode, _ log: DiagnosticLog) -> YAMLNode {
         guard let equals = text.firstIndex(of: "=") else {
             log.error(
@@ -149,27 +150,28 @@ package enum DemandReader {
 
     private static func readTraffic(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog, needsKeys: Bool) {
         var reader = QuantityReader(spec, prefix: "", log: log)
-        let hasLevel = spec.keys.contains("lifetime") && spec.keys.contains { $0 == "newKeys" || $0 == "writes" }
-        demand.keys = reader.amount("keys", UnitText.count, isRequired: needsKeys && !hasLevel)
+        let canDeriveKeys = spec.keys.contains("lifetime") && spec.keys.contains { $0 == "newKeys" || $0 == "writes" }
+        demand.keys = reader.amount("keys", UnitText.count, isRequired: needsKeys && !canDeriveKeys)
         demand.newKeys = reader.amount("newKeys", UnitText.rate, "a number of keys, such as 500/s,")
         demand.keySize = reader.sizes("keySize", standard: demand.keySize)
         demand.expiring = reader.quantity(
             "expiring", UnitText.share, "a percentage such as 20%", standard: 0, origin: "default")
         demand.lifetime = reader.optional(
             "lifetime", { seconds($0).flatMap { $0 > 0 ? $0 : nil } }, "a duration above 0 such as 1h or 30d")
-        demand.reads = reader.amount("reads", UnitText.rate, Self.rates)
-        demand.writes = reader.amount("writes", UnitText.rate, Self.rates)
+        demand.reads = reader.amount("reads", UnitText.rate, Self.expectedRate)
+        demand.writes = reader.amount("writes", UnitText.rate, Self.expectedRate)
         demand.connections = reader.amount("connections", UnitText.count)
         demand.pipelining = reader.quantity(
-            "pipelining", depth, "a number from 1 to 10000", standard: 1, origin: "default")
+            "pipelining", pipelineDepth, "a number from 1 to 10000", standard: 1, origin: "default")
         demand.hottestShard = reader.quantity(
-            "hottestShard", positive, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
-        demand.hottestLoad = reader.optional("hottestLoad", positive, "a factor of 1 or more, such as 1.3")
+            "hottestShard", factorFromOne, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
+        demand.hottestLoad = reader.optional("hottestLoad", factorFromOne, "a factor of 1 or more, such as 1.3")
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
         demand.completeFromLifetime()
         demand.shards = ShardListReader.read(spec, log)
+        // A skew from --set replaces the file's list of shards.
         if ["hottestShard", "hottestLoad"].contains(where: { demand.source(of: $0) == "--set" }) { demand.shards = [] }
         readDate(spec, &demand, log)
         readValues(spec, &demand, log)
@@ -191,7 +193,7 @@ package enum DemandReader {
         demand.provenance.append(.init(path: "asOf", value: days[0].description, source: source))
     }
 
-    private static let rates = "a number of requests, such as 500/s, 6000/min or 5k/s,"
+    private static let expectedRate = "a number of requests, such as 500/s, 6000/min or 5k/s,"
 
     private static func readValues(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog) {
         guard let node = spec.take("values") else {
@@ -216,7 +218,7 @@ package enum DemandReader {
             value.size = reader.sizes("size", standard: value.size)
             if value.kind != .string {
                 value.elements = reader.quantity(
-                    "elements", counted, "a number of elements from 1 up", standard: 10, origin: "default")
+                    "elements", countFromOne, "a number of elements from 1 up", standard: 10, origin: "default")
             }
             if value.kind == .hash { value.fieldSize = reader.sizes("fieldSize", standard: value.fieldSize) }
             demand.provenance += reader.finish()
@@ -256,17 +258,17 @@ package enum DemandReader {
         var reader = QuantityReader(fields, prefix: "server.", log: log)
         var server = demand.server
         server.fragmentation = reader.quantity(
-            "fragmentation", positive, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
+            "fragmentation", factorFromOne, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
             origin: "public sizing guides: 1.2 to 1.5")
-        let alone = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
+        let benchmarkSource = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
         server.requestTime = reader.quantity(
-            "requestTime", briefly, "a duration such as 12us, up to 1s,", standard: server.requestTime,
-            origin: alone, in: .seconds)
+            "requestTime", atMostOneSecond, "a duration such as 12us, up to 1s,", standard: server.requestTime,
+            origin: benchmarkSource, in: .seconds)
         server.commandTime = reader.quantity(
-            "commandTime", briefly, "a duration such as 2us, up to 1s,", standard: server.commandTime,
-            origin: alone, in: .seconds)
+            "commandTime", atMostOneSecond, "a duration such as 2us, up to 1s,", standard: server.commandTime,
+            origin: benchmarkSource, in: .seconds)
         server.connectionsAtHalf = reader.quantity(
-            "connectionsAtHalf", counted, "a number of connections", standard: server.connectionsAtHalf,
+            "connectionsAtHalf", countFromOne, "a number of connections", standard: server.connectionsAtHalf,
             origin: "redis.io, benchmarks: 30,000 connections have half the throughput of 100")
         server.forkPerGibibyte = reader.quantity(
             "forkPerGiB", seconds, "a duration such as 12ms", standard: server.forkPerGibibyte,
@@ -334,17 +336,19 @@ package enum DemandReader {
         demand.expectations = expected
     }
 
-    private static func positive(_ text: String) -> Double? {
+    private static func factorFromOne(_ text: String) -> Double? {
         UnitText.number(text).flatMap { $0 >= 1 ? $0 : nil }
     }
 
-    private static func counted(_ text: String) -> Double? {
+    private static func countFromOne(_ text: String) -> Double? {
         UnitText.count(text).flatMap { $0 >= 1 ? $0 : nil }
     }
 
-    private static func depth(_ text: String) -> Double? { counted(text).flatMap { $0 <= 10_000 ? $0 : nil } }
+    private static func pipelineDepth(_ text: String) -> Double? {
+        countFromOne(text).flatMap { $0 <= 10_000 ? $0 : nil }
+    }
 
-    private static func briefly(_ text: String) -> Double? { seconds(text).flatMap { $0 <= 1 ? $0 : nil } }
+    private static func atMostOneSecond(_ text: String) -> Double? { seconds(text).flatMap { $0 <= 1 ? $0 : nil } }
 
     private static func seconds(_ text: String) -> Double? {
         DurationText.nanoseconds(text).map { Double($0) / 1e9 }

@@ -17,7 +17,9 @@ package struct QuantityReader {
         self.log = log
     }
 
-    /// An omitted setting gets `standard`, whose source is `origin`.
+    /// Reads a number. An omitted setting gets the default `standard`, whose source is `origin`.
+    ///
+    /// `expected` describes a valid value, for error messages.
     mutating func quantity(
         _ key: String, _ parse: (String) -> Double?, _ expected: String, standard: Double, origin: String,
         in unit: QuantityUnit = .plain
@@ -29,10 +31,11 @@ package struct QuantityReader {
 
     mutating func optional(_ key: String, _ parse: (String) -> Double?, _ expected: String) -> Double? {
         guard let node = fields?.take(key) else { return nil }
-        guard let parts = parts(of: node, key, allowed: []) else { return nil }
+        guard let parts = parts(of: node, key) else { return nil }
         return parsed(parts, key, parse, expected)
     }
 
+    /// Reads a number that may have a `growth`. An omitted one is 0.
     mutating func amount(
         _ key: String, _ parse: (String) -> Double?, isRequired: Bool = false,
         _ expected: String = "a number from 0 to 10^12, such as 200000 or 1.5M"
@@ -46,7 +49,7 @@ package struct QuantityReader {
             provenance.append(.init(path: prefix + key, value: "0", source: "default"))
             return Demand.Amount(0)
         }
-        guard let parts = parts(of: node, key, allowed: ["growth"]),
+        guard let parts = parts(of: node, key, allowsGrowth: true),
             let value = parsed(parts, key, parse, expected)
         else { return Demand.Amount(0) }
         guard let growth = parts.growth else { return Demand.Amount(value) }
@@ -67,7 +70,7 @@ package struct QuantityReader {
             return standard
         }
         guard let reading = ByteSizesReader(noun: prefix + key, log: log).read(node) else { return standard }
-        let source = isSet(node["value"] ?? node) ? "--set" : reading.source ?? Self.missingSource
+        let source = Self.source(of: node["value"] ?? node, stated: reading.source)
         provenance.append(.init(path: prefix + key, value: reading.sizes.text, source: source))
         return reading.sizes
     }
@@ -77,7 +80,7 @@ package struct QuantityReader {
             provenance.append(.init(path: prefix + key, value: "\(standard)", source: origin))
             return standard
         }
-        guard let parts = parts(of: node, key, allowed: []), let value = Scalars.boolean(parts.value, key, log) else {
+        guard let parts = parts(of: node, key), let value = Scalars.boolean(parts.value, key, log) else {
             return standard
         }
         provenance.append(.init(path: prefix + key, value: "\(value)", source: parts.source))
@@ -99,21 +102,22 @@ package struct QuantityReader {
         var growth: YAMLNode?
     }
 
-    private func isSet(_ node: YAMLNode) -> Bool {
-        if case .option = node.location { true } else { false }
+    private static func source(of value: YAMLNode, stated: String?) -> String {
+        if case .option = value.location { return "--set" }
+        return stated ?? missingSource
     }
 
-    private func parts(of node: YAMLNode, _ key: String, allowed: [String]) -> Parts? {
+    private func parts(of node: YAMLNode, _ key: String, allowsGrowth: Bool = false) -> Parts? {
         guard node.entries != nil else {
-            return Parts(value: node, source: isSet(node) ? "--set" : Self.missingSource)
+            return Parts(value: node, source: Self.source(of: node, stated: nil))
         }
         guard let inner = Fields(node, prefix + key, log) else { return nil }
         let source = inner.text("source")
-        let growth = allowed.contains("growth") ? inner.take("growth") : nil
+        let growth = allowsGrowth ? inner.take("growth") : nil
         let value = inner.require("value", "a value is required", instead: "add value: ...")
         inner.finish()
         return value.map {
-            Parts(value: $0, source: isSet($0) ? "--set" : source ?? Self.missingSource, growth: growth)
+            Parts(value: $0, source: Self.source(of: $0, stated: source), growth: growth)
         }
     }
 

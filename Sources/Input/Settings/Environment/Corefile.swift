@@ -4,8 +4,17 @@ package import SystemModel
 
 /// The configuration of CoreDNS or of NodeLocal DNSCache, as far as it decides how long the names of pods are cached.
 struct Corefile {
-    /// The lines of each server block, as words.
-    private var blocks: [[[Substring]]] = []
+    /// The words of a line, without braces.
+    private typealias Line = [Substring]
+    /// A server block. Its first line lists its zones.
+    private typealias Block = [Line]
+
+    // CoreDNS's limit and defaults, in seconds.
+    private static let maxTTL = 3600
+    private static let defaultRecordTTL = 5
+    private static let defaultMinimumCacheTTL = 5
+
+    private var blocks: [Block] = []
 
     init(_ text: String) {
         var depth = 0
@@ -21,41 +30,50 @@ struct Corefile {
     /// The longest time for which some server keeps an answer, in seconds; nil if none has the kubernetes plugin.
     static func lifetime(in files: [Corefile]) -> Int? {
         let blocks = files.flatMap(\.blocks)
-        guard let own = blocks.first(where: { $0.contains { $0.first == "kubernetes" } }) else { return nil }
-        let domain = own.first { $0.first == "kubernetes" }?.dropFirst().first ?? "cluster.local"
-        let ttl = own.drop { $0.first != "kubernetes" }.first { $0.first == "ttl" }.map { number($0, 1) ?? 3600 } ?? 5
-        // A server uses its block for the root zone unless it has one for the cluster's domain.
-        let forwarders = files.flatMap { file in
-            let specific = file.blocks.filter { $0[0].contains { $0.contains(domain) } }
-            return specific.isEmpty
-                ? file.blocks.filter { $0[0].contains { $0 == "." || $0.contains(".:") } } : specific
+        guard let main = blocks.first(where: { line("kubernetes", in: $0) != nil }) else { return nil }
+        let domain = line("kubernetes", in: main)?.dropFirst().first ?? "cluster.local"
+        var ttl = defaultRecordTTL
+        if let ttlLine = line("ttl", in: Array(main.drop { $0.first != "kubernetes" })) {
+            ttl = seconds(in: ttlLine, at: 1) ?? maxTTL
         }
-        return ([own] + forwarders).map { lifetime(of: $0, ttl: ttl, domain: domain) }.max()
+        let forwarders = files.flatMap { $0.servingBlocks(for: domain) }
+        return ([main] + forwarders).map { lifetime(of: $0, ttl: ttl, domain: domain) }.max()
     }
 
-    private static func lifetime(of block: [[Substring]], ttl: Int, domain: Substring) -> Int {
+    /// A server uses its block for the root zone unless it has one for the cluster's domain.
+    private func servingBlocks(for domain: Substring) -> [Block] {
+        let specific = blocks.filter { block in block[0].contains { zone in zone.contains(domain) } }
+        if !specific.isEmpty { return specific }
+        return blocks.filter { block in block[0].contains { zone in zone == "." || zone.contains(".:") } }
+    }
+
+    /// How long a block caches an answer whose record has this TTL, in seconds.
+    private static func lifetime(of block: Block, ttl: Int, domain: Substring) -> Int {
+        let cacheTTLs = block.filter { $0.first == "cache" }.map { seconds(in: $0, at: 1) ?? maxTTL }
         // An imported file or snippet may have a cache.
-        let imported: [Substring]? = block.contains { $0.first == "import" } ? [] : nil
-        let caches = block.filter { $0.first == "cache" }
-        guard let cache = caches.max(by: { number($0, 1) ?? 3600 < number($1, 1) ?? 3600 }) ?? imported else {
-            return 0
-        }
+        guard !cacheTTLs.isEmpty || line("import", in: block) != nil else { return 0 }
+        let cacheTTL = cacheTTLs.max() ?? maxTTL
         let lifetimes = (["success", "denial"] as [Substring]).map { kind -> Int in
             let isDisabled = block.contains {
                 $0.starts(with: ["disable", kind]) && ($0.count == 2 || $0.contains(domain))
             }
             guard !isDisabled else { return 0 }
             // The line is "KIND CAPACITY MAXIMUM MINIMUM".
-            let limits = block.first { $0.first == kind } ?? []
-            let kept = min(max(ttl, number(limits, 3) ?? 5), number(limits, 2) ?? number(cache, 1) ?? 3600)
-            // An expired answer is still served to the first who asks, so a short TTL proves nothing.
-            return block.contains { $0.first == "serve_stale" } ? max(kept, 30) : kept
+            let limits = line(kind, in: block) ?? []
+            let maximum = seconds(in: limits, at: 2) ?? cacheTTL
+            let minimum = seconds(in: limits, at: 3) ?? defaultMinimumCacheTTL
+            let kept = min(max(ttl, minimum), maximum)
+            // With serve_stale, the first client still gets an expired answer, so at least 30 s are assumed.
+            return line("serve_stale", in: block) == nil ? kept : max(kept, 30)
         }
         return lifetimes.max() ?? 0
     }
 
-    private static func number(_ words: [Substring], _ index: Int) -> Int? {
-        words.dropFirst(index).first.flatMap { Int($0) }.map { min(max(0, $0), 3600) }
+    /// The first line that begins with a keyword.
+    private static func line(_ keyword: Substring, in block: Block) -> Line? { block.first { $0.first == keyword } }
+
+    private static func seconds(in line: Line, at index: Int) -> Int? {
+        line.dropFirst(index).first.flatMap { Int($0) }.map { min(max(0, $0), maxTTL) }
     }
 }
 
@@ -63,11 +81,14 @@ extension Environment {
     /// Takes the DNS cache from the Corefiles among the ConfigMaps, unless the user states it.
     package mutating func setDNSCache(from configMaps: [ConfigMap]) {
         let path = "kubernetesTimings.dnsCache"
-        let open = SettingsReader.builtIn
-        guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
-        guard let seconds = Corefile.lifetime(in: configMaps.compactMap { $0.data["Corefile"] }.map(Corefile.init))
-        else { return kubernetes.isDNSCacheAssumed = true }
+        let defaultSource = SettingsReader.builtIn
+        guard provenance.contains(where: { $0.path == path && $0.source == defaultSource }) else { return }
+        let files = configMaps.compactMap { $0.data["Corefile"] }.map(Corefile.init)
+        guard let seconds = Corefile.lifetime(in: files) else {
+            kubernetes.isDNSCacheAssumed = true
+            return
+        }
         kubernetes.dnsCache = seconds == 0 ? .constant(0) : .uniform(0, Double(seconds) * 1e9)
-        recordDefault(path, kubernetes.dnsCache.description, "the Corefile", insteadOf: open)
+        recordDefault(path, kubernetes.dnsCache.description, "the Corefile", insteadOf: defaultSource)
     }
 }

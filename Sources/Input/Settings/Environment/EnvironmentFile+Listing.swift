@@ -2,13 +2,14 @@ import RedisCluster
 package import RedisText
 package import SystemModel
 
-/// Values in environment.yaml and `--set` that merely repeat CLUSTER NODES must not hide the current state that it
-/// reports.
+/// Reconciles environment.yaml and `--set` with CLUSTER NODES (the listing). If both describe the same cluster, the
+/// listing wins, because it shows the current roles and health.
 extension EnvironmentFile {
     /// Whether the given counts, if any, match a shape.
     package func hasSize(of shape: ClusterShape) -> Bool {
-        (masters?.value ?? shape.masters) == shape.masters
-            && replicasPerMaster.map { shape.masters * (1 + $0.value) == shape.nodes } ?? true
+        if let masters, masters.value != shape.masters { return false }
+        guard let replicasPerMaster else { return true }
+        return shape.masters * (1 + replicasPerMaster.value) == shape.nodes
     }
 
     /// Whether it is clear that the file is not meant to describe the listed cluster.
@@ -18,8 +19,8 @@ extension EnvironmentFile {
         return masters.map { $0.value != listing.shape.masters } ?? false
     }
 
-    /// The file without its description of bare processes, if that describes the listed cluster, as `--starter` writes
-    /// it. A different size, or different pairings of the same masters, describe another cluster and are kept.
+    /// The file without its size and roles if they describe the listed cluster, as in a file that `--starter` wrote.
+    /// They are kept if the size or the node IDs differ, or if the same masters have other replicas.
     package func yielding(to listing: ClusterListing?) -> EnvironmentFile {
         guard let listing, hasSize(of: listing.shape) else { return self }
         let listed = listing.members.map(\.id.text)
@@ -37,7 +38,8 @@ extension EnvironmentFile {
         // Masters are numbered first, so a failover changes the numbers.
         for host in hosts.indices {
             file.hosts[host].processes = hosts[host].processes?.map { number in
-                written.indices.contains(number) ? listed.firstIndex(of: written[number]) ?? number : number
+                guard written.indices.contains(number) else { return number }
+                return listed.firstIndex(of: written[number]) ?? number
             }
         }
         return file

@@ -64,7 +64,7 @@ package struct HostLayout {
         return ranked.sorted { $0 < $1 }.map(\.server)
     }
 
-    private static func letter(_ zone: Int) -> String { String(UnicodeScalar(UInt8(97 + zone))) }
+    private static func letter(_ zone: Int) -> String { String(UnicodeScalar(UInt8(ascii: "a") + UInt8(zone))) }
 
     private func name(zone: Int, rack: Int) -> String {
         racksPerZone == nil ? Self.letter(zone) : "\(Self.letter(zone))\(rack + 1)"
@@ -77,30 +77,33 @@ package struct HostLayout {
     /// that the replicas that take over for a lost rack are spread widely.
     private func racks(of shape: ClusterShape) -> [Int] {
         let count = zones * racks
-        var found = (0..<shape.masters).map { $0 % count }
-        var servers = (0..<count).map { rack in found.count { $0 == rack } }
-        var members = (0..<shape.masters).map { [found[$0]] }
-        var heirs = [Int](repeating: 0, count: count * count)
+        var rackOfServer = (0..<shape.masters).map { $0 % count }
+        var serversInRack = (0..<count).map { rack in rackOfServer.count { $0 == rack } }
+        var racksOfShard = (0..<shape.masters).map { [rackOfServer[$0]] }
+        // Indexed by the master's rack * count + the replica's rack.
+        var replicasByRackPair = [Int](repeating: 0, count: count * count)
         for replica in shape.masters..<shape.nodes {
             let master = shape.master(of: replica) ?? 0
-            let home = found[master]
-            let shard = members[master]
+            let masterRack = rackOfServer[master]
+            let shard = racksOfShard[master]
             var best = (rank: [Int.max], rack: 0)
             for step in racks..<(count + racks) {
-                // Ties go to the next zone first.
-                let zone = (home + step / racks) % zones
-                let rack = (home / zones + step) % racks * zones + zone
+                // This visits every rack once, beginning in the zone after the master's, which therefore wins ties.
+                let zone = (masterRack + step / racks) % zones
+                let rack = (masterRack / zones + step) % racks * zones + zone
+                let shardMembersInZone = shard.count { $0 % zones == rack % zones }
+                let shardMembersInRack = shard.count { $0 == rack }
                 let rank = [
-                    shard.count { $0 % zones == rack % zones }, shard.count { $0 == rack }, servers[rack],
-                    heirs[home * count + rack],
+                    shardMembersInZone, shardMembersInRack, serversInRack[rack],
+                    replicasByRackPair[masterRack * count + rack],
                 ]
                 if rank.lexicographicallyPrecedes(best.rank) { best = (rank, rack) }
             }
-            found.append(best.rack)
-            members[master].append(best.rack)
-            servers[best.rack] += 1
-            heirs[home * count + best.rack] += 1
+            rackOfServer.append(best.rack)
+            racksOfShard[master].append(best.rack)
+            serversInRack[best.rack] += 1
+            replicasByRackPair[masterRack * count + best.rack] += 1
         }
-        return found
+        return rackOfServer
     }
 }

@@ -8,12 +8,12 @@ package enum HostPlacement {
     /// Each replica goes on a different host than its master, and the replicas of one master are spread round-robin
     /// over the other hosts.
     package static func byRule(_ shape: ClusterShape, hosts: Int) -> [Int] {
-        let share = (shape.masters + hosts - 1) / hosts
+        let mastersPerHost = (shape.masters + hosts - 1) / hosts
         return (0..<shape.nodes).map { process in
-            guard let master = shape.master(of: process) else { return process / share }
+            guard let master = shape.master(of: process) else { return process / mastersPerHost }
             if hosts == 1 { return 0 }
-            let nth = (process - shape.masters) / shape.masters
-            return (master / share + 1 + nth % (hosts - 1)) % hosts
+            let indexInShard = (process - shape.masters) / shape.masters
+            return (master / mastersPerHost + 1 + indexInShard % (hosts - 1)) % hosts
         }
     }
 

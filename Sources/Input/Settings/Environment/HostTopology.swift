@@ -12,10 +12,10 @@ package enum HostTopology {
     /// The fault domains from the hosts' `zone` and `rack` fields.
     package static func all(of hosts: [EnvironmentFile.Host], _ log: DiagnosticLog) -> [FaultDomain] {
         for host in hosts {
-            guard let rack = host.rack, let twin = hosts.first(where: { $0.rack == rack && $0.zone != host.zone })
+            guard let rack = host.rack, let other = hosts.first(where: { $0.rack == rack && $0.zone != host.zone })
             else { continue }
             log.error(
-                at: host.location, "rack \(rack) in two zones", "host \(twin.name) has it in another zone",
+                at: host.location, "rack \(rack) in two zones", "host \(other.name) has it in another zone",
                 instead: "give each rack a unique name")
             break
         }
@@ -34,13 +34,13 @@ package enum HostTopology {
 
     /// For example, "zones: 3 (a, b, c), with 333 or 334 servers each, 166 or 167 of them masters".
     package static func lines(of deployment: ProcessDeployment, _ shape: ClusterShape) -> [ModelStatement] {
-        let homes = deployment.placement.map { deployment.hosts[$0] }
+        let hostOfServer = deployment.placement.map { deployment.hosts[$0] }
         return ["zone", "rack"].compactMap { kind in
             let domains = deployment.domains.filter { $0.kind == kind }
             guard !domains.isEmpty else { return nil }
             let servers = domains.map { domain in
                 let names = Set(domain.workers)
-                return homes.indices.filter { names.contains(homes[$0]) }
+                return hostOfServer.indices.filter { names.contains(hostOfServer[$0]) }
             }
             let masters = servers.map { $0.count { $0 < shape.masters } }
             return ModelStatement(
@@ -58,7 +58,8 @@ package enum HostTopology {
     private static func range(_ counts: [Int]) -> String {
         let least = counts.min() ?? 0
         let most = counts.max() ?? 0
-        return least == most ? "\(least)" : "\(least) \(most == least + 1 ? "or" : "to") \(most)"
+        if least == most { return "\(least)" }
+        return most == least + 1 ? "\(least) or \(most)" : "\(least) to \(most)"
     }
 }
 
@@ -69,7 +70,9 @@ extension EnvironmentFile {
     /// Nil, with an error logged, if the zones or racks contradict the other settings.
     package func layout(_ shape: ClusterShape, _ log: DiagnosticLog) -> HostLayout? {
         guard let count = racksPerZone ?? zones else { return nil }
-        if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
+        // --set overrides the file's hosts, but the file must not contradict itself.
+        let isFromOption = zones?.isOption == true || racksPerZone?.isOption == true
+        if let host = hosts.first, !isFromOption {
             log.error(
                 at: count.location, "zones or racks together with a list of hosts",
                 "each host names its own zone and rack",

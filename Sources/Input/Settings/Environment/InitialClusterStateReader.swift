@@ -60,8 +60,8 @@ package struct InitialClusterStateReader {
             node in
             Scalars.count(node, "a config epoch", in: 0...Self.largestEpoch, log).map { UInt64($0) }
         }
-        initialState.slots = values(slots, "slots", shape.masters, "masters", repeatable: .nothing, ownership)?.map(
-            \.range)
+        let ownerships = values(slots, "slots", shape.masters, "masters", repeatable: .nothing, ownership)
+        initialState.slots = ownerships?.map(\.range)
         if let ranges = initialState.slots, let slots { checkCoverage(ranges.compactMap { $0 }, slots.location) }
         readAddresses(shape, nodes, into: &initialState)
         if let currentEpoch {

@@ -8,7 +8,7 @@ struct OperationsReader {
     private(set) var operations = Operations()
     private let log: DiagnosticLog
 
-    /// More than one event an hour for each worker leaves no time to recover in between.
+    /// One event an hour, in events per year. A higher rate leaves a worker no time to recover in between.
     private static let highestRate = 8766.0
     private static let periodsPerYear: [String: Double] = [
         "year": 1, "yr": 1, "y": 1, "quarter": 4, "month": 12, "mo": 12, "week": 365.25 / 7, "day": 365.25,
@@ -111,16 +111,15 @@ struct OperationsReader {
 
     /// `1/month`, `1 per month`, `1/21d`; only zero needs no period.
     private static func perYear(_ text: String) -> Double? {
-        let parts = text.lowercased().replacing(" per ", with: "/").split(
-            separator: "/", omittingEmptySubsequences: false
-        )
-        .map { $0.trimmed }
+        let normalized = text.lowercased().replacing(" per ", with: "/")
+        let parts = normalized.split(separator: "/", omittingEmptySubsequences: false).map { $0.trimmed }
         if parts == ["never"] { return 0 }
         guard let count = try? NumberText.value(parts[0]), count >= 0 else { return nil }
         guard parts.count == 2 else { return parts.count == 1 && count == 0 ? 0 : nil }
         let digits = parts[1].prefix { !$0.isLetter }.trimmed
         let unit = String(parts[1].drop { !$0.isLetter })
-        guard let periods = periodsPerYear[unit] ?? periodsPerYear[String(unit.dropLast(unit.hasSuffix("s") ? 1 : 0))],
+        let singular = unit.hasSuffix("s") ? String(unit.dropLast()) : unit
+        guard let periods = periodsPerYear[unit] ?? periodsPerYear[singular],
             let length = digits.isEmpty ? 1 : try? NumberText.value(digits), length > 0
         else { return nil }
         return count * periods / length

@@ -27,6 +27,8 @@ extension ClusterShape {
             masters: masters, attachments: Self.attachments(masters, replicas, max(1, replicasPerMaster)))
     }
 
+    /// The master of each replica. In the rotated list, each master takes `perMaster` consecutive replicas, and any
+    /// extra ones go to the masters in turn.
     private static func attachments(_ masters: Int, _ replicas: Int, _ perMaster: Int) -> [Int] {
         (0..<max(0, replicas)).map { replica in
             let index = (replica + replicas - 1) % replicas

@@ -142,11 +142,11 @@ package struct SettingsReader {
     private mutating func readMonitorGrace(_ fields: Fields?, _ section: String) {
         let path = "\(section).nodeMonitorGrace"
         guard let node = fields?.take("nodeMonitorGrace") else {
-            return note(path, "40s before 1.32, 50s since", Environment.Provenance.defaultSource)
+            return recordSource(path, "40s before 1.32, 50s since", Environment.Provenance.defaultSource)
         }
         guard let reading = DistributionReader(noun: path, log: log).read(node) else { return }
         environment.kubernetes.nodeMonitorGrace = reading.distribution
-        note(path, reading.distribution.description, source(reading.source, node))
+        recordSource(path, reading.distribution.description, source(reading.source, node))
     }
 
     private mutating func durations(
@@ -156,12 +156,12 @@ package struct SettingsReader {
         for (key, setting) in settings {
             let path = "\(section).\(key)"
             guard let node = fields?.take(key) else {
-                note(path, environment[keyPath: setting].description, origin)
+                recordSource(path, environment[keyPath: setting].description, origin)
                 continue
             }
             guard let reading = DistributionReader(noun: path, log: log).read(node) else { continue }
             environment[keyPath: setting] = reading.distribution
-            note(path, reading.distribution.description, source(reading.source, node))
+            recordSource(path, reading.distribution.description, source(reading.source, node))
         }
     }
 
@@ -170,11 +170,13 @@ package struct SettingsReader {
     ) {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
+            return recordSource(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = plain(node, path), let flag = Scalars.boolean(value, path, log) else { return }
+        guard let (value, stated) = valueAndSource(node, path), let flag = Scalars.boolean(value, path, log) else {
+            return
+        }
         environment[keyPath: setting] = flag
-        note(path, "\(flag)", decided(stated, node))
+        recordSource(path, "\(flag)", sourceOfChoice(stated, node))
     }
 
     private mutating func count(
@@ -183,13 +185,14 @@ package struct SettingsReader {
     ) {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
+            return recordSource(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = plain(node, path), let count = Scalars.count(value, path, in: range, log) else {
+        guard let (value, stated) = valueAndSource(node, path), let count = Scalars.count(value, path, in: range, log)
+        else {
             return
         }
         environment[keyPath: setting] = count
-        note(path, "\(count)", decided(stated, node))
+        recordSource(path, "\(count)", sourceOfChoice(stated, node))
     }
 
     private mutating func choice<Value: RawRepresentable & CaseIterable>(
@@ -197,13 +200,15 @@ package struct SettingsReader {
     ) where Value.RawValue == String {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, environment[keyPath: setting].rawValue, Environment.Provenance.defaultSource)
+            return recordSource(path, environment[keyPath: setting].rawValue, Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = plain(node, path), let choice = Scalars.choice(value, path, Value.self, log) else {
+        guard let (value, stated) = valueAndSource(node, path),
+            let choice = Scalars.choice(value, path, Value.self, log)
+        else {
             return
         }
         environment[keyPath: setting] = choice
-        note(path, choice.rawValue, decided(stated, node))
+        recordSource(path, choice.rawValue, sourceOfChoice(stated, node))
     }
 
     private mutating func number(
@@ -211,13 +216,15 @@ package struct SettingsReader {
         _ setting: WritableKeyPath<Environment, Double>, byDefault source: String = Environment.Provenance.defaultSource
     ) {
         guard let node = fields?.take(key) else {
-            return note(path, "\(environment[keyPath: setting])", source)
+            return recordSource(path, "\(environment[keyPath: setting])", source)
         }
-        guard let (value, stated) = plain(node, path) else { return }
+        guard let (value, stated) = valueAndSource(node, path) else { return }
         let text = value.text ?? ""
-        let rate = path == "load" ? UnitText.rate(text).flatMap { range.contains($0) ? $0 : nil } : nil
-        guard let number = path == "load" ? rate : self.number(text, in: range) else {
-            let unit = path == "load" ? "" : ", without a unit"
+        // Only the load may have a unit, as in 500/s.
+        let isRate = path == "load"
+        let parsed = isRate ? UnitText.rate(text) : self.number(text, in: range)
+        guard let number = parsed, range.contains(number) else {
+            let unit = isRate ? "" : ", without a unit"
             log.error(
                 at: value.location, "\(value.displayName) as \(path)",
                 "\(noun) from \(Int(range.lowerBound)) to \(Int(range.upperBound)) is needed\(unit)",
@@ -225,7 +232,7 @@ package struct SettingsReader {
             return
         }
         environment[keyPath: setting] = number
-        note(path, "\(number)", decided(stated, node))
+        recordSource(path, "\(number)", sourceOfChoice(stated, node))
     }
 
     /// A fraction may also be written as a percentage.
@@ -235,7 +242,7 @@ package struct SettingsReader {
     }
 
     /// Reads a value that is not a distribution: either a bare value or `{value: ..., source: ...}`.
-    private func plain(_ node: YAMLNode, _ path: String) -> (value: YAMLNode, source: String?)? {
+    private func valueAndSource(_ node: YAMLNode, _ path: String) -> (value: YAMLNode, source: String?)? {
         guard node.entries != nil else { return (node, nil) }
         guard let fields = Fields(node, path, log) else { return nil }
         let source = fields.text("source")
@@ -251,12 +258,12 @@ package struct SettingsReader {
     }
 
     /// A switch is a decision, not a measurement, so its default source is the file itself.
-    private func decided(_ stated: String?, _ node: YAMLNode) -> String {
+    private func sourceOfChoice(_ stated: String?, _ node: YAMLNode) -> String {
         if case .option = node.location { return "--set" }
         return stated ?? node.location.fileAndLine
     }
 
-    private mutating func note(_ path: String, _ value: String, _ source: String) {
+    private mutating func recordSource(_ path: String, _ value: String, _ source: String) {
         environment.provenance.append(Environment.Provenance(path: path, value: value, source: source))
     }
 }

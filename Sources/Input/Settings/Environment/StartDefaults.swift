@@ -17,25 +17,29 @@ package struct StartDefaults {
         self.asksRegistry = asksRegistry
     }
 
-    /// - Parameter open: the source of the durations that the file omits.
-    package func fillIn(_ environment: inout Environment, insteadOf open: String) {
+    /// Sets the durations that the file omits to this runtime's defaults.
+    ///
+    /// - Parameter defaultSource: the recorded source that marks a setting as omitted.
+    package func fillIn(_ environment: inout Environment, insteadOf defaultSource: String) {
         let path = "kubernetesTimings."
-        environment.fillIn(path + "podStart", \.kubernetes.podStart, podStart, source, insteadOf: open)
+        environment.fillIn(path + "podStart", \.kubernetes.podStart, podStart, source, insteadOf: defaultSource)
+        // The other built-in durations are already those of containerd.
         guard runtime != .cri else { return }
         environment.fillIn(
-            path + "containerRestart", \.kubernetes.containerRestart, .uniform(0.5e9, 2e9), source, insteadOf: open)
+            path + "containerRestart", \.kubernetes.containerRestart, .uniform(0.5e9, 2e9), source,
+            insteadOf: defaultSource)
         environment.fillIn(
-            path + "sandboxStop", \.kubernetes.sandboxStop, .uniform(0.1e9, 1e9), source, insteadOf: open)
+            path + "sandboxStop", \.kubernetes.sandboxStop, .uniform(0.1e9, 1e9), source, insteadOf: defaultSource)
         guard runtime == .docker1 else { return }
-        fillRetryDefault(&environment, path + "startRetryProbability", insteadOf: open)
+        fillRetryDefault(&environment, path + "startRetryProbability", insteadOf: defaultSource)
     }
 
     /// On CentOS 7 with Docker 1.13.1, containers were occasionally created 10 s after their volumes were mounted
     /// (kubernetes/kubernetes#68672).
-    private func fillRetryDefault(_ environment: inout Environment, _ path: String, insteadOf open: String) {
-        guard environment.provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
+    private func fillRetryDefault(_ environment: inout Environment, _ path: String, insteadOf defaultSource: String) {
+        guard environment.provenance.contains(where: { $0.path == path && $0.source == defaultSource }) else { return }
         environment.kubernetes.startRetryProbability = 0.1
-        environment.recordDefault(path, "0.1", source, insteadOf: open)
+        environment.recordDefault(path, "0.1", source, insteadOf: defaultSource)
     }
 
     /// containerd 1.6 took 0.6 s on Kubernetes 1.20, with the image requested locally; public registries add about 0.4

@@ -2,19 +2,19 @@ package import Manifests
 import SavedText
 package import SystemModel
 
-/// Compares the inputs of two models' servers.
+/// Compares two versions of a cluster's manifests.
 extension LoadedModel {
     /// The names of the workloads whose pod template differs from that in an older version.
     package func changedTemplates(since old: LoadedModel) -> Set<String> {
-        let before = Dictionary(old.editable.workloads.map { ($0.name, $0.node) }) { $1 }
+        let before = Dictionary(old.editable.workloads.map { ($0.name, $0.node) }) { _, last in last }
         let changed = editable.workloads.filter { new in
             before[new.name].map { AppliedForm.changesTemplate(from: $0, to: new.node) } == true
         }
         return Set(changed.map(\.name))
     }
 
-    /// By the name of a StatefulSet, the fields that differ from an older version, and that no update can change. An
-    /// operator makes such changes in its own way.
+    /// The immutable fields of each StatefulSet that differ from an older version, keyed by its name. Empty if an
+    /// operator owns the StatefulSets, because the operator handles such changes.
     package func changedImmutableFields(since old: LoadedModel) -> [String: [String]] {
         if case .resource = owner { return [:] }
         var fields: [String: [String]] = [:]
@@ -26,7 +26,7 @@ extension LoadedModel {
         return fields.filter { !$0.value.isEmpty }
     }
 
-    /// The servers' workloads name that object.
+    /// Whether the spec of one of the servers' workloads mentions the object's name.
     package func uses(_ key: ObjectKey) -> Bool {
         editable.workloads.contains { $0.node["spec"]?.mentions(key.name) == true }
     }
@@ -37,7 +37,7 @@ extension LoadedModel {
         return model.evidence.unread.filter { !known.contains($0.clause) }
     }
 
-    /// Both are dumps from different times, so any rollout between them is over.
+    /// Whether the two models are dumps of a running cluster from different times, judging by `resourceVersion`.
     package func isOtherDump(than other: LoadedModel) -> Bool {
         let versions = [self, other].compactMap {
             $0.editable.workloads.first?.node.value(at: ["metadata", "resourceVersion"])?.text
@@ -57,15 +57,15 @@ extension LoadedModel {
         let first = one.value(at: WorkloadPath.podSpec)
         let second = other.value(at: WorkloadPath.podSpec)
         let fields = ["image", "command", "args", "env", "envFrom", "volumeMounts"]
-        return AppliedForm.isSame("volumes", in: first, second)
-            && ["initContainers", "containers"].allSatisfy { list in
-                let own = first?[list]?.elements ?? []
-                let others = second?[list]?.elements ?? []
-                return own.count == others.count
-                    && zip(own, others).allSatisfy { pair in
-                        fields.allSatisfy { AppliedForm.isSame($0, in: pair.0, pair.1) }
-                    }
+        guard AppliedForm.isSame("volumes", in: first, second) else { return false }
+        return ["initContainers", "containers"].allSatisfy { list in
+            let containers = first?[list]?.elements ?? []
+            let counterparts = second?[list]?.elements ?? []
+            guard containers.count == counterparts.count else { return false }
+            return zip(containers, counterparts).allSatisfy { container, counterpart in
+                fields.allSatisfy { AppliedForm.isSame($0, in: container, counterpart) }
             }
+        }
     }
 
     /// Whether the other model has the ConfigMaps that these workloads name, and the same configuration in Secrets.
@@ -75,11 +75,12 @@ extension LoadedModel {
                 && uses(object.key)
         }
         return used.allSatisfy { object in
-            guard let twin = other.editable.listed.last(where: { $0.key.matches(object.key) }) else {
+            guard let counterpart = other.editable.listed.last(where: { $0.key.matches(object.key) }) else {
                 // Dumps have no Secrets.
                 return object.key.kind == "Secret"
             }
-            return !ManifestOverlay.Replacement(key: object.key, live: twin.node, written: object.node).changesData
+            return !ManifestOverlay.Replacement(key: object.key, live: counterpart.node, written: object.node)
+                .changesData
         }
     }
 }

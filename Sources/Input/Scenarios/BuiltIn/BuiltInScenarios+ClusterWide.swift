@@ -5,17 +5,19 @@ import Survival
 extension BuiltInScenarios {
     var clusterWideScenarios: [ScenarioFile] {
         let ending = "When are all slots served again?"
+        let restartAll: ScenarioFile
+        if names.isKubernetes {
+            restartAll = file(
+                "restart-all", "All pods are deleted at once (kubectl delete pods --all). \(ending)",
+                steps: [Fault.restartAll.action.text("target: all")])
+        } else {
+            restartAll = file(
+                "restart-all", "All servers are restarted at once. \(ending)",
+                parameters: ["restart: {type: duration, default: 3s, description: from a server's exit to its start}"],
+                steps: ["terminate: {target: all, restartAfter: $restart}"])
+        }
         var files = [
-            names.isKubernetes
-                ? file(
-                    "restart-all", "All pods are deleted at once (kubectl delete pods --all). \(ending)",
-                    steps: [Fault.restartAll.action.text("target: all")])
-                : file(
-                    "restart-all", "All servers are restarted at once. \(ending)",
-                    parameters: [
-                        "restart: {type: duration, default: 3s, description: from a server's exit to its start}"
-                    ],
-                    steps: ["terminate: {target: all, restartAfter: $restart}"]),
+            restartAll,
             file(
                 "lose-power", "All machines lose power at once. \(ending)",
                 parameters: ["for: {type: duration, default: 5min, description: how long the power is off}"],

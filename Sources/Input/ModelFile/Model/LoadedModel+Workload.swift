@@ -3,7 +3,8 @@ import InputFields
 import Settings
 package import SystemModel
 
-/// How long the dataset keeps a server busy at startup or during a full resync.
+/// Fills in the settings that depend on the dataset if environment.yaml omits them: the times to load, copy and flush
+/// the data, and the write rate. They are derived from the workload (`demand`).
 extension LoadedModel {
     /// The source given for times derived from the workload, whose numbers are rarely measured.
     static let workloadDatasetSource = "guess (the dataset of demand.yaml)"
@@ -18,7 +19,8 @@ extension LoadedModel {
         model.environment.provenance.first { $0.path == setting.rawValue }?.source
     }
 
-    /// Nil if the user describes the dataset only by its loading time.
+    /// The workload, with the list of settings to derive from it. Nil if the user describes the dataset only by its
+    /// loading time.
     package var workload: Workload? {
         var derived = Set(omittedSettings)
         guard demand != nil || derived.contains(.loading) else { return nil }
@@ -51,8 +53,8 @@ extension LoadedModel {
         let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
         if loadSource == "--set" { return .environment }
         if let source = demand.source(of: "writes") {
-            return source == "--set" || demand.writes.value > load * Double(model.shape.masters)
-                ? .workload : .environment
+            let isHigher = demand.writes.value > load * Double(model.shape.masters)
+            return source == "--set" || isHigher ? .workload : .environment
         }
         let isKnown = loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
         return isKnown || demand.keys.value == 0 || load >= SystemModel.defaultLoad ? .environment : .assumption
@@ -77,7 +79,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// The model with the default writes if it has none, unless `--set` says so.
+    /// The model with the default write rate if its rate is 0. A rate of 0 from `--set` is kept.
     package var withWrites: LoadedModel {
         guard model.environment.load == 0, source(of: .load) != "--set" else { return self }
         var loaded = self
@@ -93,10 +95,10 @@ extension LoadedModel {
     /// Without a workload the dataset is assumed to be empty, and this is reported. If the loading time is given, full
     /// resyncs take as long.
     var withoutDemand: LoadedModel {
-        let open = omittedSettings
-        guard !open.isEmpty else { return self }
-        guard open.contains(.loading) else {
-            return open.contains(.fullCopy) ? withResyncTimes : self
+        let omitted = omittedSettings
+        guard !omitted.isEmpty else { return self }
+        guard omitted.contains(.loading) else {
+            return omitted.contains(.fullCopy) ? withResyncTimes : self
         }
         var loaded = self
         loaded.assumed.insert(

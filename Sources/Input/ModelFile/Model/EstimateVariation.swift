@@ -27,14 +27,15 @@ extension LoadedModel {
             guard Assumption.Kind(source: entry.source) == .guess, SettingPath.isRelevant(entry.path, model),
                 entry.path != "load"
             else { return nil }
-            let (low, high) = Self.neighbours(of: entry)
+            let (low, high) = Self.alternatives(of: entry)
             guard low != nil || high != nil else { return nil }
             return EstimateVariation(path: entry.path, value: entry.value, source: entry.source, low: low, high: high)
         }
     }
 
-    private static func neighbours(of entry: Environment.Provenance) -> (low: String?, high: String?) {
+    private static func alternatives(of entry: Environment.Provenance) -> (low: String?, high: String?) {
         if let other = oppositeValue(of: entry) { return (other, nil) }
+        // A plain number is treated as a probability. Any other value is a distribution of durations.
         if let number = Double(entry.value) {
             guard number > 0 else { return (nil, nil) }
             let doubled = number * 2 <= 1 ? "\(number * 2)" : "1"
@@ -53,8 +54,9 @@ extension LoadedModel {
 
     /// The opposite value of a two-valued setting.
     private static func oppositeValue(of entry: Environment.Provenance) -> String? {
+        // tcp_syn_linear_timeouts is 4 by default, and older kernels behave as with 0.
         if entry.path == "network.linearSynTimeouts" { return entry.value == "0" ? "4" : "0" }
-        let positions: [String] =
+        let choices: [String] =
             switch entry.path {
             case "network.delayedAcknowledgements": ["true", "false"]
             case "network.backend": PodNetwork.allCases.map(\.rawValue)
@@ -63,6 +65,6 @@ extension LoadedModel {
             case "nfs.version": Environment.NFS.Version.allCases.map(\.rawValue)
             default: []
             }
-        return positions.contains(entry.value) ? positions.first { $0 != entry.value } : nil
+        return choices.contains(entry.value) ? choices.first { $0 != entry.value } : nil
     }
 }
