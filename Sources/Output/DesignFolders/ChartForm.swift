@@ -13,7 +13,7 @@ import SavedText
 import SystemModel
 import Wording
 
-/// A design as values for a chart whose keys are known.
+/// Deploys a design (a planned new cluster) as a values file for one of the supported Helm charts.
 package struct ChartForm: DesignForm {
     package let sample: LoadedModel
     package let createsCluster = true
@@ -25,21 +25,22 @@ package struct ChartForm: DesignForm {
 
     private static let objectsName = "objects.yaml"
 
-    package init(_ settings: DesignSettings, chart named: ChartSource, host: any StudyHost) throws {
-        var chart = named
+    package init(_ settings: DesignSettings, chart source: ChartSource, host: any StudyHost) throws {
+        var chart = source
         chart.release = settings.name
         chart.namespace = settings.namespace
         input = try ClusterInput([], chart: chart, files: chart.files, host: host)
         var sampleInput = input.replacing(overrides: settings.modelOverrides).forReader
-        var start: Fragment = [:]
+        var initialValues: Fragment = [:]
         var loaded = Result { try ModelReader.read(sampleInput) }
         if case .failure = loaded {
+            // Some charts deploy a standalone server by default, so try again with cluster mode switched on.
             sampleInput.files.edited = [
                 chart.name: try chart.render(extraValues: Fragment.file(of: [NewRelease.clusterMode]))
             ]
             if let cluster = try? ModelReader.read(sampleInput) {
                 loaded = .success(cluster)
-                start = NewRelease.clusterMode
+                initialValues = NewRelease.clusterMode
             }
         }
         sample = try loaded.get()
@@ -51,7 +52,7 @@ package struct ChartForm: DesignForm {
                     instead: "leave out --chart to get plain manifests")
             ])
         }
-        release.add(start)
+        release.add(initialValues)
         self.settings = settings
         self.chart = chart
         self.release = release
@@ -62,6 +63,7 @@ package struct ChartForm: DesignForm {
         release.setSize(pods: design.layout.servers, replicasPerMaster: design.layout.replicas)
         release.setResources(design.resources, volume: design.volume)
         if !design.hasWorkerPerPod { release.removeDisruptionBudget() }
+        // The safeguards depend on the rendered objects, so the chart is first rendered with the sizes alone.
         let sized = try PatchFolder.withTemporary(plan + [valuesFile(release)], read)
         let safeguards = PlannedSite(design, name: settings.name).safeguards(for: sized.model)
         let directives = try settings.directives(of: design, like: sample).map(FileChange.Edit.directive)

@@ -13,9 +13,10 @@ package struct DesignSettings {
     let namespace: String
     package let inputs: PlannedInputs
     package let fixed: DesignSpace.Fixed
-    /// The `--set` options that are neither the workload nor a choice of the menu.
+    /// The `--set` options that set neither the workload nor one of the `choices`.
     let modelOverrides: [String]
 
+    /// A dimension of the design that the user can fix with `--set KEY=N`. Otherwise the search chooses it.
     private typealias Choice = (key: String, field: WritableKeyPath<DesignSpace.Fixed, Int?>, range: ClosedRange<Int>)
 
     private static var choices: [Choice] {
@@ -58,7 +59,7 @@ package struct DesignSettings {
                     instead: "add --set demand.keys=40M --set demand.writes=20k, or pass a file with --demand")
             ])
         }
-        let menu = Self.choices.map(\.key).joined(separator: ", ")
+        let choiceKeys = Self.choices.map(\.key).joined(separator: ", ")
         for (name, value, location) in inputs.directives {
             if DesignManifests.isReserved(name) || name == "cluster-node-timeout" {
                 // The option may hold a password, so it is not repeated.
@@ -72,7 +73,8 @@ package struct DesignSettings {
         }
         for (path, _, location) in inputs.environment {
             if path.first == "cluster" || path.starts(with: ["kubernetes", "placement"]) {
-                throw Self.error(at: location, "the design decides the layout", instead: "constrain it with \(menu)")
+                throw Self.error(
+                    at: location, "the design decides the layout", instead: "constrain it with \(choiceKeys)")
             }
             if hasChart, path == ["engine"] {
                 throw Self.error(at: location, "the chart's image decides the engine", instead: "set it with --values")

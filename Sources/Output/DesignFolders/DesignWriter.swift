@@ -53,7 +53,9 @@ package struct DesignWriter {
 
     package let form: any DesignForm
     let settings: DesignSettings
+    /// The goal that the design must meet.
     let gate: Gate
+    /// The number of months of workload growth that the design is sized for.
     let months: Double?
 
     package init(form: any DesignForm, settings: DesignSettings, gate: Gate, months: Double?) {
@@ -80,7 +82,8 @@ package struct DesignWriter {
         }
     }
 
-    /// They are in a subfolder, where `kubectl apply -f FOLDER` does not see the Node objects.
+    /// The files with the planned workers, roles and workload. They are in a subfolder, so that
+    /// `kubectl apply -f FOLDER` does not create the Node objects.
     private func plan(_ site: PlannedSite) -> [PatchFolder.File] {
         let set = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
         let comment = "The planned placement and roles. rehearse apply assigns the roles wherever the pods land."
@@ -93,20 +96,21 @@ package struct DesignWriter {
         ]
     }
 
-    /// The gate does not look at sizes, and a chart may ignore a value.
+    /// Throws unless the written files have the design's sizes. A chart may ignore a value, and the gate would
+    /// not notice that.
     private func checkSizes(of loaded: LoadedModel, _ design: ClusterDesign) throws {
         let deployment = ClusterState(loaded.model).kubernetes
-        let checks: [(String, Double?, Double)] = [
+        let checks: [(name: String, actual: Double?, expected: Double)] = [
             ("memory limit", deployment?.containers[0].limits.memoryBytes.map(Double.init), design.sizes.memoryLimit),
             ("maxmemory", try loaded.sizingDirectives().maxMemory, design.sizes.maxMemory),
             ("volume size", loaded.dataVolumeBytes.map(Double.init), design.volumeBytes),
             ("node timeout", Double(loaded.model.conf.nodeTimeout), Double(design.nodeTimeout)),
             ("number of pods", Double(loaded.model.shape.nodes), Double(design.layout.servers)),
         ]
-        guard let wrong = checks.first(where: { $0.1 != $0.2 }) else { return }
+        guard let wrong = checks.first(where: { $0.actual != $0.expected }) else { return }
         throw ModelError([
             Diagnostic(
-                at: .start(of: "--goal"), "the files don't have the design's \(wrong.0)",
+                at: .start(of: "--goal"), "the files don't have the design's \(wrong.name)",
                 "another value overrides it", instead: "remove that setting from your values")
         ])
     }
@@ -143,7 +147,7 @@ package struct ManifestForm: DesignForm {
         let file = PatchFolder.File(path: Self.fileName, text: manifests.text(of: nil, directives: []))
         self.settings = settings
         self.manifests = manifests
-        // As options, the user's settings are named in errors.
+        // The user's settings are passed as overrides, so that an error names the option and not a temporary file.
         sample = try PatchFolder.withTemporary([file]) {
             var input = ModelInput([$0], overrides: settings.modelOverrides)
             input.isForSizing = true
@@ -176,7 +180,7 @@ extension DesignSettings {
     /// The design's directives, and those of the user that it does not derive.
     func directives(of design: ClusterDesign, like sample: LoadedModel) throws -> [(name: String, value: String)] {
         let derived = design.directives(like: sample.model, try sample.sizingDirectives())
-        return directives.filter { own in !derived.contains { $0.name == own.name } } + derived
+        return directives.filter { directive in !derived.contains { $0.name == directive.name } } + derived
     }
 }
 
@@ -185,10 +189,12 @@ extension Gate {
     package static let policyName = "rehearse.policy"
 
     package var policyFile: PatchFolder.File {
-        let lines =
-            ["# The goal that these files were designed for. Pass this file to --policy."]
-            + texts.map { $0.replacing(":", with: ": ") }
-            + (acceptedLostKeys.map { ["accept \(AcceptedRisk.lostKeys): \($0.isEmpty ? "it is a cache" : $0)"] } ?? [])
+        var lines = ["# The goal that these files were designed for. Pass this file to --policy."]
+        lines += texts.map { $0.replacing(":", with: ": ") }
+        if let acceptedLostKeys {
+            let reason = acceptedLostKeys.isEmpty ? "it is a cache" : acceptedLostKeys
+            lines.append("accept \(AcceptedRisk.lostKeys): \(reason)")
+        }
         return PatchFolder.File(path: Self.policyName, text: lines.joined(separator: "\n") + "\n")
     }
 }

@@ -27,17 +27,24 @@ package struct FixRollout {
         after = all.compactMap(\.layout).last ?? loaded.model
         volumes = all.compactMap(\.volumeBytes).max().map { LargerVolumes(of: loaded, bytes: $0).change }
         method = RolloutMethod(all, of: loaded, volumes: volumes)
-        // The repairs come first in a plan. Those that follow the end of the outage can wait.
-        var count = 0
-        while count < all.count, all[count].kind == .connection, all[count].files.isEmpty, !all[count].finishesRollout,
-            ClusterState(all[..<count].last?.layout ?? loaded.model).isDownAlready
-        {
-            count += 1
+        // Repairs come first in a plan. They belong to the recovery for as long as the cluster is still down.
+        var recoveryCount = 0
+        for fix in all {
+            let modelBeforeFix = all[..<recoveryCount].last?.layout ?? loaded.model
+            guard Self.isRepairByCommands(fix), ClusterState(modelBeforeFix).isDownAlready else { break }
+            recoveryCount += 1
         }
-        recovery = Array(all[..<count])
-        fixes = Array(all[count...])
+        recovery = Array(all[..<recoveryCount])
+        fixes = Array(all[recoveryCount...])
     }
 
+    /// Whether the fix repairs the cluster with commands alone, without changing a file or replacing a pod.
+    private static func isRepairByCommands(_ fix: Proposal) -> Bool {
+        fix.kind == .connection && fix.files.isEmpty && !fix.finishesRollout
+    }
+
+    /// Describes the rollout's cost and method to the user; nil if there is nothing to report.
+    ///
     /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
     package func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
         let keeping = "It first writes the running \(Phrase.list(keptSettings.map(\.spelling))) into the files."
@@ -47,19 +54,19 @@ package struct FixRollout {
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
 
-    /// It only recreates the StatefulSets around their running pods.
+    /// Whether the rollout only recreates the StatefulSets, and leaves their pods running.
     package var keepsPods: Bool {
         volumes?.replacedWorkloads.isEmpty == true && RolloutMethod(fixes, of: loaded) == .none
     }
 
-    private var hasObjects: Bool {
+    private var changesObjects: Bool {
         loaded.model.kubernetes != nil && fixes.contains { !$0.files.isEmpty || !$0.filesAfterSteps.isEmpty }
     }
 
-    /// The settings of CONFIG SET that the restarts would undo. `apply` asks the user to write those that differ
-    /// between servers, or that are not a single word.
+    /// Settings that were changed with CONFIG SET, and are written into the files so that restarts don't undo them.
+    /// This omits values that differ between servers or are not a single word: `apply` asks the user to write those.
     private var keptSettings: [RuntimeChanges.Setting] {
-        guard method != .none, hasObjects else { return [] }
+        guard method != .none, changesObjects else { return [] }
         var edited: [String] = []
         for case .directive(let name, _) in fixes.flatMap({ $0.files.edits + $0.filesAfterSteps.edits }) {
             edited.append(name)
@@ -80,7 +87,7 @@ package struct FixRollout {
     }
 
     /// The servers have these values already. The steps give them back to one that starts from the old files.
-    private var keeping: RolloutPlan.Section {
+    private var keptSettingsSection: RolloutPlan.Section {
         let steps = keptSettings.flatMap { setting in
             (0..<loaded.model.shape.nodes).map(loaded.model.name(ofProcess:)).map {
                 RolloutStep.configure(
@@ -118,15 +125,20 @@ package struct FixRollout {
             return RolloutPlan.Section(fix.title, steps[..<split].flatMap(\.planned))
         }
         let finishesRollout = fixes.contains(where: \.finishesRollout)
-        var plan = RolloutBuilder(from: loaded, to: patched ?? loaded, volumes: volumes).plan(
-            [keeping] + commands + [
-                .init("Apply the changed files", hasObjects ? application(edits, then: afterFiles) : edits),
-                .init(
-                    "Replace the outdated pods",
-                    finishesRollout && !hasObjects ? RolloutBuilder.replacement(around: [], newVolumes: false) : []),
-                .init("Check the roles", roles),
-                .init("Verify the result", (hasObjects ? [.finishChange] : []) + [.verify]),
-            ], servers: after)
+        let fileSteps = changesObjects ? stepsApplyingFiles(edits, then: afterFiles) : edits
+        var replacementSteps: [RolloutStep] = []
+        if finishesRollout, !changesObjects {
+            replacementSteps = RolloutBuilder.replacement(around: [], newVolumes: false)
+        }
+        let finalSteps: [RolloutStep] = changesObjects ? [.finishChange, .verify] : [.verify]
+        var sections = [keptSettingsSection] + commands
+        sections += [
+            .init("Apply the changed files", fileSteps),
+            .init("Replace the outdated pods", replacementSteps),
+            .init("Check the roles", roleSteps),
+            .init("Verify the result", finalSteps),
+        ]
+        var plan = RolloutBuilder(from: loaded, to: patched ?? loaded, volumes: volumes).plan(sections, servers: after)
         plan.precondition = precondition
         if finishesRollout { plan.setStrategies(of: after.kubernetes?.roster.sets ?? []) }
         plan.curesResyncs = fixes.first?.kind == .moreMemory
@@ -143,11 +155,11 @@ package struct FixRollout {
     private var precondition: RolloutPlan.Precondition {
         guard recovery.isEmpty else { return .writable }
         let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true
-        let needsRepair = fixes.contains { $0.kind == .connection && $0.files.isEmpty && !$0.finishesRollout }
+        let needsRepair = fixes.contains(where: Self.isRepairByCommands)
         return isPending || needsRepair || !loaded.model.servers.down.isEmpty ? .none : .healthy
     }
 
-    private func application(_ edits: [RolloutStep], then later: [RolloutStep]) -> [RolloutStep] {
+    private func stepsApplyingFiles(_ edits: [RolloutStep], then later: [RolloutStep]) -> [RolloutStep] {
         let sentence = method.sentence() ?? ""
         switch method {
         case .none: return edits + [.applyChange] + later
@@ -155,13 +167,13 @@ package struct FixRollout {
             return RolloutBuilder.replacement(
                 around: edits + [.applyChange] + later, newVolumes: method == .replacingServers)
         case .byHand: return edits + [.applyChange] + later + [.awaitRollout]
-        case .losingFiles: return edits + [.manual(text: sentence, details: []), .applyChange] + later + waits
-        case .byOperator, .uncontrolled: return edits + [.note(text: sentence), .applyChange] + later + waits
+        case .losingFiles: return edits + [.manual(text: sentence, details: []), .applyChange] + later + waitingSteps
+        case .byOperator, .uncontrolled: return edits + [.note(text: sentence), .applyChange] + later + waitingSteps
         }
     }
 
     /// Waits for a rollout that `apply` does not control.
-    private var waits: [RolloutStep] {
+    private var waitingSteps: [RolloutStep] {
         if case .resource = loaded.owner {
             return [.manual(text: "wait until the operator has replaced every pod", details: []), .awaitRollout]
         }
@@ -172,9 +184,9 @@ package struct FixRollout {
         return paused.map { .manual(text: $0, details: []) } + [.awaitRollout]
     }
 
-    /// A rollout may move pods and roles. `apply` then makes the losses safe that some choice of roles makes safe in
-    /// the forecast, so it never leaves a fatal layout behind that it could avoid.
-    private var roles: [RolloutStep] {
+    /// The steps that spread the masters again, because a rollout may move pods and roles. If the forecast has a
+    /// choice of masters that survives the loss of any worker (or zone), `apply` must reach such a layout too.
+    private var roleSteps: [RolloutStep] {
         // The planned commands assume a placement, and could do harm with another.
         let hasPlanned = fixes.flatMap(\.steps).contains { $0.role == .afterRollout }
         let again = "run rehearse on the cluster again, for the roles that fit the new placement"
@@ -194,6 +206,7 @@ package struct FixRollout {
 }
 
 extension RolloutPlan {
+    /// A plan with the given steps, the list of servers, and the commands with which `apply` reaches them.
     package init(from today: SystemModel, to after: SystemModel, sections: [Section]) {
         let names = (0..<today.shape.nodes).map(today.name(ofProcess:))
         let servers = (0..<after.shape.nodes).map { number in
@@ -222,6 +235,7 @@ extension RolloutPlan {
         minReplicasToWrite = names.indices.map { today.conf(of: $0).minReplicasToWrite }.max()
         guard let deployment = today.kubernetes else { return }
         kubernetes = KubernetesTarget(today)
+        // Each image may need another command-line client, such as valkey-cli instead of redis-cli.
         let older = today.outdatedPods.values.map { revision in
             var model = today
             var pods = deployment

@@ -18,7 +18,7 @@ package struct LargerVolumes {
         let size: String = bytes.isMultiple(of: 1 << 30) ? "\(bytes >> 30)Gi" : "\(bytes >> 20)Mi"
         for (index, workload) in loaded.editable.workloads.enumerated() {
             var templates = workload.node["spec"]?["volumeClaimTemplates"]?.elements?.map(Fragment.init) ?? []
-            // A second, small claim only has nodes.conf.
+            // The largest claim holds the data. If there is a second, small one, it only holds nodes.conf.
             let sizes: [Int] = sets[index].volumeClaimTemplates.map(\.requestBytes)
             guard let largest = sizes.max(), largest < bytes, let position = sizes.firstIndex(of: largest),
                 position < templates.count

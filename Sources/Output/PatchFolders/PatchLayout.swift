@@ -93,13 +93,17 @@ package struct PatchLayout {
 
     /// Files are placed by name. Two files with the same name keep their folders.
     private var paths: [String: String] {
-        let files = loaded.fileTexts.map { $0.0 }
-        let short = files.map(path)
-        return Dictionary(
-            zip(files, short).map { file, path in
-                guard short.count(where: { $0 == path }) > 1 else { return (file, path) }
-                return (file, file.split(separator: "/").filter { $0 != ".." && $0 != "." }.joined(separator: "/"))
-            }, uniquingKeysWith: { first, _ in first })
+        let files = loaded.fileTexts.map { name, _ in name }
+        let shortPaths = files.map(path)
+        var pathsByFile: [String: String] = [:]
+        for (file, shortPath) in zip(files, shortPaths) {
+            if shortPaths.count(where: { $0 == shortPath }) > 1 {
+                pathsByFile[file] = file.split(separator: "/").filter { $0 != ".." && $0 != "." }.joined(separator: "/")
+            } else {
+                pathsByFile[file] = shortPath
+            }
+        }
+        return pathsByFile
     }
 
     /// The file's path within the patch folder: its path within the model's folder, or just its name if it was named
@@ -112,7 +116,7 @@ package struct PatchLayout {
         if PatchIndex.ownFiles.contains(name) {
             return "original-\(name)"
         }
-        // In a folder, a listing is read only if it has such a name.
+        // In a folder, saved CLUSTER NODES output is read only if its name has no extension or ends in .txt.
         return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
     }
 
@@ -129,7 +133,8 @@ package struct PatchLayout {
             let kind = patch["kind"]?.text ?? ""
             let name = patch["metadata"]?["name"]?.text ?? ""
             let stem = "\(kind)-\(name)".lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
-            let file = String(stem) + (names.contains("\(String(stem)).yaml") ? "-\(names.count)" : "") + ".yaml"
+            let uniqueSuffix = names.contains("\(String(stem)).yaml") ? "-\(names.count)" : ""
+            let file = String(stem) + uniqueSuffix + ".yaml"
             names.append(file)
             add(
                 Fragment.file(of: [patch], comments: [comment]), at: "\(folder)/\(file)"
@@ -147,6 +152,7 @@ package struct PatchLayout {
         }
         if !isOfChart, changed.texts.isEmpty { addComponent(Array(zip(names, changed.patches)), changed) }
         guard isOfChart, !patches.isEmpty else { return }
+        // Helm would undo kubectl patches at the next upgrade, so a post-renderer applies them instead.
         patches = []
         hasPostRenderer = true
         let id = String(SHA256.digits(of: Array(Fragment.file(of: changed.patches).utf8)).prefix(12))

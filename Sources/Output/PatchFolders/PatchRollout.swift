@@ -41,7 +41,8 @@ package struct PatchRollout {
     package var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, chart: chart, overrides: overrides) }
 
     package var plan: RolloutPlan {
-        var plan = steps.plan(edits: edits, patched: patched).aimed(at: loaded, chart: chart, overrides: overrides)
+        var plan = steps.plan(edits: manualEdits, patched: patched).aimed(
+            at: loaded, chart: chart, overrides: overrides)
         guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
         plan.change = change
         plan.reminder = reminder
@@ -72,7 +73,7 @@ package struct PatchRollout {
 
     // MARK: The files
 
-    private var edits: [RolloutStep] {
+    private var manualEdits: [RolloutStep] {
         let omitted = changed.omissions.map {
             Step.manual("set \($0.what) by hand, because \($0.why)", details: $0.lines)
         }
@@ -85,13 +86,13 @@ package struct PatchRollout {
     private var change: ObjectChange {
         var change = ObjectChange()
         change.manifests = layout.manifests
-        // A pod that restarts must find the new configuration.
+        // ConfigMaps are patched first, so that a pod that restarts finds the new configuration.
         let patches =
             layout.patches.filter { $0.kind == "ConfigMap" } + layout.patches.filter { $0.kind != "ConfigMap" }
         change.patches = patches.map { .init(resource: $0.resource, file: $0.path) }
         change.release = release
         change.recreated = changed.recreated.map { "statefulset/\($0)" }
-        change.hasManualEdits = !edits.isEmpty
+        change.hasManualEdits = !manualEdits.isEmpty
         change.isSynced = chart?.gitOps != nil
         change.manualMarkers = changed.omissions.flatMap(\.lines).map { String($0.drop { $0 == " " }) }.filter {
             $0.hasPrefix(HookScript.markerPrefix)
@@ -127,7 +128,9 @@ package struct PatchRollout {
             let patches =
                 kind.map { "Add the patches in kustomize/ to the post-renderer of \($0)." }
                 ?? "Run each later upgrade as sh kustomize/helm.sh upgrade ..., whose patches override your values."
-            let work = (changed.values == nil ? [] : [values]) + (layout.hasPostRenderer ? [patches] : [])
+            var work: [String] = []
+            if changed.values != nil { work.append(values) }
+            if layout.hasPostRenderer { work.append(patches) }
             guard !work.isEmpty else { return "Keep the new objects in your repository." }
             return (work + ["Otherwise the next upgrade undoes the change."]).joined(separator: " ")
         case .resource: return "Make the same change wherever you keep \(changed.owner.displayName)."
@@ -136,13 +139,17 @@ package struct PatchRollout {
 }
 
 extension LoadedModel {
+    /// Whether the manifests are kustomize's input, so that the deployed names and namespace may differ.
     fileprivate var isBeforeKustomize: Bool { isKustomized && !hasDump }
 
-    /// A rendered chart lacks the values of `--set`, and an operator's objects are only our model of them.
+    /// Digests with which `apply` detects that the live objects have changed since the plan was made.
+    ///
+    /// Only dumped objects and the user's plain manifests get one. Other objects may differ from the live ones
+    /// anyway: a rendered chart lacks the values of Helm's `--set`, and an operator's objects are only modelled.
     package var fingerprints: [ObjectChange.Fingerprint] {
-        let isOwn = if case .user = owner { !isBeforeKustomize } else { false }
+        let hasPlainManifests = if case .user = owner { !isBeforeKustomize } else { false }
         return (editable.workloads.map(\.node) + editable.configMaps)
-            .filter { isOwn || $0["metadata"]?["resourceVersion"] != nil }
+            .filter { hasPlainManifests || $0["metadata"]?["resourceVersion"] != nil }
             .flatMap { ObjectChange.Fingerprint.all(of: Fragment($0)) }
     }
 
@@ -155,7 +162,8 @@ extension LoadedModel {
 }
 
 extension RolloutPlan {
-    /// `kubectl rehearse` passes on the cluster that it read, so that the plan does not change another one.
+    /// The plan with the kubeconfig, context and namespace of its cluster. `kubectl rehearse` passes the first two
+    /// in environment variables, so that the plan can't change another cluster than the one that was read.
     package func aimed(at loaded: LoadedModel, chart: ChartSource?, overrides: [String]) -> RolloutPlan {
         let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         var plan = self
@@ -183,12 +191,11 @@ extension RolloutPlan {
             exec "$program" apply "$(dirname "$0")"\(isRecovery ? " --recover" : "") "$@"
 
             """
-        let names =
-            isRecovery
-            ? (Self.recoveryFileName, PatchIndex.recoveryLauncherName) : (Self.fileName, PatchIndex.launcherName)
+        let planName = isRecovery ? Self.recoveryFileName : Self.fileName
+        let launcherName = isRecovery ? PatchIndex.recoveryLauncherName : PatchIndex.launcherName
         return [
-            .init(path: names.0, text: String(decoding: json, as: UTF8.self) + "\n"),
-            .init(path: names.1, text: launcher),
+            .init(path: planName, text: String(decoding: json, as: UTF8.self) + "\n"),
+            .init(path: launcherName, text: launcher),
         ]
     }
 }

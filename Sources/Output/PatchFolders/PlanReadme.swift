@@ -7,7 +7,7 @@ import SavedText
 package import SystemModel
 import Wording
 
-/// The page of a patch folder that a reviewer approves.
+/// The README.md of a patch folder, for a reviewer: the changes, their cost, and how to apply and undo them.
 package struct PlanReadme {
     private let plan: RolloutPlan
     private let shell: ServerShell
@@ -47,26 +47,35 @@ package struct PlanReadme {
         func text(_ phrase: String) -> String { MarkdownText.escaped(PrintableText.line(of: phrase)) }
         func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
         let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""
-        let undoRange = plan.oneWay == nil ? ", from any step" : ", until a new server has started"
-        let usage =
-            (hasRecovery ? ["rehearse apply . --recover   # first: ends the current outage"] : []) + [
-                "rehearse apply . --dry-run   # checks the cluster and each change, and only reads",
-                "rehearse apply .             # asks first; if it is interrupted, run it again",
-            ] + (plan.irreversible == nil ? ["rehearse apply . --undo      # the way back\(undoRange)"] : [])
-        let limits = plan.irreversible.map { ["There is no way back: \($0)."] } ?? plan.lastingEffects
-        let lead = plan.irreversible == nil ? "Undoing restores the objects, the settings and the roles. " : ""
-        let blocks: [[String]] = [
-            ["# Plan for \(text(name + namespace))"],
-            changes.enumerated().map { "\($0.offset + 1). \(text($0.element))" },
-            paths.isEmpty ? [] : ["Files to review: \(text(paths.joined(separator: ", ")))."],
-            additions.isEmpty ? [] : ["New objects: \(text(additions.joined(separator: ", ")))."],
-            ["## Cost"], [text(costText)], plan.cautions.filter { !costText.contains($0) }.map { "- \(text($0))" },
-            ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
-            plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
-            ["## By hand"], [text(caution)], plan.replacesClaims ? [] : code(commands + stepsByHand),
-        ]
+        var blocks: [[String]] = [["# Plan for \(text(name + namespace))"]]
+        blocks.append(changes.enumerated().map { "\($0.offset + 1). \(text($0.element))" })
+        if !paths.isEmpty { blocks.append(["Files to review: \(text(paths.joined(separator: ", ")))."]) }
+        if !additions.isEmpty { blocks.append(["New objects: \(text(additions.joined(separator: ", ")))."]) }
+        let otherCautions = plan.cautions.filter { !costText.contains($0) }.map { "- \(text($0))" }
+        blocks += [["## Cost"], [text(costText)], otherCautions]
+        blocks += [["## Apply and undo"], code(usage), [text(undoText)]]
+        if let reminder = plan.reminder { blocks += [["## Afterwards"], [text(reminder)]] }
+        blocks += [["## By hand"], [text(caution)]]
+        if !plan.replacesClaims { blocks.append(code(commands + stepsByHand)) }
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
+    }
+
+    private var usage: [String] {
+        var lines: [String] = []
+        if hasRecovery { lines.append("rehearse apply . --recover   # first: ends the current outage") }
+        lines.append("rehearse apply . --dry-run   # checks the cluster and each change, and only reads")
+        lines.append("rehearse apply .             # asks first; if it is interrupted, run it again")
+        if plan.irreversible == nil {
+            let undoRange = plan.oneWay == nil ? ", from any step" : ", until a new server has started"
+            lines.append("rehearse apply . --undo      # the way back\(undoRange)")
+        }
+        return lines
+    }
+
+    private var undoText: String {
+        if let reason = plan.irreversible { return "There is no way back: \(reason)." }
+        return "Undoing restores the objects, the settings and the roles. " + plan.lastingEffects.joined(separator: " ")
     }
 
     private var costText: String {
@@ -103,11 +112,13 @@ package struct PlanReadme {
     private var stepsByHand: [String] {
         let steps = plan.steps
         return steps.indices.flatMap {
-            byHand(steps[$0], endsHold: !steps[$0...].contains(.applyChange)) + resizing(steps[$0])
+            byHand(steps[$0], endsHold: !steps[$0...].contains(.applyChange)) + resizeCommands(steps[$0])
         }
     }
 
     /// The commands for the steps that belong to no single fix.
+    ///
+    /// - Parameter endsHold: no later step changes the objects, so the update strategy can go back from OnDelete.
     private func byHand(_ step: RolloutStep, endsHold: Bool) -> [String] {
         func setStrategy(_ strategy: String) -> [String] {
             let patch = #"{"spec":{"updateStrategy":\#(strategy)}}"#
@@ -129,7 +140,7 @@ package struct PlanReadme {
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
         case .pinConfiguration(let maps):
             return ["# copy ConfigMap \(Phrase.list(maps)), and name the copy in the pod template until the next apply"]
-        case .applyChange: return plan.change.map(application) ?? []
+        case .applyChange: return plan.change.map(applyCommands) ?? []
         case .replacePods(let newVolumes):
             let direction = newVolumes ? "first to last" : "last to first"
             let order = plan.changesVersion == true ? "replicas first" : direction
@@ -152,7 +163,7 @@ package struct PlanReadme {
         }
     }
 
-    private func resizing(_ step: RolloutStep) -> [String] {
+    private func resizeCommands(_ step: RolloutStep) -> [String] {
         let manager = "# in one pod: \(shell.cli.program) --cluster"
         return switch step {
         case .addShard(let servers, _):
@@ -168,7 +179,7 @@ package struct PlanReadme {
         }
     }
 
-    private func application(_ change: ObjectChange) -> [String] {
+    private func applyCommands(_ change: ObjectChange) -> [String] {
         if change.patches.contains(where: \.isGeneratedConfigMap) {
             return ["# make the change in your repository, as described above", "kubectl apply -k FOLDER"]
         }
@@ -178,11 +189,10 @@ package struct PlanReadme {
             words += [
                 change.isInstallation ? "install" : "upgrade", release.name ?? "RELEASE", release.chart ?? "CHART",
             ]
-            words += release.version.map { ["--version", $0] } ?? []
-            words += plan.kubernetes?.namespace.map { ["-n", $0] } ?? []
-            words +=
-                (change.isInstallation ? [] : ["--reset-then-reuse-values"])
-                + release.valuesFiles.flatMap { ["-f", $0] }
+            if let version = release.version { words += ["--version", version] }
+            if let namespace = plan.kubernetes?.namespace { words += ["-n", namespace] }
+            if !change.isInstallation { words.append("--reset-then-reuse-values") }
+            words += release.valuesFiles.flatMap { ["-f", $0] }
             lines.append(words.map(Phrase.shellQuoted).joined(separator: " "))
         }
         return lines + change.manifests.map { shell.command("apply", ["-f", $0]) }

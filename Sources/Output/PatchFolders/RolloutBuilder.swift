@@ -24,7 +24,7 @@ package struct RolloutBuilder {
         self.after = after
     }
 
-    /// The steps that change the objects and replace the pods, with handovers.
+    /// The steps that pause Kubernetes' own rollout (`hold`), change the objects, and replace the pods one by one.
     ///
     /// - Parameter pinned: the ConfigMaps that change in place. The pods are first replaced with ones that use copies.
     package static func replacement(around change: [RolloutStep], newVolumes: Bool, pinned: [String] = [])
@@ -35,7 +35,7 @@ package struct RolloutBuilder {
         return [.hold] + pinning + change + [replacing]
     }
 
-    /// - Parameter servers: a cluster with every server that exists at some time.
+    /// - Parameter servers: a model with every server that exists before, during or after the rollout.
     package func plan(_ sections: [RolloutPlan.Section], servers: SystemModel) -> RolloutPlan {
         var plan = RolloutPlan(from: today.model, to: servers, sections: sections)
         plan.plannedDifferences = plannedDifferences
@@ -44,16 +44,19 @@ package struct RolloutBuilder {
             plan.changesVersion = changesVersion
             plan.oneWay = oneWay
         }
+        // `room` is the memory that a server has for data. The plan records the smaller of the two values, so that
+        // `apply` can check that the data fits before it applies or undoes the change.
         if let old = WorkloadModel(today.model)?.room, let new = WorkloadModel(after.model)?.room {
             plan.oldRoom = old < new ? old : nil
             plan.newRoom = new < old ? new : nil
         }
         addVolumes(to: &plan)
-        if plan.steps.contains(where: \.deletesPods) { addCareForClients(to: &plan) }
+        if plan.steps.contains(where: \.deletesPods) { addPodDeletionSafeguards(to: &plan) }
         return plan
     }
 
-    private func addCareForClients(to plan: inout RolloutPlan) {
+    /// A replaced pod gets a new address, which clients must learn, and may land in another fault domain.
+    private func addPodDeletionSafeguards(to plan: inout RolloutPlan) {
         guard let old = today.model.kubernetes, let new = after.model.kubernetes else { return }
         let endpoints = [old.clientEndpoint, new.clientEndpoint]
         if endpoints.contains(.hostname) {
@@ -68,7 +71,7 @@ package struct RolloutBuilder {
         plan.faultDomains = RolloutPlan.FaultDomains(workers: workers, groups: groups)
     }
 
-    /// Claims grow before the objects change, so that a storage system that refuses leaves those as they are.
+    /// Claims are expanded first, so that the objects are still unchanged if the storage system refuses.
     private func addVolumes(to plan: inout RolloutPlan) {
         guard !volumes.claims.isEmpty else { return }
         plan.claims = volumes.claims
@@ -79,7 +82,6 @@ package struct RolloutBuilder {
         guard volumes.expands else { return }
         let index = plan.sections.firstIndex { $0.steps.contains(.hold) } ?? 0
         plan.sections.insert(.init("Expand the volumes", [.expandClaims]), at: index)
-
     }
 
     private var oldRevisions: [PodRevision] {
@@ -99,6 +101,7 @@ package struct RolloutBuilder {
         }
     }
 
+    /// The directives in which servers are expected to differ during the rollout.
     private var plannedDifferences: [String] {
         guard let old = today.writtenConfiguration, let new = after.writtenConfiguration else { return [] }
         let ofPausedRollout = RedisConf.directives.filter { directive in

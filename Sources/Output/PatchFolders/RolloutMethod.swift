@@ -10,7 +10,7 @@ import Wording
 enum RolloutMethod: Equatable {
     /// No pod restarts.
     case none
-    /// `apply` replaces one pod at a time, after a handover.
+    /// `apply` replaces one pod at a time. A master first hands its role over with CLUSTER FAILOVER.
     case controlled
     /// `apply` replaces each server with an empty one, because its volume is new.
     case replacingServers
@@ -18,7 +18,8 @@ enum RolloutMethod: Equatable {
     case byHand
     /// An operator replaces the pods, and would undo a hold on its workloads.
     case byOperator
-    /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's, or `apply` can't log in.
+    /// Kubernetes replaces the pods, because they belong to Deployments, the user has set a partition, or `apply`
+    /// can't log in.
     case uncontrolled
     /// The pods lose their files when they restart, and `apply` can't replace them one by one.
     case losingFiles(canAddClaims: Bool)
@@ -37,11 +38,12 @@ enum RolloutMethod: Equatable {
         let isSteerable = fixes.contains(where: \.finishesRollout) || deployment.roster.sets.allSatisfy(\.isSteerable)
         let canReplace = isSteerable && (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
         let canHandOver = deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil
+        let losesNodesConfOnRestart = deployment.files.contains { $0.identity < .worker }
         if fixes.contains(where: { $0.kind == .ownClaims }) {
             self = canReplace ? .replacingServers : .byHand
         } else if deployment.clusterOperator?.rejoinsServers == true, loaded.model.shape.replicasPerMaster > 0 {
             self = .byOperator
-        } else if deployment.files.contains(where: { $0.identity < .worker }) {
+        } else if losesNodesConfOnRestart {
             let isOfOperator = if case .resource = loaded.owner { true } else { false }
             let canRejoin = canReplace && canHandOver && !isOfOperator
             self = canRejoin ? .replacingServers : .losingFiles(canAddClaims: deployment.resource == nil)
@@ -76,7 +78,8 @@ enum RolloutMethod: Equatable {
 }
 
 extension LoadedModel {
-    /// A new configuration changes the pod template too, if a chart has its checksum there, or kustomize its hash.
+    /// A changed ConfigMap can restart pods too: a chart may put its checksum into the pod template, and kustomize
+    /// adds a hash to its name.
     fileprivate func mayRestartPods(for change: FileChange) -> Bool {
         if model.restartsPods(for: change) { return true }
         if case .chart = owner {

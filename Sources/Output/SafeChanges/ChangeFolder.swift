@@ -23,6 +23,7 @@ package struct ChangeFolder {
     private var files: [PatchFolder.File] = []
 
     /// - Parameters:
+    ///   - sides: the names of the old and the new input of `diff`.
     ///   - chart: the chart whose values the `sides` of the comparison are; nil if they are manifests.
     ///   - shards: the number of shards that the user asks for.
     /// - Throws: `NoSafeWay` or `Interrupted`.
@@ -57,13 +58,15 @@ package struct ChangeFolder {
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
         var plan = safe.plan.aimed(
             at: study.today, chart: options.input.chart, overrides: options.input.absoluteOverrides)
-        (plan.change, plan.reminder) = (change, Self.reminder(study.change))
+        plan.change = change
+        plan.reminder = Self.reminder(study.change)
         var readme = PlanReadme(plan: plan, model: study.today.model)
         readme.cost = cost.summary
         files = plan.folder(applying: files) + [readme.file]
     }
 
-    /// A dump has the API server's defaults and other people's fields, so only old manifests show a removal.
+    /// Merge patches that delete the fields that the new manifests no longer have, by object reference.
+    /// Dumped objects are skipped: their extra fields may be defaults of the API server, or belong to other tools.
     private static func removals(in objects: [ListedObject], _ manifests: PlannedChange) -> [String: String] {
         var patches: [String: String] = [:]
         for object in objects where object.key.kind != "Secret" {
@@ -77,7 +80,8 @@ package struct ChangeFolder {
         return patches
     }
 
-    /// Jobs, other workloads and other resources may do anything, so they are left to the user's own deployment.
+    /// Whether the plan applies this object. The effects of Jobs, other workloads and unknown kinds can't be
+    /// predicted, so they are left to the user's own deployment.
     private static func isNeeded(_ key: ObjectKey, _ study: MergeStudy) -> Bool {
         switch key.kind {
         case "StatefulSet": study.change.sets.contains { $0.name == key.name }
@@ -122,7 +126,8 @@ package struct ChangeFolder {
         change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
     }
 
-    /// `apply` keeps the release's values, so it can't remove one.
+    /// Adds a file with the changed Helm values, and returns the release to upgrade. `apply` reuses the release's
+    /// current values, so this throws if the change removes one.
     private mutating func release(of chart: ChartSource, _ after: LoadedModel, sides: [String]) throws
         -> ObjectChange.Release
     {

@@ -5,7 +5,8 @@ import Rollouts
 import SystemModel
 import Wording
 
-/// Orders a user's own change so that it does no harm: pods are removed last, and get slots only after their replicas.
+/// Orders the steps of a user's own change so that it does no harm. Pods are removed only after their slots and
+/// roles have moved away, and a new master gets slots only after it has its replicas.
 struct ChangeSteps {
     let change: ClusterChange
     /// The number of shards afterwards.
@@ -21,33 +22,37 @@ struct ChangeSteps {
 
     func plan(with builder: RolloutBuilder) -> RolloutPlan {
         let roles = [layout].compactMap(\.self)
-        var plan = builder.plan(
-            shrinking + [.init("Apply the changed objects", objects(builder.volumes))] + growing(roles) + [
-                .init("Check the roles", roles), .init("Verify the result", [.finishChange, .verify]),
-            ], servers: change.model)
+        var sections = scaleDownSections
+        sections.append(.init("Apply the changed objects", objectSteps(builder.volumes)))
+        sections += scaleUpSections(roles)
+        sections.append(.init("Check the roles", roles))
+        sections.append(.init("Verify the result", [.finishChange, .verify]))
+        var plan = builder.plan(sections, servers: change.model)
         if !change.removedPods.isEmpty || shards < change.shards {
             plan.irreversible = "servers or shards are removed; make a plan for the opposite change instead"
         } else if losesFiles || builder.volumes.addsClaims {
             plan.irreversible = "the pods lose their files; make a plan for the opposite change instead"
         }
         let old = change.today.kubernetes?.roster.sets ?? []
-        plan.setStrategies(
-            of: change.sets.filter { set in old.contains { $0.name == set.name && $0.strategyJSON != set.strategyJSON }
-            })
+        let setsWithNewStrategy = change.sets.filter { set in
+            old.contains { $0.name == set.name && $0.strategyJSON != set.strategyJSON }
+        }
+        plan.setStrategies(of: setsWithNewStrategy)
         return plan
     }
 
-    /// A replaced server comes back with a new node ID.
+    /// Whether a replaced server loses its nodes.conf, and so comes back with a new node ID.
     private var losesFiles: Bool {
         !change.replacedPods.isEmpty
             && change.files.contains { old, new in old.identity < .worker || !new.findsIdentity(of: old) }
     }
 
-    private var shrinking: [RolloutPlan.Section] {
+    private var scaleDownSections: [RolloutPlan.Section] {
         let leaving = change.removedPods
         let draining: [RolloutStep] = shards < change.shards ? [.drainShards(keeping: shards, leaving: leaving)] : []
-        let removals = zip(change.sets, change.sizes).filter { $1 < $0.replicas }.map {
-            RolloutStep.shrink(workload: $0.resource, replicas: $1)
+        var removals: [RolloutStep] = []
+        for (set, newSize) in zip(change.sets, change.sizes) where newSize < set.replicas {
+            removals.append(.shrink(workload: set.resource, replicas: newSize))
         }
         return [
             .init("Move the slots to \(Phrase.count(shards, "shard"))", draining),
@@ -57,7 +62,7 @@ struct ChangeSteps {
     }
 
     /// A restarted server's start script may wait for the new pods, so they are created first.
-    private func objects(_ volumes: VolumeChange) -> [RolloutStep] {
+    private func objectSteps(_ volumes: VolumeChange) -> [RolloutStep] {
         let growing = change.sets.filter { set in change.addedPods.contains { set.ordinal(ofPod: $0) != nil } }
         let steps = edits + [.applyChange] + growing.map { .scale(workload: $0.resource, replicas: $0.replicas) }
         guard !change.replacedPods.isEmpty || recreates else { return steps }
@@ -65,26 +70,30 @@ struct ChangeSteps {
         return RolloutBuilder.replacement(around: steps, newVolumes: newVolumes, pinned: pinned)
     }
 
-    private func growing(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
+    /// The added pods first form the new shards. Any that are left over become replicas of the existing masters.
+    private func scaleUpSections(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
         let pods = change.addedPods
-        let count = max(0, shards - change.shards)
+        let newShards = max(0, shards - change.shards)
         guard !pods.isEmpty else { return [] }
-        let size = count == 0 ? 0 : min(pods.count / count, change.after.shape.nodes / shards)
-        var steps = (0..<count).map { shard in
-            RolloutStep.addShard(servers: Array(pods[(shard * size)...].prefix(size)), total: change.shards + shard + 1)
+        let podsPerShard = newShards == 0 ? 0 : min(pods.count / newShards, change.after.shape.nodes / shards)
+        var steps = (0..<newShards).map { shard in
+            RolloutStep.addShard(
+                servers: Array(pods[(shard * podsPerShard)...].prefix(podsPerShard)), total: change.shards + shard + 1)
         }
-        for (index, pod) in pods.dropFirst(count * size).enumerated() {
+        for (index, pod) in pods.dropFirst(newShards * podsPerShard).enumerated() {
             steps.append(.attach(server: pod, master: change.today.name(ofProcess: index % change.shards)))
         }
+        steps.append(.spreadServers(without: []))
+        if newShards > 0 { steps += roles }
         return [
-            .init("Join the new servers", steps + [.spreadServers(without: [])] + (count > 0 ? roles : [])),
-            .init("Move the slots to \(shards) shards", count > 0 ? [.balanceSlots] : []),
+            .init("Join the new servers", steps),
+            .init("Move the slots to \(shards) shards", newShards > 0 ? [.balanceSlots] : []),
         ]
     }
 }
 
 extension ClusterChange {
-    /// For each workload that both versions have.
+    /// Where the servers keep their files before and after the change, for each workload that both versions have.
     var files: [(old: ServerFiles, new: ServerFiles)] {
         guard let old = today.kubernetes, let new = after.kubernetes else { return [] }
         return zip(old.roster.sets, old.files).compactMap { set, files in

@@ -4,10 +4,15 @@ import SystemModel
 import Wording
 
 /// Whether today's keys fit into the servers after a change.
+///
+/// A server's "room" is the number of bytes of data that its maxmemory and its memory limit allow.
 struct DataFit {
     private let before: WorkloadModel
     private let after: WorkloadModel
     private let change: ClusterChange
+
+    /// A smaller fraction of evicted keys would be shown as 0 %.
+    private static let negligibleEviction = 0.005
 
     init?(_ change: ClusterChange) {
         guard let before = WorkloadModel(change.today), let after = WorkloadModel(change.model) else { return nil }
@@ -36,17 +41,18 @@ struct DataFit {
         let stored = before.stored(demand)
         let data = Phrase.bytes(before.usedMemory(at: demand))
         let sizes = "a shard has \(data), and maxmemory is \(Phrase.bytes(after.workload.directives.maxMemory))"
-        let known = Self.fatalLimits(of: change.today, at: demand).map(\.name)
-        if let limit = Self.fatalLimits(of: change.model, at: demand).filter({ !known.contains($0.name) })
-            .worstViolation
-        {
+        let alreadyViolated = Self.fatalLimits(of: change.today, at: demand).map(\.name)
+        let newlyViolated = Self.fatalLimits(of: change.model, at: demand).filter { !alreadyViolated.contains($0.name) }
+        if let limit = newlyViolated.worstViolation {
             let killing = "gets servers OOM-killed (the memory limit is too low for \(data))"
             return .init(
                 id: .doesNotFit,
                 words: limit.name == "memory.limit" ? killing : "makes the masters refuse writes (\(sizes))")
         }
         let evicted = 1 - after.stored(stored).keys.value / max(1, stored.keys.value)
-        guard lowersMaxmemory, after.evicts, stored.keys.value >= 1, evicted > 0.005 else { return nil }
+        guard lowersMaxmemory, after.evicts, stored.keys.value >= 1, evicted > Self.negligibleEviction else {
+            return nil
+        }
         return .init(
             id: .doesNotFit, words: "evicts \(Digits.fixed(100 * evicted, 0)) % of the keys (\(sizes))",
             evictedFraction: evicted.rounded(decimals: 3))
@@ -56,7 +62,8 @@ struct DataFit {
         CapacityModel(model, placesPods: false)?.limits(demand, .server).filter { $0.isViolated && $0.isFatal } ?? []
     }
 
-    /// A predicate if a master can't hold this multiple of its data in that fraction of its room.
+    /// Describes the shortage if a master gets `factor` times its data, and may use the fraction `fill` of its room.
+    /// Nil if the data fits, or if its size is unknown.
     func shortage(atMultiple factor: Double, fill: Double = 1) -> String? {
         let needed = factor * before.usedMemory(at: before.workload.demand)
         let room = fill * min(before.room, after.room)

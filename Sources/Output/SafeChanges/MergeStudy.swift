@@ -71,7 +71,7 @@ package struct MergeStudy {
 
     private var oldRevisions: [PodRevision] { change.replacedPods.compactMap { change.model.outdatedPods[$0] } }
 
-    /// In any container of the servers' pods.
+    /// Whether the image of any container in the servers' pods changes.
     var changesImages: Bool {
         func images(of loaded: LoadedModel) -> Set<String> {
             Set(loaded.model.kubernetes?.roster.sets.flatMap(\.template.spec.containers).map(\.image) ?? [])
@@ -79,6 +79,7 @@ package struct MergeStudy {
         return images(of: today) != images(of: after)
     }
 
+    /// Why the old version can't be rolled out again; nil if it can.
     private var oneWay: String? { builder.oneWay }
 
     /// A clause if new or restarted servers lack settings or users that the running ones have.
@@ -105,7 +106,7 @@ package struct MergeStudy {
         return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
     }
 
-    /// The same as `doubts`, for a plan.
+    /// Those of the `doubts` that remain even if `apply` chooses the order of the steps.
     package var doubtsAboutAnyOrder: [String] {
         [unknownVersion, runtimeLoss].compactMap(\.self).map { "The rollout may do harm: \($0)." }
             + [DataFit(change)?.doubt].compactMap(\.self)
@@ -131,6 +132,7 @@ package struct MergeStudy {
 
     // MARK: The cost
 
+    /// Simulates the merge, and returns its downtime, its harms and a summary.
     package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
         var merge = try simulate(change, effort)
         // A restart without the change is simulated only if there is a harm to compare with it.
@@ -147,12 +149,12 @@ package struct MergeStudy {
         remarks += [strayRemark].compactMap(\.self)
         if restart == nil, !result.harms.isEmpty { restart = try plainRestart(effort) }
         if let restart {
-            let usual = try self.effects(of: restart)
-            let usualHarms = summary(of: usual).harms.map(\.id)
-            for (index, damage) in result.harms.enumerated() where usualHarms.contains(damage.id) {
+            let baseline = try self.effects(of: restart)
+            let baselineHarms = summary(of: baseline).harms.map(\.id)
+            for (index, damage) in result.harms.enumerated() where baselineHarms.contains(damage.id) {
                 result.harms[index].ofAnyRestart = true
                 // If the change does not cause the restart, only the harm that it adds counts.
-                guard result.atNextRestart, simulatedHarms.contains(index), hasSameExtent(damage.id, effects, usual)
+                guard result.atNextRestart, simulatedHarms.contains(index), hasSameExtent(damage.id, effects, baseline)
                 else { continue }
                 result.harms[index].accepted = "a restart does that without this change too"
             }
@@ -167,12 +169,13 @@ package struct MergeStudy {
         result.canRollBack = unknownVersion == nil ? true : nil
         if oneWay != nil || losesData { result.canRollBack = false }
         if let oneWay {
-            remarks.append("The image \(oneWay)\(strandsReplicas ? ", or make a full resync from it" : "").")
+            let resyncClause = strandsReplicas ? ", or make a full resync from it" : ""
+            remarks.append("The image \(oneWay)\(resyncClause).")
         }
-        let later = change.replacedPods.count - restartedPods
-        if later > 0, !result.atNextRestart {
+        let deferredPods = change.replacedPods.count - restartedPods
+        if deferredPods > 0, !result.atNextRestart {
             remarks.append(
-                "The figures include \(Phrase.count(later, "pod")) that will change only at the next restart. "
+                "The figures include \(Phrase.count(deferredPods, "pod")) that will change only at the next restart. "
                     + "Until then, any harm from mixing old and new pods lasts.")
         }
         if mover == nil, !change.addedPods.isEmpty { remarks.append("Nothing gives the new pods any slots.") }
@@ -206,7 +209,7 @@ package struct MergeStudy {
         }
     }
 
-    /// Predicates such as "restarts 6 pods".
+    /// Verb phrases for the summary, such as "restarts 6 pods".
     func actions(restarting pods: Int) -> [String] {
         let actions: [(verb: String, pods: Int)] = [
             ("restarts", pods), ("adds", change.addedPods.count), ("deletes", change.removedPods.count),

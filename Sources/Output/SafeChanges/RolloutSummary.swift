@@ -34,28 +34,43 @@ extension RolloutResult {
 
     mutating func add(_ id: Damage.Name, _ phrase: String) { harms.append(Damage(id: id, words: phrase)) }
 
+    /// Sets `summary`. Its first sentence begins with `subject`, and lists the actions and their effects.
+    ///
     /// - Parameters:
-    ///   - actions: predicates for what it does, such as "restarts 6 pods".
+    ///   - actions: verb phrases, such as "restarts 6 pods".
     ///   - isInDoubt: the input can't rule out a loss of keys.
     ///   - remarks: sentences that follow.
     mutating func summarize(_ subject: String, _ actions: [String], isInDoubt: Bool = false, remarks: [String] = []) {
-        let outage = downtimeSeconds.map { "stops writes for \($0 < 1 ? "" : "up to ")\(Self.time($0)) on the servers" }
-        let losesKeys = harms.contains { [.lostKeys, .unownedSlots, .doesNotFit].contains($0.id) }
-        var clauses = actions + [seconds.map { "takes about \(Self.time(max(1, $0)))" }].compactMap(\.self)
-        clauses +=
-            [outage ?? "stops writes until you act"] + harms.map(\.words)
-            + (losesKeys || isInDoubt ? [] : ["loses no key"])
-        clauses += canRollBack.map { [$0 ? "can be rolled back" : "can't be rolled back"] } ?? []
-        let exposure = exposureSeconds.flatMap { seconds in
-            seconds < 1
-                ? nil : "For \(Self.time(seconds)), a shard has no replica in sync, so one failure could be fatal."
+        let clauses = actions + effectClauses(isInDoubt: isInDoubt)
+        var sentences = ["\(subject) \(clauses.dropLast().joined(separator: ", ")), and \(clauses.last ?? "")."]
+        if let downtimeSeconds, let waits = ClientWaitText.sentence(clients?.pairs ?? [], downtime: downtimeSeconds) {
+            sentences.append(waits)
         }
-        let staysExposed = seconds != nil && exposureSeconds == nil && !actions.isEmpty
-        let remarks =
-            (staysExposed ? ["Afterwards a shard has no replica, so one failure could be fatal."] : []) + remarks
-        let first = "\(subject) \(clauses.dropLast().joined(separator: ", ")), and \(clauses.last ?? "")."
-        let waits = downtimeSeconds.flatMap { ClientWaitText.sentence(clients?.pairs ?? [], downtime: $0) }
-        summary = ([first, waits, exposure].compactMap(\.self) + remarks).joined(separator: " ")
+        if let exposureSeconds, exposureSeconds >= 1 {
+            let duration = Self.time(exposureSeconds)
+            sentences.append("For \(duration), a shard has no replica in sync, so one failure could be fatal.")
+        }
+        // A nil duration means "never ends": here the rollout finishes, but the time without a replica does not.
+        if seconds != nil, exposureSeconds == nil, !actions.isEmpty {
+            sentences.append("Afterwards a shard has no replica, so one failure could be fatal.")
+        }
+        summary = (sentences + remarks).joined(separator: " ")
+    }
+
+    private func effectClauses(isInDoubt: Bool) -> [String] {
+        var clauses: [String] = []
+        if let seconds { clauses.append("takes about \(Self.time(max(1, seconds)))") }
+        if let downtimeSeconds {
+            let qualifier = downtimeSeconds < 1 ? "" : "up to "
+            clauses.append("stops writes for \(qualifier)\(Self.time(downtimeSeconds)) on the servers")
+        } else {
+            clauses.append("stops writes until you act")
+        }
+        clauses += harms.map(\.words)
+        let losesKeys = harms.contains { [.lostKeys, .unownedSlots, .doesNotFit].contains($0.id) }
+        if !losesKeys, !isInDoubt { clauses.append("loses no key") }
+        if let canRollBack { clauses.append(canRollBack ? "can be rolled back" : "can't be rolled back") }
+        return clauses
     }
 
     /// The rollout of a folder of fixes, whose cost was simulated when it was written.

@@ -40,19 +40,18 @@ package struct SafeChange {
         if let damage = DataFit(change)?.damage { cost.harms.append(damage) }
         cost.canRollBack = study.unknownVersion == nil ? true : nil
         if plan.oneWay != nil || plan.irreversible != nil { cost.canRollBack = false }
-        let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
-        let method = cost.reshardingSeconds.map { seconds in
-            let version = (change.addedPods.isEmpty ? change.today : after).engine.version
-            return ["Moving the slots \(MigrationMethod(version).phrase) takes \(RolloutResult.time(seconds)) of that."]
+        var actions = Self.storageActions(plan, study) + study.actions(restarting: cost.restartedPods)
+        if plan.movesSlots { actions.append("goes from \(change.shards) to \(effects.shards.count) shards") }
+        var remarks: [String] = []
+        if let seconds = cost.reshardingSeconds {
+            let model = change.addedPods.isEmpty ? change.today : after
+            let method = MigrationMethod(model.engine.version)
+            remarks.append("Moving the slots \(method.phrase) takes \(RolloutResult.time(seconds)) of that.")
         }
+        remarks += study.sizeRemark(cost) + Self.pinningRemark(plan) + Self.copyRemark(effects.cost, change)
+        remarks += plan.warnings ?? []
         cost.summarize(
-            "With rehearse apply, the plan",
-            Self.storageActions(plan, study) + study.actions(restarting: cost.restartedPods) + resharding,
-            isInDoubt: !study.doubtsAboutAnyOrder.isEmpty,
-            remarks: [
-                method ?? [], study.sizeRemark(cost), Self.pinningRemark(plan), Self.copyRemark(effects.cost, change),
-                plan.warnings ?? [],
-            ].flatMap(\.self))
+            "With rehearse apply, the plan", actions, isInDoubt: !study.doubtsAboutAnyOrder.isEmpty, remarks: remarks)
         self.plan = plan
         self.cost = cost
         self.plan.setCost(effects.cost)
@@ -84,15 +83,17 @@ package struct SafeChange {
                 + study.fields.findings.filter { $0.severity == .note }.map { "WARNING: \($0.sentence); \($0.advice)." }
             return try SafeChange(plan, for: study, effort)
         }
-        let today = Self.survivedLosses(of: study.today.model)
-        var safe = try simulated(surviving: today, warnings: [])
-        if let kept = safe.end.map({ today.filter(Self.survivedLosses(of: $0.model).contains) }), kept != today {
-            let domainNoun = kept.contains(.loseWorker) ? "zone" : "worker"
+        // The plan should keep today's fault tolerance. If it can't, plan again for what remains, with a warning.
+        let survivedToday = Self.survivedLosses(of: study.today.model)
+        var safe = try simulated(surviving: survivedToday, warnings: [])
+        let stillSurvived = safe.end.map { survivedToday.filter(Self.survivedLosses(of: $0.model).contains) }
+        if let stillSurvived, stillSurvived != survivedToday {
+            let domainNoun = stillSurvived.contains(.loseWorker) ? "zone" : "worker"
             let warning =
                 "WARNING: the cluster survives the loss of a \(domainNoun) today, and does not afterwards. "
                 + "No \(domainNoun) may have a whole shard or half of the masters: change the number of "
                 + "\(domainNoun)s, shards or replicas."
-            safe = try simulated(surviving: kept, warnings: [warning])
+            safe = try simulated(surviving: stillSurvived, warnings: [warning])
         }
         if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }
         self = safe
@@ -119,6 +120,7 @@ package struct SafeChange {
         ]
     }
 
+    /// A warning if an added pod would reuse a claim that an earlier pod left behind.
     private static func oldClaims(in change: ClusterChange) -> [String] {
         let needed = change.sets.flatMap { set in
             change.addedPods.compactMap { set.ordinal(ofPod: $0) }.flatMap(set.claims(ordinal:))
@@ -130,6 +132,7 @@ package struct SafeChange {
         return old.isEmpty ? [] : [RolloutPlan.warning(aboutOldClaims: old.map(\.name))]
     }
 
+    /// The losses that the cluster almost certainly survives: none, a worker, or both a worker and a zone.
     private static func survivedLosses(of model: SystemModel) -> [FaultKind] {
         let state = ClusterState(model)
         let kinds: [FaultKind] = state.zones.count > 1 ? [.loseWorker, .loseZone] : [.loseWorker]

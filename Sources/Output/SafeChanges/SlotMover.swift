@@ -35,14 +35,14 @@ package struct SlotMover {
 
     /// Adds the cost of the resharding, and returns the sentences that describe it.
     func addCost(of change: ClusterChange, to result: inout RolloutResult) -> [String] {
-        let from = change.shards
-        let to = change.after.shape.masters
-        let all = SlotLayout.slotCount
-        guard from != to else { return ["The new number of replicas is left to \(name)."] }
-        let share = all * abs(to - from) / max(from, to)
+        let oldShards = change.shards
+        let newShards = change.after.shape.masters
+        let slotCount = SlotLayout.slotCount
+        guard oldShards != newShards else { return ["The new number of replicas is left to \(name)."] }
+        let minimumSlots = slotCount * abs(newShards - oldShards) / max(oldShards, newShards)
         // Both operators drain a shard into one master, and rebalance afterwards.
-        let slots = to > from ? share : share + share * (to - 1) / to
-        let seconds = ReshardingTime(change.today).seconds(toMove: slots, method, masters: max(from, to))
+        let slots = newShards > oldShards ? minimumSlots : minimumSlots + minimumSlots * (newShards - 1) / newShards
+        let seconds = ReshardingTime(change.today).seconds(toMove: slots, method, masters: max(oldShards, newShards))
         result.reshardingSeconds = seconds.rounded(decimals: 1)
         result.seconds = result.seconds.map { ($0 + seconds).rounded() }
         var sentences = ["\(name.capitalizedFirst) moves \(slots) slots, \(method.phrase)."]
@@ -53,7 +53,7 @@ package struct SlotMover {
         if release?.has(.lacksMigrationRights) == true {
             result.add(.neverFinishes, "never finishes (the replication user of valkey-operator 0.3 may not move keys)")
         }
-        if to < from, release?.kind == .redisOperator, release?.has(.removesShards) == false {
+        if newShards < oldShards, release?.kind == .redisOperator, release?.has(.removesShards) == false {
             result.add(.neverFinishes, "never finishes (before 0.17, redis-operator breaks a cluster that shrinks)")
         }
         if let deadline, seconds > deadline {
@@ -63,8 +63,8 @@ package struct SlotMover {
             // redis-operator adds a shard's replicas after its slots, and removes them before.
             result.exposureSeconds = result.exposureSeconds.map { ($0 + seconds).rounded() }
         }
-        guard to < from else { return sentences }
-        let factor = 1 + from - to
+        guard newShards < oldShards else { return sentences }
+        let factor = 1 + oldShards - newShards
         sentences.append("It drains into one master first, which has up to \(factor) times its data for a while.")
         if let shortage = DataFit(change)?.shortage(atMultiple: Double(factor)) { result.add(.doesNotFit, shortage) }
         return sentences

@@ -16,8 +16,7 @@ extension MergeStudy {
             }
             let selector = after.editable.workloads.first { $0.name == set.name }?.node["spec"]?["selector"]
             if changed.contains("selector"), let selector, !LabelSelector(selector).matches(set.template.labels) {
-                return
-                    "the new selector does not match the running pods; add the labels in an earlier change"
+                return "the new selector does not match the running pods; add the labels in an earlier change"
             }
         }
         return nil
@@ -26,11 +25,10 @@ extension MergeStudy {
     var obstacleToVolumes: String? {
         let volumes = builder.volumes
         let replaces = !volumes.replacedWorkloads.isEmpty
-        if !replaces,
-            change.files.contains(where: { old, new in
-                old.datasetLocation != nil && new.findsDataset(of: old) && !new.findsIdentity(of: old)
-            })
-        {
+        let separatesDataFromNodesConf = change.files.contains { old, new in
+            old.datasetLocation != nil && new.findsDataset(of: old) && !new.findsIdentity(of: old)
+        }
+        if !replaces, separatesDataFromNodesConf {
             return
                 "a server that finds its data without its nodes.conf claims the slots of its keys; move both or neither"
         }
