@@ -159,7 +159,6 @@ package struct Report: Sendable, Equatable {
         /// A story, with a headline that summarizes it.
         case story(StoryPlayback, headline: String)
         case pictures([ScenePicture])
-
     }
 
     package enum Block: Sendable, Equatable {

@@ -3,7 +3,8 @@ import Wording
 extension Chart {
     private static let columns = 60
 
-    /// A text version of a chart of rows in seconds: bars from low to high, and points beside them.
+    /// Draws a chart from `Chart.rows` as ASCII lines for the terminal. The x axis is in seconds.
+    /// An interval is drawn as `===`, its median as `|`, and a point as `o`.
     var asText: [String] {
         let names = (y.ticks ?? []).map(\.text)
         var bars: [Bar] = []
@@ -21,6 +22,7 @@ extension Chart {
         let width = names.map(\.count).max() ?? 0
         func blanks(_ count: Int) -> String { String(repeating: " ", count: max(0, count)) }
         let rows = names.indices.reversed().map { index in
+            // The row of the name at `index` is at y = index + 1.
             var letters = [Character](repeating: " ", count: Chart.columns)
             for bar in bars where bar.at == Double(index + 1) {
                 for position in column(bar.low)...max(column(bar.low), column(bar.high)) { letters[position] = "=" }

@@ -31,8 +31,12 @@ package struct Chart: Sendable, Equatable {
         return chart
     }
 
+    /// The vertical extent of a bar in a chart of rows. The bottom row has the index 0, and its centre at y = 1.
+    static func extent(ofRow index: Int) -> ClosedRange<Double> { (Double(index) + 0.7)...(Double(index) + 1.3) }
+
     private var hasRows = false
 
+    /// - Parameter longestBeside: the most characters that a name may have to be drawn beside its row.
     private mutating func layOutRows(longestBeside: Int) {
         let names = y.ticks ?? []
         y.hasLabelsAboveTicks = names.contains { $0.text.count > longestBeside }
@@ -206,13 +210,13 @@ extension Chart.Axis {
     /// - Parameter width: the width of the axis, in pixels.
     fileprivate func ticks(apartOn width: Double) -> [Chart.Tick]? {
         guard let ticks, let low, let high, high > low else { return ticks }
-        var end = Double.infinity
+        var previousLabelStart = Double.infinity
         var shown: [Chart.Tick] = []
         for tick in ticks.sorted(by: { $0.at > $1.at }) {
-            let share = isLogarithmic ? log(tick.at / low) / log(high / low) : (tick.at - low) / (high - low)
-            let half = Double(tick.text.count + 1) * Chart.Tick.letter / 2
-            guard share * width + half <= end else { continue }
-            end = share * width - half
+            let fraction = isLogarithmic ? log(tick.at / low) / log(high / low) : (tick.at - low) / (high - low)
+            let halfLabelWidth = Double(tick.text.count + 1) * Chart.Tick.letter / 2
+            guard fraction * width + halfLabelWidth <= previousLabelStart else { continue }
+            previousLabelStart = fraction * width - halfLabelWidth
             shown.append(tick)
         }
         return shown.reversed()

@@ -5,22 +5,26 @@ struct CurveLabels {
     /// Positions in pixels from the drawing's lower left. The margins and the width of a character are estimates.
     private let positions: [(point: Chart.Point, x: Double, y: Double)]
 
-    private static let (width, height, character, line) = (620.0, 230.0, 7.5, 15.0)
+    /// Estimated sizes in pixels.
+    private static let plotWidth = 620.0
+    private static let plotHeight = 230.0
+    private static let characterWidth = 7.5
+    private static let lineHeight = 15.0
 
     /// - Parameters:
     ///   - points: in the order in which they are labelled. Earlier points get the first choice of position.
     ///   - x: an axis with both ends set, like `y`.
     init(_ points: [Chart.Point], x: Chart.Axis, y: Chart.Axis) {
-        func share(_ value: Double, _ axis: Chart.Axis) -> Double {
+        func fraction(_ value: Double, _ axis: Chart.Axis) -> Double {
             guard let low = axis.low, let high = axis.high, high > low else { return 0 }
             // Halve first, because the difference of two very large numbers would overflow.
             let (start, end, here) =
                 axis.isLogarithmic ? (log(low), log(high), log(value)) : (low / 2, high / 2, value / 2)
-            let share = (here - start) / (end - start)
-            return share.isFinite ? share : 0
+            let fraction = (here - start) / (end - start)
+            return fraction.isFinite ? fraction : 0
         }
         positions = points.map {
-            ($0, share($0.x, x) * CurveLabels.width, share($0.y, y) * CurveLabels.height)
+            ($0, fraction($0.x, x) * CurveLabels.plotWidth, fraction($0.y, y) * CurveLabels.plotHeight)
         }
     }
 
@@ -28,13 +32,14 @@ struct CurveLabels {
     func marks(_ texts: [(text: String, ink: Chart.Ink)]) -> [Chart.Mark] {
         var taken: [(x: ClosedRange<Double>, y: ClosedRange<Double>)] = []
         return zip(positions, texts).compactMap { position, label in
-            let width = Double(label.text.count) * CurveLabels.character
+            let width = Double(label.text.count) * CurveLabels.characterWidth
             for anchor in [Chart.Anchor.aboveRight, .belowLeft] {
                 let isRight = anchor == .aboveRight
                 let left = position.x + (isRight ? 6 : -6 - width)
                 let middle = position.y + (isRight ? 9 : -9)
                 let box = (
-                    x: left...(left + width), y: (middle - CurveLabels.line / 2)...(middle + CurveLabels.line / 2)
+                    x: left...(left + width),
+                    y: (middle - CurveLabels.lineHeight / 2)...(middle + CurveLabels.lineHeight / 2)
                 )
                 if taken.contains(where: { $0.x.overlaps(box.x) && $0.y.overlaps(box.y) }) { continue }
                 taken.append(box)

@@ -23,8 +23,9 @@ struct Histogram {
 
     /// The fraction of runs in each column. The result has only quantiles, between which runs are spread evenly.
     var fractions: [Double] {
-        let inner = (1..<Self.columns).map { fraction(upTo: time(at: $0)) }
-        return zip([0] + inner, inner + [points.last?.fraction ?? 1]).map { $1 - $0 }
+        let atInnerEdges = (1..<Self.columns).map { fraction(upTo: time(at: $0)) }
+        let cumulative: [Double] = [0] + atInnerEdges + [points.last?.fraction ?? 1]
+        return zip(cumulative, cumulative.dropFirst()).map { left, right in right - left }
     }
 
     private func fraction(upTo time: Double) -> Double {
@@ -38,7 +39,8 @@ struct Histogram {
         let fractions = fractions
         let tallest = fractions.max() ?? 1
         var shapes = fractions.enumerated().map { column, fraction in
-            let tone: Tone = time(at: column) + step / 2 > limit ?? .infinity ? .down : .neutral
+            let middle = time(at: column) + step / 2
+            let tone: Tone = middle > (limit ?? .infinity) ? .down : .neutral
             let title = Markup.escaped("From \(Amounts.duration(time(at: column))): \(Phrase.percent(fraction))")
             let height = Markup.percent(fraction / tallest)
             return "<i class=\"\(tone.rawValue)\" style=\"height:\(height)\" title=\"\(title)\"></i>"
@@ -48,7 +50,7 @@ struct Histogram {
             shapes.append("<u style=\"left:\(Markup.percent((limit - start) / (end - start)))\"></u>")
         }
         let ticks = (0...4).map { Markup.text("span", Amounts.duration(time(at: $0 * Self.columns / 4))) }
-        let excess = limit ?? .infinity < end ? " Columns beyond the limit are red." : ""
+        let excess = (limit ?? .infinity) < end ? " Columns beyond the limit are red." : ""
         return Markup.element("div", class: "histogram", [shapes.joined()])
             + Markup.element("div", class: "ticks", ticks)
             + Markup.note("Smoothed. The tallest column holds about \(Phrase.use(tallest)) of the runs.\(excess)")

@@ -19,8 +19,7 @@ struct ThemedDrawing {
         var isBody = false
         for line in drawing.split(separator: "\n") {
             let trimmed = line.drop { $0 == " " || $0 == "\t" }
-            // Up to the end of the definitions there are only the program's name and symbols. The symbol in use is our
-            // own.
+            // Skip gnuplot's header and symbol definitions. The only symbol in use, the dot, is defined below.
             if trimmed == "</defs>" {
                 isBody = true
             } else if isBody, trimmed != "</svg>", !trimmed.isEmpty {

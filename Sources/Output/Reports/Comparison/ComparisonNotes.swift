@@ -18,9 +18,9 @@ struct ComparisonNotes {
     var changes: [String] {
         let settings = alternatives.flatMap(\.settings)
         return settings.map(\.name).distinct.map { name in
-            let own = settings.filter { $0.name == name }
-            let values = Phrase.list(own.map(\.after).distinct, "or")
-            guard let before = own[0].before else { return "\(name): \(values)" }
+            let variants = settings.filter { $0.name == name }
+            let values = Phrase.list(variants.map(\.after).distinct, "or")
+            guard let before = variants[0].before else { return "\(name): \(values)" }
             return before == values ? "\(name): \(values), as today" : "\(name): \(before) to \(values)"
         }
     }
@@ -40,13 +40,15 @@ struct ComparisonNotes {
             + (down.isEmpty ? "" : " Still DOWN: \(down.joined(separator: ", ")).")
     }
 
-    /// The tails and the consequences of the events that were asked for.
+    /// Details on the events that the user named, such as the state that each leaves behind.
     var details: [String] {
         guard table.isNarrowed else { return [] }
         let events = table.allRows.filter { $0.first.kind == .event }
         return events.flatMap { row in
-            zip(table.names, table.cells(of: row)).compactMap { name, cell in
-                cell?.detail.map { "\(events.count > 1 ? "\(row.first.id), " : "")\(name): \($0)." }
+            zip(table.names, table.cells(of: row)).compactMap { name, cell -> String? in
+                guard let detail = cell?.detail else { return nil }
+                let subject = events.count > 1 ? "\(row.first.id), \(name)" : name
+                return "\(subject): \(detail)."
             }
         }
     }
@@ -57,10 +59,11 @@ struct ComparisonNotes {
             alternative.obstacle.map { "\(alternative.label) can't run: \($0)." }
         }
         let missing = alternatives.flatMap(\.missing).distinct
-        return (clusters.count > 1 ? obstacles : []) + otherRegressions
-            + clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
-            + (missing.isEmpty ? [] : ["Unknown: \(missing.joined(separator: "; "))."])
-            + clusters.flatMap { $0.notes ?? [] }.distinct
+        var caveats = clusters.count > 1 ? obstacles : []
+        caveats += otherRegressions
+        caveats += clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
+        if !missing.isEmpty { caveats.append("Unknown: \(missing.joined(separator: "; ")).") }
+        return caveats + clusters.flatMap { $0.notes ?? [] }.distinct
     }
 
     private var otherRegressions: [String] {
@@ -69,11 +72,8 @@ struct ComparisonNotes {
         let ids = changes.map(\.id).distinct
         let labels = alternatives.filter { !$0.otherRegressions.isEmpty }.map(\.label)
         let condition = alternatives.count > 1 ? " with \(Phrase.list(labels, "or"))" : ""
-        return [
-            "Also WORSE\(condition): \(ids[0]) (\(first.after))"
-                + (ids.count > 1 ? ", \(ids.dropFirst().joined(separator: ", "))" : "")
-                + ". Ask without an event to see all."
-        ]
+        let events = ["\(ids[0]) (\(first.after))"] + ids.dropFirst()
+        return ["Also WORSE\(condition): \(events.joined(separator: ", ")). Ask without an event to see all."]
     }
 
     /// - Parameters:
@@ -82,8 +82,9 @@ struct ComparisonNotes {
     func findings(isBrief: Bool = false, isFull: Bool = false) -> [String] {
         func lines(_ cluster: DiffResult.Cluster) -> [String] {
             if isFull { return cluster.items(withOpenPoints: false).map { "\($0.label.capitalizedFirst): \($0.text)" } }
-            return (cluster.newFindings ?? []).filter { $0.severity != .note }.map {
-                "New \($0.severity.rawValue): \($0.object): \(isBrief ? $0.headline ?? $0.finding : $0.finding)"
+            return (cluster.newFindings ?? []).filter { $0.severity != .note }.map { finding in
+                let text = isBrief ? (finding.headline ?? finding.finding) : finding.finding
+                return "New \(finding.severity.rawValue): \(finding.object): \(text)"
             }
         }
         return clusters.flatMap(lines).distinct.map { line in
@@ -94,7 +95,7 @@ struct ComparisonNotes {
 
     var nextCommand: String? { alternatives.compactMap(\.next).last }
 
-    /// Nil unless the question has no words at all.
+    /// A hint for a `what-if` that names neither a change nor an event; otherwise nil.
     var usage: String? {
         guard table.hasNoChange, !table.isNarrowed else { return nil }
         return "To compare, add a change such as timeout=2s, without --set. rehearse help what-if lists the words."

@@ -18,13 +18,21 @@ package struct ComparisonScreen {
         var omitted: [ComparisonTable.Row] = []
         var omittedFindings: Int = 0
 
+        /// The row to omit next: further limits, further yearly figures and resources, then events that don't get
+        /// worse, then other events. The first event always stays.
+        private var leastImportantRow: Int? {
+            func indices(of kind: DiffResult.Figure.Kind) -> [Int] {
+                rows.indices.filter { rows[$0].first.kind == kind }
+            }
+            let extras: [Int] =
+                indices(of: .resource) + indices(of: .year).dropFirst() + indices(of: .limit).dropFirst(2)
+            if let extra = extras.last { return extra }
+            let events = indices(of: .event).dropFirst()
+            return events.last { !rows[$0].isWorse } ?? events.last
+        }
+
         /// Leaves out the least important part; false if nothing can go.
         mutating func shorten() -> Bool {
-            let events = rows.indices.filter { rows[$0].first.kind == .event }
-            let extras =
-                rows.indices.filter { rows[$0].first.kind == .resource }
-                + rows.indices.filter { rows[$0].first.kind == .year }.dropFirst()
-                + rows.indices.filter { rows[$0].first.kind == .limit }.dropFirst(2)
             if changes.count > 1 {
                 changes = [changes.joined(separator: "; ")]
             } else if let brief = briefFindings {
@@ -35,9 +43,7 @@ package struct ComparisonScreen {
             } else if findings.count > 1 {
                 findings.removeLast()
                 omittedFindings += 1
-            } else if let index = extras.last ?? events.dropFirst().last(where: { !rows[$0].isWorse })
-                ?? events.dropFirst().last
-            {
+            } else if let index = leastImportantRow {
                 omitted.append(rows.remove(at: index))
             } else {
                 return false
@@ -71,8 +77,10 @@ package struct ComparisonScreen {
         var content = Content(
             changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
             findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true))
-        let room = Self.height - closing(width: Self.usualWidth).count
-        while !isFull, lines(of: notes, content, width: Self.usualWidth).count > room, content.shorten() {}
+        let maxLines = Self.height - closing(width: Self.usualWidth).count
+        while !isFull, lines(of: notes, content, width: Self.usualWidth).count > maxLines {
+            guard content.shorten() else { break }
+        }
         return lines(of: notes, content, width: isWide ? width : min(width, Self.usualWidth))
     }
 
@@ -94,21 +102,25 @@ package struct ComparisonScreen {
         let below =
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
             + paragraphs(content.details + content.findings + notes.caveats)
+        if !below.isEmpty { lines += [StyledLine()] + below }
+        lines += fieldLines(of: notes, width: width)
         // A command is never wrapped, so that it can be copied.
-        return lines + (below.isEmpty ? [] : [StyledLine()] + below) + fieldLines(of: notes, width: width)
-            + (notes.nextCommand.map { [StyledLine("Try: \($0)")] } ?? [])
+        if let command = notes.nextCommand { lines.append(StyledLine("Try: \(command)")) }
+        return lines
     }
 
     private func fieldLines(of notes: ComparisonNotes, width: Int) -> [StyledLine] {
-        let rows = notes.clusters.flatMap(\.fieldRows)
+        let rows = notes.clusters.flatMap(\.changedFields)
         guard !rows.isEmpty else { return [] }
         guard isWide else { return [StyledLine("-o wide shows \(Phrase.count(rows.count, "changed field")).", .muted)] }
         let indent: Int = 16
         var lines = [StyledLine(), StyledLine("Changed fields", .strong)]
         for row in rows {
-            lines.append(
-                StyledLine(row[0] + String(repeating: " ", count: indent - row[0].count) + "\(row[1]) \(row[2])"))
-            if !row[3].isEmpty { lines += StyledLine.paragraph(row[3], .muted, indent: indent + 2, width: width) }
+            let padding = String(repeating: " ", count: indent - row.label.count)
+            lines.append(StyledLine("\(row.label)\(padding)\(row.object) \(row.path)"))
+            if !row.reason.isEmpty {
+                lines += StyledLine.paragraph(row.reason, .muted, indent: indent + 2, width: width)
+            }
         }
         return lines
     }

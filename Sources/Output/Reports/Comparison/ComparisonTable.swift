@@ -1,11 +1,13 @@
 import Results
 
-/// One version of a cluster beside one or several others.
+/// The table of `what-if` and `diff`. It has a row for each figure, such as an event's downtime, and a column for
+/// today's cluster and for each alternative.
 struct ComparisonTable {
     typealias Figure = DiffResult.Figure
 
     /// One figure in all alternatives.
     struct Row {
+        /// The figure of the first alternative that has it. It supplies the row's name, kind and value today.
         let first: Figure
         /// Nil for an alternative that lacks the figure.
         let figures: [Figure?]
@@ -31,6 +33,7 @@ struct ComparisonTable {
 
     /// `what-if` was asked about today's cluster alone.
     var hasNoChange: Bool { clusters.first?.alternative?.label.isEmpty == true }
+    /// The user named specific events.
     var isNarrowed: Bool { clusters.first?.alternative?.events.isEmpty == false }
 
     /// The rows that change or that were asked for, the downtime of the year, and the first limit.
@@ -52,9 +55,17 @@ struct ComparisonTable {
         let labels = clusters.compactMap(\.alternative?.label)
         if labels.isEmpty { return ["before", "after"] }
         if hasNoChange { return ["today"] }
-        if labels.count == 1, clusters[0].alternative?.shared.isEmpty == false { return ["today", "... \(labels[0])"] }
-        if labels.count == 1 { return ["today", labels[0].count > 30 ? "with the changes" : labels[0]] }
-        return ["today"] + labels.map { $0.contains(" ") ? $0 : String($0.drop { $0 != "=" }.dropFirst()) }
+        if labels.count == 1 {
+            let hasSharedChanges = clusters[0].alternative?.shared.isEmpty == false
+            if hasSharedChanges { return ["today", "... \(labels[0])"] }
+            return ["today", labels[0].count > 30 ? "with the changes" : labels[0]]
+        }
+        return ["today"] + labels.map(Self.columnName)
+    }
+
+    /// Shortens a single change to its value: `timeout=2s` becomes `2s`.
+    private static func columnName(for label: String) -> String {
+        label.contains(" ") ? label : String(label.drop { $0 != "=" }.dropFirst())
     }
 
     /// In the order of `names`.

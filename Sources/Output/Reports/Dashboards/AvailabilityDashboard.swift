@@ -34,7 +34,8 @@ struct AvailabilityDashboard {
         guard let slo = result.slo else { return "Expect about \(downtime)" }
         let objective = "the SLO of \(YearFormat.target(slo.target))"
         if tone == .unknown { return "With about \(downtime), \(objective) is undecided" }
-        return "About \(downtime) \(minutes > slo.budgetMinutes ? "misses" : "is within") \(objective)"
+        let comparison = minutes > slo.budgetMinutes ? "misses" : "is within"
+        return "About \(downtime) \(comparison) \(objective)"
     }
 
     private var toneAfterPlan: Tone {

@@ -6,10 +6,12 @@ struct CapacityDashboard {
     let result: CapacityResult
 
     private static let maxLimits = 6
+    private static let mebibyte: Double = 1_048_576
 
-    /// The period that was asked about.
+    /// The planning period of `--in`; 0 if only today's workload is sized.
     private var months: Double { result.later?.months ?? 0 }
     private var isUnknown: Bool { result.fits == nil || !result.unknown.isEmpty || outgrowsRequest }
+    /// The resources that are smaller than the workload needs.
     private var shortSizes: [ResourceSize] { SizeSections(result: result).sizes.filter(\.isShort) }
 
     /// A pod always gets its request. If it needs more later, the answer depends on the size of its worker.
@@ -31,13 +33,14 @@ struct CapacityDashboard {
 
     private func tone(of limit: CapacityLimit) -> Tone {
         if monthsLeft(limit) <= months { return limit.kind == .hard ? .down : .warn }
-        if limit.factor ?? .infinity < 1.1 || monthsLeft(limit) < 1 { return .close }
+        let hasLittleHeadroom = (limit.factor ?? .infinity) < 1.1
+        if hasLittleHeadroom || monthsLeft(limit) < 1 { return .close }
         return isUnknown ? .neutral : .ok
     }
 
     /// The events that are no longer survived within the period.
     private var fatalEvents: [EventLimit] {
-        (result.breakingPoints ?? []).filter { $0.factor ?? 1 < 1 || $0.months ?? .infinity <= months }
+        (result.breakingPoints ?? []).filter { ($0.factor ?? 1) < 1 || ($0.months ?? .infinity) <= months }
     }
 
     private var tone: Tone {
@@ -115,10 +118,11 @@ struct CapacityDashboard {
         Card("Growth against the limits", width: .half, [GrowthChart(result).markup(marking: limits.first)])
     }
 
+    /// The tables of the sizes that are too small or not set.
     private var options: Card {
         let period = months > 0 ? SizeSections.span(months) : "today's workload"
         let sizes = SizeSections(result: result).sizes
-        // A new limit that is enough only for today can't be combined with next year's request.
+        // Don't suggest a memory limit that is below the memory request suggested for next year.
         let requests = (sizes + nextYear).filter { $0.resource == "memory.request" }
         let request = requests.map { max($0.needed, $0.today ?? 0) }.max() ?? 0
         let unset = sizes.filter { $0.today == nil && ($0.resource != "memory.limit" || $0.needed >= request) }
@@ -143,7 +147,7 @@ struct CapacityDashboard {
         let curves = GrowthChart(result).curves.filter { $0.size.unit == .bytes && $0.last.limit == $0.size.today }
         let sizes = curves.map { curve in
             var size = curve.size
-            size.needed = (curve.last.use / 0x1p20).rounded(.up) * 0x1p20
+            size.needed = (curve.last.use / Self.mebibyte).rounded(.up) * Self.mebibyte
             return size
         }
         return sizes.filter(\.isShort)
@@ -159,8 +163,8 @@ struct CapacityDashboard {
 
     /// Bytes are in binary units even if the manifest says `200M`, so that the figures of a row can be compared.
     private static func text(_ value: Double, _ unit: ResourceSize.Unit) -> String {
-        let isOdd = unit == .bytes && value.truncatingRemainder(dividingBy: 0x1p20) != 0
-        return isOdd ? KubernetesUnits.approximate(value) : KubernetesUnits.text(value, unit)
+        let needsRounding = unit == .bytes && value.truncatingRemainder(dividingBy: mebibyte) != 0
+        return needsRounding ? KubernetesUnits.approximate(value) : KubernetesUnits.text(value, unit)
     }
 
     /// The amount that the whole cluster needs in addition, with the servers and workers that it will then have.
@@ -169,9 +173,11 @@ struct CapacityDashboard {
         guard let today = size.today else { return "-" }
         if size.unit == .count { return "+\(KubernetesUnits.text(size.needed - today, .count))" }
         let isWorker = size.resource.hasPrefix("worker.")
-        let count = shortSizes.first { $0.resource == (isWorker ? "workers" : "shards") }
-        let growth = count.map { $0.needed / max(1, $0.today ?? 1) } ?? 1
-        let added = (size.needed * growth - today) * Double(isWorker ? result.workers.count : result.servers.count)
+        let countResource = isWorker ? "workers" : "shards"
+        let countToday = isWorker ? result.workers.count : result.servers.count
+        let raisedCount = shortSizes.first { $0.resource == countResource }
+        let countFactor = raisedCount.map { $0.needed / max(1, $0.today ?? 1) } ?? 1
+        let added = (size.needed * countFactor - today) * Double(countToday)
         return "+" + (size.unit == .bytes ? KubernetesUnits.approximate(added) : "\(Digits.shortest(added, 2)) cores")
     }
 }

@@ -7,7 +7,9 @@ extension CheckResult {
     var dashboard: Dashboard {
         let problems = findings.count { $0.severity == .problem } + scenarioErrors.count
         let warnings = findings.count { $0.severity == .warning }
-        let counts = [(problems, "problem"), (warnings, "warning")].filter { $0.0 > 0 }.map(Phrase.count)
+        var counts: [String] = []
+        if problems > 0 { counts.append(Phrase.count(problems, "problem")) }
+        if warnings > 0 { counts.append(Phrase.count(warnings, "warning")) }
         var tone = Tone.ok
         // Findings about the placement can't be ruled out if the roles are assumed.
         if header.roles?.notice != nil { tone = .unknown }
@@ -51,10 +53,10 @@ extension CheckResult.Finding {
 extension AdviseResult {
     var dashboard: Dashboard {
         let worker = header.workerNoun
-        let groups = [
+        let allGroups: [(losses: [PermanentLoss], noun: String)] = [
             (machines, worker), ((zones ?? []).map(\.loss), zones?.first?.kind ?? "zone"), (servers, "server"),
         ]
-        .filter { !$0.0.isEmpty }
+        let groups = allGroups.filter { !$0.losses.isEmpty }
         var tiles = groups.map { losses, noun in
             let tones = losses.map(Self.tone)
             return Tile(
@@ -65,8 +67,8 @@ extension AdviseResult {
         var tone = judged.map(Self.tone).max() ?? .unknown
         var verdict = "The cluster survives the loss of any one \(worker)"
         let steps = proposals.map(\.alone).filter(\.isAdvised)
-        if let fatal = groups.first(where: { $0.0.map(Self.tone).contains(.down) }) {
-            verdict = "The loss of one \(fatal.1) can stop writes until you act"
+        if let fatal = groups.first(where: { $0.losses.map(Self.tone).contains(.down) }) {
+            verdict = "The loss of one \(fatal.noun) can stop writes until you act"
         } else if tone == .unknown {
             verdict = "The input does not show whether the cluster survives every single failure"
         } else if tone == .warn || faults.contains(where: { $0.aftermath.recovered.value != 1 }) {

@@ -40,13 +40,12 @@ extension ModelComparisonResult {
     var dashboard: Dashboard {
         let differing = scenarios.count { $0.statistics.values.contains { $0.difference?.visible == true } }
         let cards = scenarios.map { scenario in
-            let charts = scenario.statistics.entries.filter { $0.value.first.value != $0.value.second.value }.map {
-                name, statistic in
+            let unequal = scenario.statistics.entries.filter { $0.value.first.value != $0.value.second.value }
+            let charts = unequal.map { name, statistic in
                 let rows = [(first, statistic.first), (second, statistic.second)].map { model, estimate in
-                    BarChart.Row(
-                        label: model, value: StatisticValue(estimate, unit: statistic.unit).value,
-                        tone: statistic.difference?.visible == true ? .neutral : .unknown, marks: [.bar(estimate.value)]
-                    )
+                    let tone: Tone = statistic.difference?.visible == true ? .neutral : .unknown
+                    let value = StatisticValue(estimate, unit: statistic.unit).value
+                    return BarChart.Row(label: model, value: value, tone: tone, marks: [.bar(estimate.value)])
                 }
                 return Markup.text("h3", StatisticText(name).title) + BarChart(rows: rows).markup
             }
@@ -74,10 +73,12 @@ extension SweepTable {
     /// The statistic with which the page opens: one that differs visibly, and preferably a duration.
     var leadingStatistic: String? {
         let names = alternatives.first?.statistics.keys ?? []
-        let visible = names.filter { name in alternatives.contains { $0.statistics[name]?.difference?.visible == true }
+        let visible = names.filter { name in
+            alternatives.contains { $0.statistics[name]?.difference?.visible == true }
         }
         let duration = visible.first { alternatives.first?.statistics[$0]?.unit == .ms }
-        return duration ?? visible.first ?? names.first(where: varies) ?? names.first
+        let byPreference = [duration, visible.first, names.first(where: varies), names.first]
+        return byPreference.compactMap(\.self).first
     }
 
     var dashboard: Dashboard {

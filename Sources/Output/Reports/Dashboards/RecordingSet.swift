@@ -9,7 +9,8 @@ struct RecordingSet: Equatable {
     /// The difference between the measured and the forecast median, in ms.
     private var gap: Double?
 
-    /// Compares the time of the recovery, or else of the last stage. Without a failover, there are only transitions.
+    /// Compares one measured time with its forecast: that of the recovery, or else of the last failover stage that
+    /// was observed. If there was no failover, it uses the last kind of state transition.
     init(_ result: ReplayResult, fault: String) {
         engines = Set(result.recordings.map(\.engine))
         count = result.recordings.count
@@ -27,7 +28,11 @@ struct RecordingSet: Equatable {
         else { return }
         let tone = ReplayDashboard(result: result).dashboard.tone
         gap = abs(measured - forecast)
-        row.detail = stage.map { $0.words ?? Amounts.phrase(for: $0.stage) } ?? kind?.words ?? ""
+        if let stage {
+            row.detail = stage.words ?? Amounts.phrase(for: stage.stage)
+        } else {
+            row.detail = kind?.words ?? ""
+        }
         if tone != .ok { row.detail += " (\(tone.label))" }
         row.value = "\(Amounts.duration(measured)) / \(Amounts.duration(forecast))"
         row.marks = [

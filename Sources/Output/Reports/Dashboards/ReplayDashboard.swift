@@ -48,10 +48,10 @@ struct ReplayDashboard {
     private var timeTiles: [Tile] {
         guard let headline else { return [] }
         let measured = Tile(headline.measuredText, "measured \(headline.subject)")
-        guard let own = headline.modelForecast else {
+        guard let modelForecast = headline.modelForecast else {
             return [measured, Tile(headline.forecast.medianText, "forecast")]
         }
-        return [measured, Tile(own.medianText, "forecast of the model as written", .warn)]
+        return [measured, Tile(modelForecast.medianText, "forecast of the model as written", .warn)]
     }
 
     private func tiles(_ tone: Tone) -> [Tile] {
@@ -83,10 +83,10 @@ struct ReplayDashboard {
     }
 
     private func row(_ stage: ReplayResult.Stage) -> BarChart.Row {
-        let isOff = stage.distance ?? 0 > stage.limit ?? .infinity
+        let disagrees = (stage.distance ?? 0) > (stage.limit ?? .infinity)
         var marks: [BarChart.Mark] = []
         if let forecast = stage.predictedMedian { marks.append(.rule(forecast)) }
-        if let observed = stage.observedMedian { marks.append(.dot(observed, isOff ? .down : .neutral)) }
+        if let observed = stage.observedMedian { marks.append(.dot(observed, disagrees ? .down : .neutral)) }
         let times = [stage.observedMedian, stage.predictedMedian].map { $0.map(Amounts.duration) ?? "none" }
         return BarChart.Row(
             label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(times[0]), forecast \(times[1])",
@@ -110,6 +110,7 @@ struct ReplayDashboard {
 
     // MARK: Transitions
 
+    /// A rank is the observation's quantile in its forecast, from 0 to 1.
     private static func isInRange(_ rank: Double) -> Bool { (0.05...0.95).contains(rank) }
     private static func tone(ofRank rank: Double) -> Tone { isInRange(rank) ? .neutral : .warn }
 

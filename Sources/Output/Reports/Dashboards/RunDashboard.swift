@@ -11,9 +11,9 @@ struct RunDashboard {
     private var limits: [DowntimeLimit] { expectations.compactMap(DowntimeLimit.init) }
     /// It applies only if the user has set no limit, and never makes the page green.
     private var defaultLimit: Double? { limits.isEmpty ? result.defaultLimit : nil }
-    private var exceedsDefault: Bool { defaultLimit.map { downtime.p99 ?? .infinity > $0 } ?? false }
-    private var unrecovered: Double { 1 - (result.probabilities.recovered.value ?? 0) }
-    private var keysLost: Double { result.probabilities.withoutKeys?.value ?? 0 }
+    private var exceedsDefault: Bool { defaultLimit.map { (downtime.p99 ?? .infinity) > $0 } ?? false }
+    private var unrecoveredFraction: Double { 1 - (result.probabilities.recovered.value ?? 0) }
+    private var keyLossFraction: Double { result.probabilities.withoutKeys?.value ?? 0 }
     private var contradictsIncident: Bool { result.observed?.values.contains { !$0.possible } ?? false }
     private var horizon: String { Amounts.setting(result.horizon) }
 
@@ -27,7 +27,7 @@ struct RunDashboard {
     private var tone: Tone {
         let expected = expectations.map { Tone($0.verdict) }.max() ?? .neutral
         // The user's expectations may allow some runs to fail.
-        if unrecovered > 0 || keysLost > 0 { return expected == .ok ? .warn : .down }
+        if unrecoveredFraction > 0 || keyLossFraction > 0 { return expected == .ok ? .warn : .down }
         let outcomes = result.probabilities
         let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
         let needsAttention = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
@@ -35,10 +35,10 @@ struct RunDashboard {
     }
 
     private var verdict: String {
-        if unrecovered > 0 {
-            return "In \(Phrase.percent(unrecovered)) of runs, the cluster does not recover within \(horizon)"
+        if unrecoveredFraction > 0 {
+            return "In \(Phrase.percent(unrecoveredFraction)) of runs, the cluster does not recover within \(horizon)"
         }
-        if keysLost > 0 { return "In \(Phrase.percent(keysLost)) of runs, a shard loses keys" }
+        if keyLossFraction > 0 { return "In \(Phrase.percent(keyLossFraction)) of runs, a shard loses keys" }
         if let missed = expectations.first(where: { $0.verdict == .missed && DowntimeLimit($0) == nil }) {
             return "The expectation \(missed.expectation) is missed"
         }
@@ -76,8 +76,8 @@ struct RunDashboard {
             Tile(time(downtime.p50), "median write downtime", tone(of: .p50)),
             Tile(time(downtime.p99), "write downtime at p99", tone(of: .p99)),
             Tile(
-                Phrase.percent(1 - unrecovered), "of \(runs) serve all slots again",
-                unrecovered > 0 ? .down : .neutral),
+                Phrase.percent(1 - unrecoveredFraction), "of \(runs) serve all slots again",
+                unrecoveredFraction > 0 ? .down : .neutral),
             Tile(result.probabilities.promoted.value.map(Phrase.percent) ?? "unknown", "of runs promote a replica"),
         ]
     }
@@ -96,10 +96,9 @@ struct RunDashboard {
             rows.append(row)
         }
         let hasLimit = !limits.isEmpty || defaultLimit != nil
-        let note =
-            (defaultLimit.map { "The default limit on p99 is \(Amounts.setting($0))." }
-                ?? (hasLimit ? "The vertical mark is the limit." : "No limit was given."))
-            + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
+        var note = hasLimit ? "The vertical mark is the limit." : "No limit was given."
+        if let defaultLimit { note = "The default limit on p99 is \(Amounts.setting(defaultLimit))." }
+        if limits.isEmpty { note += " To set your own, add --expect 'outage.anySlot p99 < 15s'." }
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
         return Card("Downtime in all runs", width: .third, [histogram, chart.markup] + lines)
@@ -130,7 +129,9 @@ private struct DowntimeLimit {
             case .anySlotUnserved? = Quantity(named: String(match.1)),
             let time = SweepCurves.number(in: String(match.3).filter { !$0.isWhitespace })
         else { return nil }
-        (self.outcome, statistic, self.time) = (outcome, String(match.2), time)
+        self.outcome = outcome
+        statistic = String(match.2)
+        self.time = time
     }
 
     var tone: Tone { Tone(outcome.verdict) }

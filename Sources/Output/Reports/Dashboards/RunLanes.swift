@@ -23,7 +23,8 @@ struct RunLanes {
 
     init?(_ result: RunResult) {
         guard let run = result.cases.typical, result.picture != nil || run.anySlotUnserved > 0 else { return nil }
-        // An axis up to the horizon would leave no room for the stages.
+        // The axis ends 40 % after the last event, and spans at least 10 s. On an axis over the whole simulated time,
+        // the stages would be too narrow to see.
         let edges = run.unserved.flatMap { [$0.low, $0.high] } + Self.stages.map { run.milestones[$0.end.name] }
         let last = edges.compactMap(\.self).filter { $0 < result.horizon }.max() ?? result.picture?.changes.last?.time
         self.result = result
@@ -34,7 +35,8 @@ struct RunLanes {
 
     var card: Card {
         let hasFailover = run.milestones[Milestone.promoted.name] != nil
-        let isUsual = hasFailover == (result.probabilities.promoted.value ?? 0 >= 0.5)
+        let mostRunsFailOver = (result.probabilities.promoted.value ?? 0) >= 0.5
+        let isUsual = hasFailover == mostRunsFailOver
         // Most stages are too short to hold their names, so each has its own lane.
         let stages = periods.map { period in
             let length = Amounts.duration(period.to - period.from)
@@ -42,16 +44,15 @@ struct RunLanes {
             return BarChart.Row(label: period.name, value: length, marks: [mark])
         }
         let replies = Set(scenes.flatMap(\.scene.slots).filter { $0.master == nil }.map(\.reply)).sorted()
-        let note =
-            "Run \(run.replication), from the start of the event. Clients can't write while their lane is red"
-            + (replies.isEmpty ? "." : " (\(replies.joined(separator: ", "))).")
-            + (run.unended ? " Writes do not resume." : "")
-            + (scenes.isEmpty ? "" : " A master is solid, a replica pale, and a server that is not serving hatched.")
+        var note = "Run \(run.replication), from the start of the event. Clients can't write while their lane is red"
+        note += replies.isEmpty ? "." : " (\(replies.joined(separator: ", ")))."
+        if run.unended { note += " Writes do not resume." }
+        if !scenes.isEmpty { note += " A master is solid, a replica pale, and a server that is not serving hatched." }
         let chart = BarChart(rows: stages + servers + clients, note: note, end: end, hasTimeAxis: true)
         return Card(isUsual ? "A typical run" : "One run", width: .twoThirds, [chart.markup])
     }
 
-    /// A rolling restart or a drain has several failovers, so the stages of one would not explain its downtime.
+    /// The start and end of each failover stage. Empty for a rolling restart or a drain, which has several failovers.
     private var periods: [(name: String, from: Double, to: Double)] {
         guard result.work == nil else { return [] }
         let ends = Self.stages.map { run.milestones[$0.end.name] }
@@ -92,6 +93,7 @@ struct RunLanes {
         }
     }
 
+    /// A row with a new segment each time that `look` changes; nil for an unchanging lane of a large cluster.
     private func lane(_ label: String, look: (ClusterScene) -> Look) -> BarChart.Row? {
         var starts: [(time: Double, look: Look)] = []
         for (time, scene) in scenes where look(scene) != starts.last?.look { starts.append((time, look(scene))) }

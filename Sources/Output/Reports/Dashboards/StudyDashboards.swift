@@ -92,10 +92,10 @@ extension RestartResult {
             guard let promoted = outcome?.promoted.value else { continue }
             tiles.append(Tile(Phrase.percent(promoted), "of a master's \(faults) cause a failover"))
         }
-        let verdict =
-            curves.compactMap { $0.crossing?.value }.max().map {
-                "A master that is down for more than \(Amounts.duration($0)) is usually replaced"
-            } ?? "The tested restart times don't show when a failover becomes likely"
+        var verdict = "The tested restart times don't show when a failover becomes likely"
+        if let longest = curves.compactMap({ $0.crossing?.value }).max() {
+            verdict = "A master that is down for more than \(Amounts.duration(longest)) is usually replaced"
+        }
         return Dashboard(header, study, advice, tone: .neutral, verdict: verdict, tiles: tiles, cards: cards)
     }
 }
@@ -105,11 +105,11 @@ extension MaintenanceResult {
         // The other variants have safeguards that the cluster lacks today.
         let unchanged = works.filter { !$0.failoverFirst && !$0.budget }
         let worst = unchanged.max { (tone($0), $0.anySlot.p50 ?? 0) < (tone($1), $1.anySlot.p50 ?? 0) }
-        let rows = works.map { work in
-            let isEndless = work.end == .hangs || work.end == .stillRunning
+        let rows = works.map { operation in
+            let isEndless = operation.end == .hangs || operation.end == .stillRunning
             return BarChart.Row(
-                label: work.name.capitalizedFirst, value: figure(work), tone: tone(work),
-                marks: [.bar(isEndless ? nil : work.anySlot.p50)])
+                label: operation.name.capitalizedFirst, value: figure(operation), tone: tone(operation),
+                marks: [.bar(isEndless ? nil : operation.anySlot.p50)])
         }
         let note =
             "The median, summed over the whole operation. Orange operations leave a problem behind, and red ones hang "
@@ -121,32 +121,33 @@ extension MaintenanceResult {
             cards: [Card("Write downtime of each operation", [BarChart(rows: rows, note: note).markup])])
     }
 
-    private func tone(_ work: Operation) -> Tone {
-        switch work.end {
+    private func tone(_ operation: Operation) -> Tone {
+        switch operation.end {
         case .hangs: .down
         case .stillRunning, .nothingReplaced: .unknown
-        case .done where work.aftermath.recovered.value != 1 || work.aftermath.withoutKeys?.value ?? 0 > 0: .down
-        case .done: work.remains == nil && work.drift == nil ? .neutral : .warn
+        case .done where operation.aftermath.recovered.value != 1 || (operation.aftermath.withoutKeys?.value ?? 0) > 0:
+            .down
+        case .done: operation.remains == nil && operation.drift == nil ? .neutral : .warn
         }
     }
 
-    private func figure(_ work: Operation) -> String {
-        switch work.end {
-        case .done: work.anySlot.p50.map(Amounts.duration) ?? "no recovery"
+    private func figure(_ operation: Operation) -> String {
+        switch operation.end {
+        case .done: operation.anySlot.p50.map(Amounts.duration) ?? "no recovery"
         case .hangs: "hangs"
         case .stillRunning: "not finished"
         case .nothingReplaced: "replaces no pod"
         }
     }
 
-    private func verdict(_ work: Operation) -> String {
-        let subject = "The worst operation (\(work.name))"
-        switch work.end {
-        case .hangs, .nothingReplaced: return "\(subject) \(figure(work))"
+    private func verdict(_ operation: Operation) -> String {
+        let subject = "The worst operation (\(operation.name))"
+        switch operation.end {
+        case .hangs, .nothingReplaced: return "\(subject) \(figure(operation))"
         case .stillRunning: return "\(subject) does not finish in the simulated time"
         case .done:
-            guard let downtime = work.anySlot.p50 else { return "\(subject) stops writes, and they don't resume" }
-            let damage = tone(work) == .neutral ? "" : " and can leave a problem behind"
+            guard let downtime = operation.anySlot.p50 else { return "\(subject) stops writes, and they don't resume" }
+            let damage = tone(operation) == .neutral ? "" : " and can leave a problem behind"
             return "\(subject) stops writes for \(Amounts.duration(downtime))\(damage)"
         }
     }
@@ -199,7 +200,7 @@ extension ClientsResult {
                 return client
             }
         }
-        let sorted = clients.sorted { $0.back.p50 ?? .infinity < $1.back.p50 ?? .infinity }
+        let sorted = clients.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }
         let hasSeveralEntries = Set(clients.map(\.access)).count > 1
         let rows = sorted.map { client in
             let entry = hasSeveralEntries ? " (\(client.words ?? client.access.rawValue))" : ""

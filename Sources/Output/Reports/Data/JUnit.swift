@@ -53,7 +53,9 @@ package enum JUnit {
     private static func test(_ outcome: ExpectationOutcome) -> Test {
         let cells = VerdictTable.cells(outcome)
         let name = outcome.expectation
-        let found = "\(cells[2]) \(cells[3])".withoutTrailingBlanks
+        let value = cells[2]
+        let interval = cells[3]
+        let found = "\(value) \(interval)".withoutTrailingBlanks
         return switch outcome.verdict {
         case .met: Test(name: name, outcome: .passed, text: found)
         case .missed: Test(name: name, outcome: .failed, text: found)

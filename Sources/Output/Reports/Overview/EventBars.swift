@@ -19,16 +19,16 @@ struct EventBars {
         let note =
             "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
             + "maintenance, and 3 node timeouts for a failure."
-        var open: [String] = []
+        var needingAttention: [String] = []
         var passed: [String] = []
         for (index, event) in cluster.eventsByStatus.enumerated() {
             let row = row(event, id: "\(id)-\(index)")
-            if event.status == .ok, !event.isUndecided { passed.append(row) } else { open.append(row) }
+            if event.status == .ok, !event.isUndecided { passed.append(row) } else { needingAttention.append(row) }
         }
         let passedList = Markup.group("ul", class: "events", passed)
         let lists = [
-            Markup.group("ul", class: "events", open),
-            open.isEmpty ? passedList : Markup.folded("Events that are OK (\(passed.count))", [passedList]),
+            Markup.group("ul", class: "events", needingAttention),
+            needingAttention.isEmpty ? passedList : Markup.folded("Events that are OK (\(passed.count))", [passedList]),
         ]
         let others =
             cluster.verdictNotes.map { note in
@@ -64,13 +64,14 @@ struct EventBars {
         let limit = event.limit < scale ? event.limit / scale : nil
         let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
         let now = bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
-        guard let fix = event.fix, let left = fix.downtime.p50 else { return [now] }
+        guard let fix = event.fix, let downtimeAfterFix = fix.downtime.p50 else { return [now] }
         let status: ClusterOverview.Status = cluster.statusAfterPlan(of: event)
-        let value = "\(Event.time(left)) (fix \(fix.step))"
+        let value = "\(Event.time(downtimeAfterFix)) (fix \(fix.step))"
         let remark: String? = fix.remark.map {
             Markup.text("p", class: "muted", "After the plan (\(status.label)): \($0).")
         }
-        return [now, bar(left / scale, status, label: "fixed", value: value, limit: limit), remark].compactMap(\.self)
+        return [now, bar(downtimeAfterFix / scale, status, label: "fixed", value: value, limit: limit), remark]
+            .compactMap(\.self)
     }
 
     /// - Parameter fraction: the bar's length; nil for one that has no end.

@@ -23,7 +23,7 @@ struct EventTable {
 
     private var showsLostKeys: Bool { width >= 100 && events.contains { $0.lostShards != nil } }
 
-    /// Nil if the columns say it all.
+    /// Nil if the explanation would only repeat the columns.
     private func explanation(of event: ClusterOverview.Event) -> String? {
         if event.verdict.harm == "storageLost" { return nil }
         let onlyLosesKeys =
@@ -34,16 +34,14 @@ struct EventTable {
     var lines: [StyledLine] {
         guard !events.isEmpty else { return [] }
         let figures = figures
-        let room = width - labelWidth - figures.map { $0.width + Self.gap }.reduce(0, +)
-        let names = events.map { Phrase.shortened($0.words, to: max(room, 20)) }
+        let nameWidth = width - labelWidth - figures.map { $0.width + Self.gap }.reduce(0, +)
+        let names = events.map { Phrase.shortened($0.words, to: max(nameWidth, 20)) }
         let columns = [Column(heading: "EVENT", cells: names.map { StyledLine($0) })] + figures
         var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
         for (index, event) in events.enumerated() {
             lines.append(row(StyledLine(event.label, event.style), columns.map { $0.cells[index] }, in: columns))
-            let clauses =
-                (isWide ? [] : [event.limitClause]) + [
-                    self.explanation(of: event), event.subjectClause(beside: names[index]),
-                ]
+            var clauses = [self.explanation(of: event), event.subjectClause(beside: names[index])]
+            if !isWide { clauses.insert(event.limitClause, at: 0) }
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
             lines += StyledLine.paragraph(explanation, .muted, indent: labelWidth + 2, width: width)
         }
@@ -64,7 +62,8 @@ struct EventTable {
         }
         if showsLostKeys {
             let keys = column("LOST KEYS", isNumber: false) { event in
-                StyledLine(event.lostShards.map { $0 < shards ? "\($0) of \(shards) shards" : "all" } ?? "")
+                guard let lost = event.lostShards else { return StyledLine() }
+                return StyledLine(lost < shards ? "\(lost) of \(shards) shards" : "all")
             }
             columns.append(keys)
         }

@@ -112,10 +112,7 @@ struct TopologyCard {
         case .undecided, nil: (.unknown, loss.survival < 0.5 ? "FATAL?" : "UNKNOWN")
         case .fails where loss.survival <= 0: (.down, "FATAL")
         case .fails where loss.survival < 1:
-            (
-                .down,
-                "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(sample)"
-            )
+            (.down, "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(sample)")
         case .fails: (.warn, "AT RISK")
         }
     }

@@ -52,22 +52,23 @@ struct OverviewDashboard {
             return [Markup.statusLine(cluster.growthNote.status, cluster.growthNote.text.capitalizedFirst)]
         }
         let rows = limits.map { limit in
-            BarChart.Row(
-                label: "The \(limit.what): reached \(limit.distance)",
-                value: Phrase.use(1 / (limit.factor ?? .infinity)), tone: Tone(limit.status),
-                marks: [.bar(1 / (limit.factor ?? .infinity))])
+            let usedFraction = 1 / (limit.factor ?? .infinity)
+            return BarChart.Row(
+                label: "The \(limit.what): reached \(limit.distance)", value: Phrase.use(usedFraction),
+                tone: Tone(limit.status), marks: [.bar(usedFraction)])
         }
         let note = "Each bar is today's workload as a part of the workload that reaches the limit."
-        return ([cluster.cache].compactMap(\.self) + cluster.loadNotes).map { Markup.text("p", $0) } + [
-            BarChart(rows: rows, note: note, end: 1).markup
-        ]
+        let sentences = [cluster.cache].compactMap(\.self) + cluster.loadNotes
+        return sentences.map { Markup.text("p", $0) } + [BarChart(rows: rows, note: note, end: 1).markup]
     }
 
     private var method: [String] {
-        let assumptions = cluster.assumptionNote.map { note in
-            let check = note.command.map { [Markup.text("p", "To check the live servers:"), Markup.code([$0])] }
-            return [Markup.text("p", note.text)] + (check ?? [])
+        var parts = [Markup.text("p", cluster.methodNote)]
+        guard let note = cluster.assumptionNote else { return parts }
+        parts.append(Markup.text("p", note.text))
+        if let command = note.command {
+            parts += [Markup.text("p", "To check the live servers:"), Markup.code([command])]
         }
-        return [Markup.text("p", cluster.methodNote)] + (assumptions ?? [])
+        return parts
     }
 }

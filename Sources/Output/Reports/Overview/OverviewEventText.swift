@@ -1,11 +1,15 @@
 import Results
 import Wording
 
-/// The words for one event of an overview, shared by the screen, the page and `diff`.
+/// The texts for one event of an overview, shared by the screen, the page and `diff`.
+///
+/// `ends == .alone` means that the downtime ends without an operator. Otherwise `then` is the action that ends it.
+/// An event's subjects are the workers, zones or servers that it strikes.
 extension ClusterOverview.Event {
     /// The label at the start of its line.
     var label: String {
-        accepted == nil ? status.label + (hasStar ? "*" : "") : ClusterOverview.acceptedLabel
+        guard accepted == nil else { return ClusterOverview.acceptedLabel }
+        return hasStar ? "\(status.label)*" : status.label
     }
 
     /// Its status is known, but could be worse with the missing input.
@@ -44,7 +48,7 @@ extension ClusterOverview.Event {
         return "to recover, \(text)\(delay)"
     }
 
-    /// The same without the layout afterwards, which one line of the screen has for all events.
+    /// `explanation` without the warning about the resulting layout. The screen shows that once for all events.
     var mainExplanation: String? {
         var event = self
         event.drift = nil
@@ -54,7 +58,8 @@ extension ClusterOverview.Event {
     /// The zones, or the workers whose loss is fatal; nil if the event's name has them, or if it applies to all.
     func subjectClause(beside name: String) -> String? {
         let matters = ends != .alone || id == "lose-zone"
-        guard matters, subjects.count < of, !subjects.allSatisfy(name.contains) else { return nil }
+        let appliesToAll = subjects.count >= self.of
+        guard matters, !appliesToAll, !subjects.allSatisfy(name.contains) else { return nil }
         return "applies to \(subjects.joined(separator: ", "))"
     }
 
@@ -70,10 +75,9 @@ extension ClusterOverview.Event {
         return [("\(condition): \(then.title.lowercasedFirst).", then.commands)]
     }
 
-    /// The step that helps, and the downtime with all steps.
+    /// The number of the plan's step that helps, and the downtime after the whole plan: "[2] 9 s".
     var fixColumn: String? {
-        guard let fix, let left = fix.downtime.p50 else { return nil }
-        return "[\(fix.step)] \(Self.time(left))"
+        guard let fix, let remaining = fix.downtime.p50 else { return nil }
+        return "[\(fix.step)] \(Self.time(remaining))"
     }
-
 }

@@ -24,15 +24,19 @@ extension ClusterOverview {
     var eventsByStatus: [Event] {
         func rank(_ event: Event) -> Int {
             if event.accepted != nil { return 1 }
-            return [.unknown: 2, .ok: 3][event.status] ?? 0
+            switch event.status {
+            case .down, .warn, .close: return 0
+            case .unknown: return 2
+            case .ok: return 3
+            }
         }
         return (0...3).flatMap { index in events.filter { rank($0) == index } }
     }
 
     /// The note of an event's own line; nil if it has none, or shares it with others.
     func explanation(of event: Event) -> String? {
-        let own = event.isHarmless && repeatedNotes.contains { $0.text == event.explanation } ? nil : event.explanation
-        let parts = [event.accepted.map(Self.acceptance), own].compactMap(\.self)
+        let isShared = event.isHarmless && repeatedNotes.contains { $0.text == event.explanation }
+        let parts = [event.accepted.map(Self.acceptance), isShared ? nil : event.explanation].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 
@@ -54,12 +58,15 @@ extension ClusterOverview {
         func list(_ ids: [String]) -> String {
             ids.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
         }
+        // An event "drifts" if it leaves the masters or pods in a less safe layout.
         let drifting = events.filter { $0.isHarmless && $0.drift != nil }
-        let isLasting = drifting.contains { $0.drift?.lasting.value ?? 0 > 0 }
+        let isLasting = drifting.contains { ($0.drift?.lasting.value ?? 0) > 0 }
         let drift =
             "afterwards some \(workerNoun) or zone may be a single point of failure"
             + (isLasting ? "" : ", until the failback job runs")
-        return (repeatedNotes + (drifting.isEmpty ? [] : [(drift, drifting.map(\.id))])).map { "\(list($1)): \($0)" }
+        var notes = repeatedNotes
+        if !drifting.isEmpty { notes.append((drift, drifting.map(\.id))) }
+        return notes.map { "\(list($0.ids)): \($0.text)" }
     }
 
     /// The number of lines with each status. CLOSE is left out unless it occurs.
@@ -76,10 +83,10 @@ extension ClusterOverview {
 
     /// The meaning of the labels that occur.
     var legend: String {
-        let statuses = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
-        let hasStar = events.contains(where: \.hasStar)
-        let accepted = counts.accepted == nil ? [] : ["\(Self.acceptedLabel): an accepted risk."]
-        return (statuses + accepted + (hasStar ? ["*: undecided, and could be worse."] : [])).joined(separator: " ")
+        var entries = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
+        if counts.accepted != nil { entries.append("\(Self.acceptedLabel): an accepted risk.") }
+        if events.contains(where: \.hasStar) { entries.append("*: undecided, and could be worse.") }
+        return entries.joined(separator: " ")
     }
 
     /// The first capacity limit.
@@ -158,7 +165,6 @@ extension ClusterOverview {
 }
 
 extension ClusterOverview.Growth {
-
     /// "at 1.8x today's workload (in 7.4 months)"
     var distance: String {
         let when = months.map { "in \(Phrase.small($0)) months" } ?? "no growth set"

@@ -19,32 +19,33 @@ extension OverviewResult: Reportable {
     }
 
     private func notice(_ cluster: ClusterOverview) -> [Report.Block] {
-        let roles = cluster.roles.command.map { command -> [Report.Block] in
+        var blocks: [Report.Block] = []
+        if let command = cluster.roles.command {
             let sentences = [cluster.roles.notice, cluster.roles.survivedOnlyIf?.value].compactMap(\.self)
-            return [.paragraph("\(sentences.joined(separator: " ")) To use the real roles:"), .code([command])]
+            blocks += [.paragraph("\(sentences.joined(separator: " ")) To use the real roles:"), .code([command])]
         }
-        let others = (cluster.missing ?? []).filter { $0.command != cluster.roles.command }.flatMap { gap in
-            [Report.Block.paragraph("Unknown: \(gap.text).")] + (gap.command.map { [.code([$0])] } ?? [])
+        for gap in cluster.missing ?? [] where gap.command != cluster.roles.command {
+            blocks.append(.paragraph("Unknown: \(gap.text)."))
+            if let command = gap.command { blocks.append(.code([command])) }
         }
-        return (roles ?? []) + others
+        return blocks
     }
 
     private func sections(_ cluster: ClusterOverview) -> [Report.Section] {
         let name = clusters.count > 1 ? "\(cluster.name): " : ""
         let rows = cluster.eventsByStatus.map { event -> [String] in
-            let status =
-                (event.accepted == nil ? event.status.rawValue.uppercased() : ClusterOverview.acceptedLabel)
-                + (event.isUndecided ? " *" : "")
+            var status = event.accepted == nil ? event.status.label : ClusterOverview.acceptedLabel
+            if event.isUndecided { status += " *" }
             let figures = [event.downtimeText, event.tailText, event.limitText, event.fixColumn ?? ""]
             return [status, event.words, event.id] + figures + [cluster.explanation(of: event) ?? ""]
         }
-        let notes =
-            (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." } + cluster.loadNotes
-            + cluster.sharedNotes.map { "Note on \($0)." }
-            + [
-                cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
-                cluster.cache, cluster.problemNote,
-            ].compactMap(\.self) + cluster.applicationNotes
+        var notes = (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." }
+        notes += cluster.loadNotes
+        notes += cluster.sharedNotes.map { "Note on \($0)." }
+        if let year = cluster.yearNote { notes.append("In a year: \(year)") }
+        if let slo = cluster.slo { notes.append("The SLO of \(slo.sentence)") }
+        notes += [cluster.cache, cluster.problemNote].compactMap(\.self)
+        notes += cluster.applicationNotes
         let check = cluster.assumptionNote?.command.map { "To check the live servers: \($0)" }
         let method = [cluster.legend, cluster.assumptionNote?.text, check, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(

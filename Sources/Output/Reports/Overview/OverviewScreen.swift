@@ -37,7 +37,7 @@ package struct OverviewScreen {
     /// The forecasts, the plan and the next command.
     var laterLines: [StyledLine] {
         let before = forecasts
-        let after = plan + assumptions + next
+        let after = plan + assumptions + nextSteps
         let hasRoom = eventLines.count + before.count + after.count < Self.height
         return before + (hasRoom ? [StyledLine()] : []) + after
     }
@@ -56,15 +56,17 @@ package struct OverviewScreen {
         -> [StyledLine]
     {
         let margin = max(indent ?? labelWidth, label.count + 1)
-        return text.map { StyledLine.paragraph($0, label: StyledLine(label, style), indent: margin, width: width) }
-            ?? []
+        guard let text else { return [] }
+        return StyledLine.paragraph(text, label: StyledLine(label, style), indent: margin, width: width)
     }
 
     private var missingEvidence: [StyledLine] {
         (cluster.missing ?? []).flatMap { gap in
-            let text = "Unknown: \(gap.text).\(gap.command == nil ? "" : " To find out:")"
+            guard let command = gap.command else { return labelled("*", .unknown, "Unknown: \(gap.text).", indent: 2) }
             // A command is never wrapped, so that it can be copied.
-            return labelled("*", .unknown, text, indent: 2) + (gap.command.map { [StyledLine("  \($0)")] } ?? [])
+            return labelled("*", .unknown, "Unknown: \(gap.text). To find out:", indent: 2) + [
+                StyledLine("  \(command)")
+            ]
         }
     }
 
@@ -79,7 +81,7 @@ package struct OverviewScreen {
 
     /// One note for the events that only leave a fatal layout, one for each accepted risk, and one for the OK events.
     private var otherEvents: [ClusterOverview.Note] {
-        // A kind of event that has several lines is named once, with its worst.
+        // Several events may have the same ID. Only the first is named, which is the worst.
         let worst = cluster.eventsByStatus.reduce(into: [Event]()) { found, event in
             if !found.contains(where: { $0.id == event.id }) { found.append(event) }
         }
@@ -94,7 +96,8 @@ package struct OverviewScreen {
             notes.append(.init(status: event.status, text: text, isAccepted: true))
         }
         var fine = worst.filter { $0.status == .ok }.map { event in
-            "\(event.id) \(event.downtimeText)" + (event.downtime.p50 ?? 0 > event.limit ? " (unavoidable)" : "")
+            let exceedsLimit = (event.downtime.p50 ?? 0) > event.limit
+            return "\(event.id) \(event.downtimeText)" + (exceedsLimit ? " (unavoidable)" : "")
         }
         let unnamed = cluster.events.count { $0.status == .ok } - fine.count
         if unnamed > 0 { fine.append(Phrase.count(unnamed, "milder case")) }
@@ -135,7 +138,8 @@ package struct OverviewScreen {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
         let remarks =
-            (plan.cautions ?? []) + plan.leftovers + [isCheap ? nil : plan.rollout].compactMap(\.self) + plan.notes
+            (plan.cautions ?? []) + plan.leftovers + [isRolloutCheap ? nil : plan.rollout].compactMap(\.self)
+            + plan.notes
         return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }
 
@@ -144,21 +148,23 @@ package struct OverviewScreen {
         return paragraph("Assumed: \(assumed.map(\.text).joined(separator: "; ")).", .muted)
     }
 
-    /// The rest of the text about the rollout matters only if its cost is high or unknown.
-    private var isCheap: Bool { cluster.plan?.rolloutDowntimeSeconds ?? .infinity <= 2 }
+    /// Whether applying the plan stops writes for at most 2 s. If so, `briefCost` replaces the full description.
+    private var isRolloutCheap: Bool { (cluster.plan?.rolloutDowntimeSeconds ?? .infinity) <= 2 }
 
     /// The servers' cost, and the libraries that fare worse.
     private var briefCost: String? {
-        guard isCheap, let plan = cluster.plan, let seconds = plan.rolloutSeconds,
+        guard isRolloutCheap, let plan = cluster.plan, let seconds = plan.rolloutSeconds,
             let downtime = plan.rolloutDowntimeSeconds
         else { return nil }
         let slow = ClientWaitText.slow(plan.rolloutClients?.pairs ?? [], downtime: downtime).map(\.client)
-        return "Applying this takes about \(Int(max(1, seconds / 60).rounded(.up))) min, with "
+        let minutes = Int(max(1, seconds / 60).rounded(.up))
+        return "Applying this takes about \(minutes) min, with "
             + "\(ClientWaitText.time(downtime)) of downtime on the servers"
             + (slow.isEmpty ? "." : ", more for \(slow.joined(separator: ", ")).")
     }
 
-    private var next: [StyledLine] {
+    private var nextSteps: [StyledLine] {
+        // `keepGreen` is the command for CI. A cluster has it only if nothing is left to fix.
         guard let gate = cluster.keepGreen else {
             let accepting = cluster.plan?.acceptanceHint.map { "\($0)." }
             guard !cluster.fixes.isEmpty else {

@@ -12,7 +12,7 @@ package struct OverviewText {
     }
 
     package var lines: [StyledLine] {
-        guard result.clusters.count == 1 else { return several + gate }
+        guard result.clusters.count == 1 else { return clusterList + gate }
         return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + gate
     }
 
@@ -21,7 +21,7 @@ package struct OverviewText {
         result.clusters.flatMap { OverviewScreen($0, width: width, patch: result.patch).laterLines } + gate
     }
 
-    private var several: [StyledLine] {
+    private var clusterList: [StyledLine] {
         let clusters = result.clusters
         let longest = clusters.map(\.name.count).max() ?? 0
         let margin = 2 + (clusters.map(\.status.label.count).max() ?? 0)
@@ -81,7 +81,7 @@ extension ClusterOverview {
 }
 
 extension OverviewResult.Condition {
-    /// In the words of the events: a condition that is missed although writes resume is a WARN.
+    /// The status that an event would have: a failed condition is only a WARN if writes resume by themselves.
     var status: ClusterOverview.Status {
         verdict == .failed && [nil, "tooSlow", "hangs"].contains(harm) ? .warn : verdict.status
     }

@@ -32,10 +32,8 @@ struct PlanCards {
 
     private var nextCommand: [String] {
         guard !cluster.fixes.isEmpty else {
-            return cluster.keepGreen.map {
-                [Markup.text("p", "To catch regressions, run this in CI:"), Markup.code([$0])]
-            }
-                ?? []
+            guard let gateCommand = cluster.keepGreen else { return [] }
+            return [Markup.text("p", "To catch regressions, run this in CI:"), Markup.code([gateCommand])]
         }
         guard result.patch == nil else { return [Markup.note(OverviewScreen.whereFilesAre(result.patch))] }
         return [Markup.note("To write the plan as files:"), Markup.code(["\(result.command) --patch fix"])]

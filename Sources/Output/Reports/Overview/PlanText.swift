@@ -7,13 +7,14 @@ extension PlanSummary {
     func outcome(yearBefore: YearSummary?, hasSteps: Bool) -> String? {
         guard hasSteps else { return nil }
         let aim = goal.isEmpty ? "no event is DOWN or WARN" : "the goal is met (\(goal.joined(separator: ", ")))"
-        let result = meetsGoal ? aim : "\(Phrase.count(left.count, "risk")) \(left.count == 1 ? "is" : "are") left"
+        let verb = left.count == 1 ? "is" : "are"
+        let result = meetsGoal ? aim : "\(Phrase.count(left.count, "risk")) \(verb) left"
         guard let before = yearBefore, let year else { return "After this plan, \(result)." }
         return "After this plan, \(result). Downtime a year: \(YearFormat.time(minutes: before.downtimeMinutes)) "
             + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after."
     }
 
-    /// The points that are left, DOWN first. Those with the same reason share a paragraph.
+    /// The risks that remain after the plan, DOWN first. Risks with the same reason share a paragraph.
     var leftovers: [String] {
         let left: [Leftover] = leftByStatus
         return left.indices.compactMap { index in
@@ -59,7 +60,7 @@ extension ClusterOverview {
         return parts.compactMap(\.self).joined(separator: " ")
     }
 
-    /// A step cures an event only if that ends OK, for every worker or zone.
+    /// "Cures" an event that is OK after the plan for every worker or zone, and otherwise "Improves" it.
     private func effect(of fix: Fix) -> String? {
         let helped: [Event] = events.filter { $0.fix?.step == fix.id }
         let cured: Event? = helped.first { event in
@@ -72,8 +73,8 @@ extension ClusterOverview {
         guard let fix = event.fix else { return event.status }
         if let status = fix.status { return status }
         // Results of earlier releases have no such status, and the oldest have no plan.
-        let isLeft: Bool = plan?.left.contains { $0.id == event.id } ?? (fix.downtime.p99 ?? .infinity > event.limit)
-        return isLeft ? .warn : .ok
+        if let plan { return plan.left.contains { $0.id == event.id } ? .warn : .ok }
+        return (fix.downtime.p99 ?? .infinity) > event.limit ? .warn : .ok
     }
 
     /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.

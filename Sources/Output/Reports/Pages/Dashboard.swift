@@ -31,8 +31,8 @@ struct Dashboard: Sendable, Equatable {
             dashboard.tone = max(dashboard.tone, Tone(condition.verdict.status))
         }
         if dashboard.tone > tone {
-            dashboard.verdict =
-                "The gate \(conditions.contains { $0.verdict == .failed } ? "failed" : "is undecided"). \(verdict)"
+            let outcome = conditions.contains { $0.verdict == .failed } ? "failed" : "is undecided"
+            dashboard.verdict = "The gate \(outcome). \(verdict)"
         }
         return dashboard
     }

@@ -54,9 +54,9 @@ struct HTMLArticle {
     /// Cards that fill more than a screen get a line of links.
     static func row(_ cards: [Card], id: String) -> String {
         let shown = cards.filter { !$0.content.isEmpty }.enumerated()
-        let links = shown.map { "<a href=\"#card-\(id)-\($0)\">\(Markup.escaped($1.title))</a>" }
-        return Markup.group("nav", links.count > 4 ? links : [])
-            + Markup.group("div", class: "cards", shown.map { $1.markup(id: "card-\(id)-\($0)") })
+        let links = shown.map { index, card in "<a href=\"#card-\(id)-\(index)\">\(Markup.escaped(card.title))</a>" }
+        let sections = shown.map { index, card in card.markup(id: "card-\(id)-\(index)") }
+        return Markup.group("nav", links.count > 4 ? links : []) + Markup.group("div", class: "cards", sections)
     }
 
     /// The sections to show. One without a heading continues the one before it, and a page's only table is not folded.

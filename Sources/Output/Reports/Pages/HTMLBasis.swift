@@ -1,6 +1,6 @@
 import Wording
 
-/// The basis of a result, shown at the end of its page: a short summary, with the rest folded.
+/// The end of an HTML report: how to reproduce the result, its assumptions, its limitations and its validation.
 struct HTMLBasis {
     let report: Report
 
@@ -35,7 +35,7 @@ struct HTMLBasis {
         return (short.isEmpty ? [] : ["<dl>\n\(short.joined(separator: "\n"))\n</dl>"]) + long
     }
 
-    /// More decisions than these are folded.
+    /// A decision is a choice that Rehearse made because the input does not specify it. A longer list is folded.
     private static let maxDecisions = 3
 
     private func assumptions(_ assumptions: [Report.Assumption]) -> [String] {

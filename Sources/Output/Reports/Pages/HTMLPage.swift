@@ -15,11 +15,13 @@ package struct HTMLPage {
         self.date = date
     }
 
-    private var sets: [RecordingSet] { reports.compactMap(\.recordings) }
-    private var hasOnlySets: Bool { sets.count > 1 && sets.count == reports.count }
+    private var recordingSets: [RecordingSet] { reports.compactMap(\.recordings) }
+    private var hasOnlyRecordings: Bool { recordingSets.count > 1 && recordingSets.count == reports.count }
 
     private var title: String {
-        if hasOnlySets { return "Real clusters of \(Phrase.list(Set(sets.flatMap(\.engines)).sorted()))" }
+        if hasOnlyRecordings {
+            return "Real clusters of \(Phrase.list(Set(recordingSets.flatMap(\.engines)).sorted()))"
+        }
         let others = reports.count > 3 ? ["and \(reports.count - 3) more"] : []
         return (reports.prefix(3).map(\.title) + others).joined(separator: "; ")
     }
@@ -32,9 +34,9 @@ package struct HTMLPage {
     package func text() throws(Gnuplot.Failure) -> String {
         let body = try body()
         // Escaped text can't contain these tags.
-        let scripts =
-            (body.contains(HTMLPage.storyTag) ? [StoryScript.script] : [])
-            + (body.contains(Markup.commandsTag) ? [PageScript.copyButtons] : [])
+        var scripts: [PageScript] = []
+        if body.contains(HTMLPage.storyTag) { scripts.append(StoryScript.script) }
+        if body.contains(Markup.commandsTag) { scripts.append(PageScript.copyButtons) }
         let digests = scripts.map { "'sha256-\($0.digest)'" }
         let scriptPolicy = scripts.isEmpty ? "" : "; script-src \(digests.joined(separator: " "))"
         // The content security policy makes the browser enforce that nothing is fetched and no other script runs.
@@ -67,15 +69,15 @@ package struct HTMLPage {
 
     private static let storyTag = "<section class=\"story\""
 
-    /// Several reports get a common verdict, and each is folded behind its own.
+    /// Several reports get a common summary, and each report is folded under a line with its verdict.
     private func body() throws(Gnuplot.Failure) -> String {
         var blocks = HTMLBlocks(gnuplot: gnuplot)
         let articles = reports.enumerated().map { HTMLArticle(report: $1, number: $0 + 1) }
         if articles.count == 1 { return try articles[0].markup(&blocks) }
         var summary = HTMLPage.summary(of: articles.map(\.tone))
-        RecordingSet.add(sets, to: &summary)
-        if hasOnlySets, summary.tone == .ok {
-            summary.verdict = "The simulation agrees with real servers in all \(sets.count) sets of recordings"
+        RecordingSet.add(recordingSets, to: &summary)
+        if hasOnlyRecordings, summary.tone == .ok {
+            summary.verdict = "The simulation agrees with real servers in all \(recordingSets.count) sets of recordings"
         }
         var parts = [HTMLArticle.top(of: summary), HTMLArticle.row(summary.cards, id: "all")]
         for article in articles {
@@ -95,10 +97,13 @@ package struct HTMLPage {
         let tiles = Tone.allCases.reversed().filter(tones.contains).map { tone in
             Tile("\(tones.count { $0 == tone }) \(tone.label)", "of \(tones.count) results", tone)
         }
-        let open = tones.count { $0 > .neutral }
+        let needingAttention = tones.count { $0 > .neutral }
         let worst = tones.max() ?? .unknown
-        let attention = "\(open == 0 ? "None" : "\(open)") of the \(tones.count) results \(open > 1 ? "need" : "needs")"
-        let verdict = worst == .ok ? "All \(tones.count) results are OK" : "\(attention) attention"
+        let subject = needingAttention == 0 ? "None" : "\(needingAttention)"
+        let verb = needingAttention > 1 ? "need" : "needs"
+        let verdict =
+            worst == .ok
+            ? "All \(tones.count) results are OK" : "\(subject) of the \(tones.count) results \(verb) attention"
         return Dashboard(tone: worst, verdict: verdict, tiles: tiles)
     }
 }

@@ -26,7 +26,8 @@ extension Markup {
     /// Verbatim lines. If they are all comments, there is nothing to copy.
     static func code(_ lines: [String]) -> String {
         guard !lines.isEmpty else { return "" }
-        let areComments = lines.allSatisfy { line in line.first { !$0.isWhitespace } ?? "#" == "#" }
+        let firstCharacters = lines.compactMap { line in line.first { !$0.isWhitespace } }
+        let areComments = firstCharacters.allSatisfy { $0 == "#" }
         return "\(areComments ? "<pre>" : commandsTag)<code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
     }
 
@@ -34,7 +35,9 @@ extension Markup {
         guard !table.rows.isEmpty else { return "" }
         func cells(_ texts: [String], isHeader: Bool) -> String {
             texts.enumerated().map { column, cell in
-                let rest = "\(table.left.contains(column) ? "" : " class=\"n\"")>\(escaped(cell))"
+                // The class "n" (number) aligns a cell to the right.
+                let alignment = table.left.contains(column) ? "" : " class=\"n\""
+                let rest = "\(alignment)>\(escaped(cell))"
                 if isHeader { return "<th scope=\"col\"\(rest)</th>" }
                 return column == 0 ? "<th scope=\"row\"\(rest)</th>" : "<td\(rest)</td>"
             }.joined()

@@ -33,7 +33,7 @@ struct AdvicePage {
             let (name, machines) = worstLoss
         else { return [] }
         let lost = now.losing(machines)
-        let title = isPlaced ? "Current state" : shown.capitalizedFirst
+        let title = isPlacementKnown ? "Current state" : placementDescription.capitalizedFirst
         var pictures = [
             ScenePicture(title: title, text: now.verdict, scene: now.scene),
             ScenePicture(title: "\(name) is lost", text: lost.verdict, scene: lost.scene),
@@ -58,9 +58,9 @@ struct AdvicePage {
         return result.machines.max { $0.mastersLost.count < $1.mastersLost.count }.map { ($0.name, [$0.name]) }
     }
 
-    /// For a known placement, the answer already says this.
-    private var anyMachine: [String] {
-        guard !isPlaced, let share = result.survivesAnyMachine else { return [] }
+    /// The probability of surviving any one worker's loss. Empty for a known placement, whose answer states it.
+    private var overallSurvival: [String] {
+        guard !isPlacementKnown, let share = result.survivesAnyMachine else { return [] }
         return [
             "Across all possible placements, the probability of surviving the loss of any one \(worker) is "
                 + "\(Phrase.percent(share))."
@@ -68,28 +68,27 @@ struct AdvicePage {
     }
 
     /// The files give the pods' placement, so it is not sampled.
-    private var isPlaced: Bool { placement.known }
+    private var isPlacementKnown: Bool { placement.known }
 
     private var server: String { envelope.isKubernetes ? "pod" : "server" }
 
-    // MARK: By the rules
+    // MARK: Losses that are judged by the quorum rules, without simulation
 
     private var machines: Report.Section {
         let servers = "\(server)s"
         let text =
-            isPlaced
+            isPlacementKnown
             ? "According to the protocol's rules, with the \(servers) where they are now:"
-            : "The scheduler decides where the pods go. This is \(shown), "
+            : "The scheduler decides where the pods go. This is \(placementDescription), "
                 + "\(Phrase.percent(placement.probability)) likely"
                 + (placement.trials.map { " (of \($0) sampled)" } ?? "") + ":"
         return Report.Section(
             "Permanent loss of a \(worker)",
             [.paragraph(text), .table(lossTable(result.machines, "\(worker) lost"))]
-                + anyMachine.map(Report.Block.paragraph))
+                + overallSurvival.map(Report.Block.paragraph))
     }
 
-    /// One of many equally likely placements is not informative.
-    private var shown: String {
+    private var placementDescription: String {
         placement.alike.map { "one of \($0) about equally likely placements" }
             ?? "the most likely placement"
     }
@@ -97,39 +96,44 @@ struct AdvicePage {
     /// Zones and other fault domains, with all their workers.
     private var zones: Report.Section {
         let kind = zoneLosses.first?.kind ?? "zone"
-        let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
+        let article = kind.first.map("aeiou".contains) == true ? "an" : "a"
         return Report.Section(
-            "Permanent loss of \(article.lowercased()) \(kind), with all its \(worker)s",
+            "Permanent loss of \(article) \(kind), with all its \(worker)s",
             [.table(lossTable(zoneLosses.map(\.loss), "lost"))])
     }
 
     private func lossTable(_ losses: [PermanentLoss], _ noun: String) -> Report.Table {
         let rows = losses.map { row -> [String] in
-            var cells = safety(row)
-            // With a master down already, it may depend on which replica replaces it.
-            if isPlaced, let share = row.probabilities.recovers, share > 0, share < 1 {
-                cells[4] += " in \(Phrase.percent(1 - share))"
+            var cells = lossCells(row)
+            let recoversColumn = cells.count - 1
+            // If a master is already down, recovery may depend on which replica replaces it.
+            if isPlacementKnown, let recovers = row.probabilities.recovers, recovers > 0, recovers < 1 {
+                cells[recoversColumn] += " in \(Phrase.percent(1 - recovers))"
             }
-            // Mention it if the simulation contradicts the rules.
-            if let share = row.simulated { cells[4] += ", but simulated in \(Phrase.percent(share))" }
-            return cells + (isPlaced ? [] : [percent(row.probabilities.recovers)]) + [afterFailover(row)]
+            // `simulated` is set if the simulation contradicts the rules.
+            if let simulated = row.simulated {
+                cells[recoversColumn] += ", but simulated in \(Phrase.percent(simulated))"
+            }
+            if !isPlacementKnown { cells.append(percent(row.probabilities.recovers)) }
+            return cells + [afterFailover(row)]
         }
-        let header =
-            AdvicePage.safety(noun) + (isPlaced ? [] : ["over all placements"]) + ["after the next failover"]
+        var header = AdvicePage.lossHeader(noun)
+        if !isPlacementKnown { header.append("over all placements") }
+        header.append("after the next failover")
         return Report.Table(header: header, rows: rows, left: Set(header.indices))
     }
 
     private var servers: Report.Section {
-        let rows = result.servers.map(safety)
+        let rows = result.servers.map(lossCells)
         return Report.Section(
-            "Permanent loss of a \(server)", [.table(AdvicePage.safety(server), rows, left: Set(0..<5))])
+            "Permanent loss of a \(server)", [.table(AdvicePage.lossHeader(server), rows, left: Set(0..<5))])
     }
 
-    private static func safety(_ noun: String) -> [String] {
+    private static func lossHeader(_ noun: String) -> [String] {
         [noun, "masters lost", "majority", "shards without a copy", "recovers"]
     }
 
-    private func safety(_ row: PermanentLoss) -> [String] {
+    private func lossCells(_ row: PermanentLoss) -> [String] {
         let left = row.votersLeft
         let quorum = row.quorum
         return [
@@ -175,7 +179,7 @@ struct AdvicePage {
     private func proposal(_ change: ProposedChange, number: Int) -> Report.Section {
         // Some steps only help together, so each is shown with the others applied.
         let proposal = change.afterEarlierSteps ?? change.alone
-        // Unchanged measures are only in the result.
+        // Unchanged measures are left out, unless none has changed.
         let changed = proposal.measures.filter { $0.effect != .none }
         let rows = (changed.isEmpty ? proposal.measures : changed).map { measure in
             [
@@ -185,16 +189,11 @@ struct AdvicePage {
             ]
         }
         let text = [proposal.benefit, proposal.outlook, proposal.reservation].compactMap(\.self)
-        let apply = proposal.apply
-        return Report.Section(
-            heading(proposal, number),
-            text.map { .paragraph($0) }
-                + [
-                    .table(
-                        ["simulated", change.afterEarlierSteps == nil ? "now" : "without this step", "after", ""],
-                        rows, left: [0, 3])
-                ]
-                + (apply.isEmpty ? [] : [.code(apply)]))
+        let baseline = change.afterEarlierSteps == nil ? "now" : "without this step"
+        var blocks = text.map(Report.Block.paragraph)
+        blocks.append(.table(["simulated", baseline, "after", ""], rows, left: [0, 3]))
+        if !proposal.apply.isEmpty { blocks.append(.code(proposal.apply)) }
+        return Report.Section(heading(proposal, number), blocks)
     }
 
     /// Each step assumes the earlier ones. A proposal that is not a step is an alternative to one.

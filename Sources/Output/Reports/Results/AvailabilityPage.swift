@@ -22,8 +22,9 @@ struct AvailabilityPage {
             + "\(result.study.seed). Ranges in brackets are for the low and high rates below."
         report.opening = [Report.Section("", [.answer(result.study.answer)] + details.map { .paragraph($0) })]
         report.closing = [.paragraph(report.caption ?? "")] + result.study.notes.map { .paragraph($0) }
-        report.notice += result.missing.filter { $0.command != result.header.roles?.command }.flatMap { gap in
-            [Report.Block.paragraph("Unknown: \(gap.text).")] + (gap.command.map { [.code([$0])] } ?? [])
+        for gap in result.missing where gap.command != result.header.roles?.command {
+            report.notice.append(.paragraph("Unknown: \(gap.text)."))
+            if let command = gap.command { report.notice.append(.code([command])) }
         }
         return report
     }
@@ -59,17 +60,19 @@ struct AvailabilityPage {
 
     private var causes: Report.Block {
         guard result.downtimeMinutes.value > 0 else { return .paragraph("No simulated year had any write downtime.") }
-        // A terminal shows this table before the plan is known.
         let hasBudget = result.slo != nil
+        // A terminal shows this table before the plan is known.
         let hasFixes = result.withFixes != nil && room != .narrow
         let rows = result.causes.filter { hasFixes || $0.perYear > 0 || $0.minutes > 0 }.map { cause in
             let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
-            return [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
-                + (hasBudget ? [Phrase.use(cause.budgetUsed ?? 0)] : [])
-                + (hasFixes ? [YearFormat.time(minutes: cause.minutesWithFixes ?? 0)] : [])
+            var cells = [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
+            if hasBudget { cells.append(Phrase.use(cause.budgetUsed ?? 0)) }
+            if hasFixes { cells.append(YearFormat.time(minutes: cause.minutesWithFixes ?? 0)) }
+            return cells
         }
-        let header =
-            ["cause", "per year", "each", "total"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
+        var header = ["cause", "per year", "each", "total"]
+        if hasBudget { header.append("of budget") }
+        if hasFixes { header.append("with fixes") }
         return .table(header, rows)
     }
 
@@ -93,19 +96,22 @@ struct AvailabilityPage {
         return Report.Section("Plan", blocks)
     }
 
-    /// A sentence with a leading space; empty if next to no downtime is left.
+    /// A sentence with a leading space; empty if that cause has less than a second of downtime.
     private var largestCauseAfterPlan: String {
-        let largest = result.causes.max { $0.minutesWithFixes ?? 0 < $1.minutesWithFixes ?? 0 }
+        let largest = result.causes.max { ($0.minutesWithFixes ?? 0) < ($1.minutesWithFixes ?? 0) }
         guard let largest, let minutes = largest.minutesWithFixes, minutes * 60 >= 1 else { return "" }
         return " Its largest cause is \"\(largest.words)\", with \(YearFormat.time(minutes: minutes))."
     }
 
     private var workerNoun: String { result.header.workerNoun }
 
-    /// Nil if neither workers nor zones are exposed.
+    /// Describes a safe layout; nil unless losing a worker or a zone is fatal for at least 1 % of the year.
     private var safeLayout: String? {
-        let exposures = [(workerNoun, result.exposure.worker), ("zone", result.exposure.zone)]
-        let exposed = exposures.filter { $1.value ?? 0 >= 0.01 }.map(\.0)
+        let exposures = [
+            (noun: workerNoun, fraction: result.exposure.worker.value),
+            (noun: "zone", fraction: result.exposure.zone.value),
+        ]
+        let exposed = exposures.filter { ($0.fraction ?? 0) >= 0.01 }.map(\.noun)
         guard !exposed.isEmpty else { return nil }
         guard let layout = result.safeLayout else {
             return "No layout is safe for all role assignments: that needs at least 3 masters, each with a replica."

@@ -2,6 +2,8 @@ package import Results
 import Wording
 
 /// The workload up to which each event is survived, as sentences and as a chart.
+///
+/// A breaking point's `factor` is that workload as a multiple of today's.
 package struct BreakingPointSection {
     private let points: [EventLimit]
     /// The IDs of the events that are not survived today.
@@ -10,15 +12,19 @@ package struct BreakingPointSection {
     /// - Parameter points: the nearest first. Those of a dataset of unknown size are left out.
     package init(_ points: [EventLimit]?, failing: [String]? = nil) {
         self.failing = failing ?? []
-        self.points = (points ?? []).filter { (0...1e6).contains($0.factor ?? -1) }
+        self.points = (points ?? []).filter { point in
+            guard let factor = point.factor else { return false }
+            return (0...1e6).contains(factor)
+        }
     }
 
     /// One for each group of events with the same cause, and within 10 % of the same workload.
     package var sentences: [String] {
         var groups: [[EventLimit]] = []
         for point in points {
-            let index = groups.firstIndex {
-                $0[0].cause == point.cause && 1.1 * ($0[0].factor ?? 0) >= point.factor ?? 0
+            let index = groups.firstIndex { group in
+                let nearest = group[0]
+                return nearest.cause == point.cause && (point.factor ?? 0) <= 1.1 * (nearest.factor ?? 0)
             }
             if let index { groups[index].append(point) } else { groups.append([point]) }
         }
@@ -36,7 +42,8 @@ package struct BreakingPointSection {
             return "Does not survive \(Phrase.list(group.map(\.id))) with any data: \(first.consequence)."
         }
         let date = first.date.map { " (\($0))" } ?? ""
-        let when = first.months.flatMap { $0 > 0 ? ", which you reach in \(SizeSections.span($0))\(date)" : nil } ?? ""
+        var when = ""
+        if let months = first.months, months > 0 { when = ", which you reach in \(SizeSections.span(months))\(date)" }
         let range = "up to \(Phrase.factor(factor)) times today's workload\(when). Then \(first.consequence)."
         guard factor >= 1 else { return "Survives \(Phrase.list(group.map(\.id))) only \(range)" }
         let slow = Phrase.list(group.filter { $0.overDowntimeLimit == true }.map(\.id))
@@ -56,7 +63,8 @@ package struct BreakingPointSection {
         let rows = Array(points.reversed())
         let end = 1.15 * points.compactMap(\.factor).reduce(1, max)
         func boxes(_ span: (Double) -> ClosedRange<Double>) -> [Chart.Box] {
-            rows.enumerated().map { Chart.Box(x: span($1.factor ?? 0), y: (Double($0) + 0.7)...(Double($0) + 1.3)) }
+            rows.enumerated().map { index, point in Chart.Box(x: span(point.factor ?? 0), y: Chart.extent(ofRow: index))
+            }
         }
         let marks: [Chart.Mark] = [
             .boxes(boxes { 0...$0 }, .first, faint: false, name: "survived"),

@@ -28,8 +28,8 @@ struct CapacityFigures {
             let parts = [
                 ("snapshot", files.snapshot), ("append-only files", files.largestAppendOnly),
                 ("an older snapshot", files.kept),
-            ].compactMap { name, bytes in bytes.map { (name, $0) } }
-            let sum = parts.reduce(0) { $0 + $1.1 }
+            ].compactMap { name, bytes in bytes.map { (name: name, bytes: $0) } }
+            let sum = parts.reduce(0) { $0 + $1.bytes }
             let peak = max(files.rewritePeak ?? 0, files.snapshotPeak ?? 0)
             return Stack(
                 name: server.name,
@@ -47,6 +47,9 @@ struct CapacityFigures {
         var limit: Double?
     }
 
+    /// A horizontal stacked bar for each server; nil if all are empty.
+    ///
+    /// - Parameter mark: the legend's name for the line that marks each limit.
     private func stacked(_ stacks: [Stack], title: String, description: String, mark: String) -> Report.Picture? {
         guard stacks.contains(where: { $0.parts.contains { $0.bytes > 0 } }) else { return nil }
         let rows = Array(stacks.reversed())
@@ -54,9 +57,10 @@ struct CapacityFigures {
         for name in stacks.flatMap(\.parts).map(\.name) where !names.contains(name) { names.append(name) }
         var boxes = [[Chart.Box]](repeating: [], count: names.count)
         var limits: [Chart.Box] = []
-        let mebibyte = 0x1p20
+        let mebibyte = 1024.0 * 1024
         for (index, stack) in rows.enumerated() {
             var start = 0.0
+            // The row's centre is at y = index + 1.
             let y = (Double(index) + 0.68)...(Double(index) + 1.32)
             for part in stack.parts where part.bytes > 0 {
                 let end = start + part.bytes / mebibyte
@@ -66,10 +70,12 @@ struct CapacityFigures {
                 start = end
             }
             if let limit = stack.limit, limit > 0 {
+                // The limit's line is a thin box that is slightly taller than the bar.
                 let width = limit / mebibyte
                 limits.append(Chart.Box(x: width...(width * 1.004), y: (y.lowerBound - 0.1)...(y.upperBound + 0.1)))
             }
         }
+        // The colours repeat after six series, so later series are faint.
         var marks = names.indices.map { Chart.Mark.boxes(boxes[$0], .series($0), faint: $0 >= 6, name: names[$0]) }
         if !limits.isEmpty { marks.append(.boxes(limits, .alert, faint: false, name: mark)) }
         return Report.Picture(

@@ -10,7 +10,7 @@ struct CapacityPage {
     private var servers: [ServerUsage] { result.servers }
     private var pods: [CapacityResult.PodFit] { result.pods }
     /// Whether the servers are processes on hosts, so that no scheduler was asked how many pods fit.
-    private var isBare: Bool { pods.isEmpty }
+    private var isOnHosts: Bool { pods.isEmpty }
 
     var report: Report {
         let verdict = result.verdict
@@ -31,24 +31,20 @@ struct CapacityPage {
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
         guard room != .narrow else {
             // Results of earlier releases have no sizes, and show their nearest limits instead.
-            report.sections = [
-                cache, events, sizes.table, sizes.cures, notes, result.sizes == nil ? reached : unsolved,
-            ].filter {
-                !$0.isEmpty
-            }
+            let limits = result.sizes == nil ? limitsSection : unsolved
+            report.sections = [cache, events, sizes.table, sizes.cures, notes, limits].filter { !$0.isEmpty }
             if result.sizes != nil { report.change = [] }
-            report.closing = (patchHint + ["Use -o wide for all limits and per-server details."]).map {
-                .line($0)
-            }
+            let hints = patchHint + ["Use -o wide for all limits and per-server details."]
+            report.closing = hints.map { .line($0) }
             return report
         }
-        let hosts = isBare ? "Hosts" : "Workers"
+        let hosts = isOnHosts ? "Hosts" : "Workers"
         var sections = [cache.prominent()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
         sections += [notes, unsolved.prominent()] + (room == .file ? [sizes.trends] : [])
-        sections += sizes.losses.map { $0.under(hosts) } + [reached.under("Sizes and limits")]
-        sections += [memory.under("Memory"), largest.under("Memory"), workers.under(hosts)]
-        sections += [files, answers, network].map { $0.under("Disks, response times and network") }
-        report.sections = (sections + [fit.under(hosts), checks.under("Notes")]).filter { !$0.isEmpty }
+        sections += sizes.losses.map { $0.under(hosts) } + [limitsSection.under("Sizes and limits")]
+        sections += [memory.under("Memory"), peakMemory.under("Memory"), workers.under(hosts)]
+        sections += [files, responseTimes, network].map { $0.under("Disks, response times and network") }
+        report.sections = (sections + [schedulablePods.under(hosts), checks.under("Notes")]).filter { !$0.isEmpty }
         report.showsAssumptions = true
         return report
     }
@@ -83,14 +79,14 @@ struct CapacityPage {
     // MARK: Limits
 
     /// A screen shows only the nearest limits: one that allows 50 times the workload is irrelevant.
-    private var shown: [CapacityLimit] {
+    private var shownLimits: [CapacityLimit] {
         guard room == .narrow else { return limits }
-        let near = limits.filter { $0.exceeded || $0.factor ?? .infinity < 50 }
+        let near = limits.filter { $0.exceeded || ($0.factor ?? .infinity) < 50 }
         return Array((near.isEmpty ? limits : near).prefix(6))
     }
 
-    private var reached: Report.Section {
-        let rows = shown.map { limit -> [String] in
+    private var limitsSection: Report.Section {
+        let rows = shownLimits.map { limit -> [String] in
             let isExceeded = limit.exceeded
             let interval = limit.interval.map { ends in
                 " (\(Phrase.factor(ends.low ?? 0)) to \(Phrase.factor(ends.high ?? .infinity)))"
@@ -109,7 +105,7 @@ struct CapacityPage {
             header: room == .narrow
                 ? ["limit", "used", "of", "at x load", "when"]
                 : ["limit", "used", "of", "headroom", "at x load", "workload", "when"], rows: rows)
-        let isAgreed = shown.contains { $0.kind == .agreed }
+        let hasUnenforcedLimit = shownLimits.contains { $0.kind == .agreed }
         let meaning =
             "x load multiplies keys, reads and writes"
             + (room == .narrow
@@ -118,7 +114,7 @@ struct CapacityPage {
             "Limits, nearest first",
             [
                 .table(numbers),
-                .paragraph(meaning + (isAgreed ? " * Not enforced." : "")),
+                .paragraph(meaning + (hasUnenforcedLimit ? " * Not enforced." : "")),
             ])
     }
 
@@ -156,11 +152,11 @@ struct CapacityPage {
             ])
     }
 
-    private var largest: Report.Section {
+    private var peakMemory: Report.Section {
         let stacks = servers.flatMap { server in server.memory.states.map { (server: server, state: $0) } }
         // The first one wins a tie.
         let most = stacks.dropFirst().reduce(stacks.first) { largest, stack in
-            stack.state.resident > largest?.state.resident ?? 0 ? stack : largest
+            stack.state.resident > (largest?.state.resident ?? 0) ? stack : largest
         }
         guard let (server, state) = most else { return Report.Section("", []) }
         let rows = state.parts.map { [$0.name, bytes($0.bytes), Phrase.use($0.bytes / state.resident)] }
@@ -186,22 +182,23 @@ struct CapacityPage {
                 rows.append(cells(of: situation, on: worker))
             }
         }
-        let names = isBare ? ["host", "hosts", "servers (masters)"] : ["worker", "workers", "pods (masters)"]
+        let names = isOnHosts ? ["host", "hosts", "servers (masters)"] : ["worker", "workers", "pods (masters)"]
         let header =
-            names + ["steady", "all at peak"] + (isBare ? [] : ["with the lost worker's pods"])
+            names + ["steady", "all at peak"] + (isOnHosts ? [] : ["with the lost worker's pods"])
             + ["memory", "threads", "cores", "sent"]
-        return Report.Section(isBare ? "Hosts" : "Workers", [.table(header, rows, left: [0, 1])])
+        return Report.Section(isOnHosts ? "Hosts" : "Workers", [.table(header, rows, left: [0, 1])])
     }
 
     private func cells(of situation: WorkerUsage.Situation, on worker: WorkerUsage) -> [String] {
         let shards = situation.shardsLost
         let gone = shards > 0 ? ", \(Phrase.count(shards, "shard")) gone" : ""
-        return [
+        var cells = [
             worker.name, situation.lost.map { "\($0) lost\(gone)" } ?? "none lost",
-            "\(situation.pods) (\(situation.masters))",
-            bytes(situation.steady), bytes(situation.largest),
-            // Bare processes are never restarted on another host.
-        ] + (isBare ? [] : [bytes(situation.largestWithAll)]) + [
+            "\(situation.pods) (\(situation.masters))", bytes(situation.steady), bytes(situation.largest),
+        ]
+        // Only Kubernetes restarts the lost servers elsewhere.
+        if !isOnHosts { cells.append(bytes(situation.largestWithAll)) }
+        return cells + [
             bytes(worker.memory, unknown: "unknown"), situation.threads.map(Phrase.use) ?? "-",
             worker.cores.map { Digits.shortest($0, 2) } ?? "unknown", "\(bytes(situation.sent))/s",
         ]
@@ -234,7 +231,7 @@ struct CapacityPage {
                 + (result.storage.nfs ? [export] : []))
     }
 
-    private var answers: Report.Section {
+    private var responseTimes: Report.Section {
         let answers = result.answers
         guard let first = answers.first else { return Report.Section("", []) }
         func duration(_ seconds: Double?) -> String { Phrase.duration((seconds ?? .infinity) * 1e9) }
@@ -286,7 +283,7 @@ struct CapacityPage {
 
     // MARK: Scheduling
 
-    private var fit: Report.Section {
+    private var schedulablePods: Report.Section {
         func text(_ count: CapacityResult.PodFit.Count) -> String {
             let range = count.least == count.most ? "\(count.most)" : "\(count.least) to \(count.most)"
             // Without a reason, no limit was hit, so more pods may fit.

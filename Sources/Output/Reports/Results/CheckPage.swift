@@ -24,14 +24,12 @@ struct CheckPage {
         ]
         var found = Report.Section("Findings", findings)
         found.isOnDashboard = true
-        report.sections =
-            ([found, section("Configuration", result.understood)]
-            + (isBrief ? [] : listed))
-            .filter { !$0.isEmpty }
+        var sections = [found, section("Configuration", result.understood)]
+        if !isBrief { sections += listed }
+        report.sections = sections.filter { !$0.isEmpty }
         let scenarios = result.scenarios.map(\.name)
-        report.closing =
-            (isBrief ? [.line(unlisted)] : [])
-            + (scenarios.isEmpty ? [] : [.line("Scenarios: \(scenarios.joined(separator: ", "))")])
+        if isBrief { report.closing.append(.line(unlisted)) }
+        if !scenarios.isEmpty { report.closing.append(.line("Scenarios: \(scenarios.joined(separator: ", "))")) }
         return report
     }
 
@@ -47,17 +45,20 @@ struct CheckPage {
 
     private var findings: [Report.Block] {
         func isCommon(_ finding: CheckResult.Finding) -> Bool { finding.scope == .mostClusters }
-        let told = result.findings.filter { !isBrief || !isCommon($0) }
-        let remarks = told.enumerated().map { index, finding in
+        let shown = result.findings.filter { !isBrief || !isCommon($0) }
+        let remarks = shown.enumerated().map { index, finding in
             let words = [finding.severity.rawValue, finding.object, finding.finding]
             // A fix shared by several findings is printed after the last of them.
-            let isShared = index + 1 < told.count && told[index + 1].advice == finding.advice
+            let isShared = index + 1 < shown.count && shown[index + 1].advice == finding.advice
             return Report.Remark(text: words.joined(separator: ": "), remedy: isShared ? nil : finding.advice)
         }
         let common = isBrief ? result.findings.filter(isCommon).compactMap(\.headline) : []
         let others =
             "Also true here, as in most clusters: \(common.joined(separator: "; ")). --verbose explains them."
-        return (remarks.isEmpty ? [] : [.remarks(remarks)]) + (common.isEmpty ? [] : [.paragraph(others)])
+        var blocks: [Report.Block] = []
+        if !remarks.isEmpty { blocks.append(.remarks(remarks)) }
+        if !common.isEmpty { blocks.append(.paragraph(others)) }
+        return blocks
     }
 
     // MARK: What was read

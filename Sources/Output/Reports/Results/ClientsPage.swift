@@ -10,6 +10,7 @@ struct ClientsPage {
         var client: String
         var access: ClientsResult.Access?
         var accessText: String
+        /// The time until the client can write to every slot again.
         var back: DurationSummary
 
         init(_ client: String, _ access: ClientsResult.Access?, _ phrase: String?, back: DurationSummary) {
@@ -65,7 +66,8 @@ struct ClientsPage {
             sections: sections)
     }
 
-    /// On a screen the Service has its own row only if it makes a difference.
+    /// The rows to show. A client may have a second row for connecting through a Service. A narrow page shows that
+    /// row only if its times differ.
     private func shown(_ fault: Fault) -> [Row] {
         guard room == .narrow else { return fault.clients }
         return fault.clients.enumerated().filter { index, client in
@@ -80,7 +82,7 @@ struct ClientsPage {
         func unended(_ back: DurationSummary) -> Double { Double(back.unended) / Double(max(1, back.count)) }
         if abs(unended(one) - unended(other)) > 0.5 { return true }
         guard let one = one.intervals?.p50, let other = other.intervals?.p50 else { return false }
-        return one.high ?? .infinity < other.low ?? 0 || other.high ?? .infinity < one.low ?? 0
+        return (one.high ?? .infinity) < (other.low ?? 0) || (other.high ?? .infinity) < (one.low ?? 0)
     }
 
     private func section(_ fault: Fault, isOnly: Bool) -> Report.Section {
@@ -89,7 +91,8 @@ struct ClientsPage {
         func name(_ row: Row) -> String { untried.contains(row.client) ? "\(row.client) *" : row.client }
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
         // No client recovers unless the servers do.
-        let listed = fault.servers.map { $0.unended != $0.count } ?? true ? clients : []
+        let serversNeverRecover = fault.servers.map { $0.unended == $0.count } ?? false
+        let listed = serversNeverRecover ? [] : clients
         rows += listed.map { [name($0), $0.accessText] + cells($0.back, fault) }
         var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
         // All clients connect the same way: omit that column to leave room for the times.
@@ -133,16 +136,10 @@ struct ClientsPage {
     private var presets: Report.Section {
         var rows: [[String]] = []
         for client in result.clients where !rows.contains(where: { $0[0] == client.client }) {
-            rows.append([client.client, client.summary, validation(client)] + (room == .narrow ? [] : [client.source]))
+            rows.append([client.client, client.summary, validation(client), client.source])
         }
-        return Report.Section(
-            "Client libraries",
-            [
-                .table(
-                    ["client", "behavior", "measured with the real library (kill)"]
-                        + (room == .narrow ? [] : ["source"]), rows,
-                    left: [0, 1, 2, 3])
-            ])
+        let header = ["client", "behavior", "measured with the real library (kill)", "source"]
+        return Report.Section("Client libraries", [.table(header, rows, left: [0, 1, 2, 3])])
     }
 
     private func validation(_ client: ClientsResult.Client) -> String {
@@ -154,11 +151,14 @@ struct ClientsPage {
 }
 
 extension ClientsResult {
-    /// Presets that were not validated with the real library; older results lack this field.
+    /// The client presets that were not validated with the real library.
     var unmeasuredClients: Set<String> {
-        Set(
-            clients.filter { $0.measured != nil && $0.measured?.value == nil && $0.runOnKubernetes != true }.map(
-                \.client))
+        let unmeasured = clients.filter { client in
+            // Older results lack the field. In newer ones, an explicit null means that nothing was measured.
+            guard let measured = client.measured else { return false }
+            return measured.value == nil && client.runOnKubernetes != true
+        }
+        return Set(unmeasured.map(\.client))
     }
 }
 

@@ -17,9 +17,8 @@ struct DesignPage {
             title: "A design for \(goal)", question: "What is the smallest design that meets \(goal)?",
             answer: [result.answer])
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
-        report.sections = [designs, changes.prominent(), gate, rejected.prominent(if: result.outcome != .met)].filter {
-            !$0.isEmpty
-        }
+        let sections = [designs, changes.prominent(), gate, rejected.prominent(if: result.outcome != .met)]
+        report.sections = sections.filter { !$0.isEmpty }
         report.closing = result.notes.map { .paragraph($0) }
         return report
     }
@@ -47,8 +46,9 @@ struct DesignPage {
 
     private var changes: Report.Section {
         let blocks = result.changes.enumerated().flatMap { index, change -> [Report.Block] in
-            // The folder has the commands and the files.
-            [.paragraph("\(index + 1). \(change.title)")] + (result.patch == nil ? [.code(change.apply)] : [])
+            let title = Report.Block.paragraph("\(index + 1). \(change.title)")
+            // If a patch folder was written, the commands are in there.
+            return result.patch == nil ? [title, .code(change.apply)] : [title]
         }
         return Report.Section("Changes", blocks)
     }

@@ -14,11 +14,12 @@ struct EndSection {
     /// If there is only one worker, its loss is obviously fatal.
     private var hasSeveralWorkers: Bool { max(end.machines.count, end.of ?? 0) > 1 }
 
-    private func isFatal(_ machine: FinalPlacement.Machine) -> Double { machine.fatal.value ?? 0 }
+    /// The fraction of runs at whose end the loss of this worker would be fatal.
+    private func fatalFraction(_ machine: FinalPlacement.Machine) -> Double { machine.fatal.value ?? 0 }
 
     var nextLoss: String? {
         guard hasSeveralWorkers else { return nil }
-        return ResidualRiskText.nextLoss(end.machines.filter { isFatal($0) == 1 }.map(\.name))
+        return ResidualRiskText.nextLoss(end.machines.filter { fatalFraction($0) == 1 }.map(\.name))
             ?? ResidualRiskText.someLoss(end.anyFatal.value ?? 0)
     }
 
@@ -26,29 +27,35 @@ struct EndSection {
     var section: Report.Section {
         let machines = end.machines
         // The most dangerous first; ties keep their order.
-        let sorted = machines.enumerated().sorted {
-            (isFatal($1.element), $0.offset) < (isFatal($0.element), $1.offset)
+        let sorted = machines.enumerated().sorted { one, other in
+            let isTie = fatalFraction(one.element) == fatalFraction(other.element)
+            return isTie ? one.offset < other.offset : fatalFraction(one.element) > fatalFraction(other.element)
         }
         let shown = machines.count <= Self.maxRows + 1 ? machines : sorted.prefix(Self.maxRows).map(\.element)
         guard hasSeveralWorkers else { return EndSection.plain("Placement at the end", masters) }
-        let others = machines.count - shown.count
-        let least = shown.map(isFatal).min() ?? 0
-        let equals = least > 0 ? machines.count { isFatal($0) >= least } - shown.count : 0
-        let alike = equals == others ? "as dangerous" : "\(equals) of them as dangerous, the rest less"
-        let comparison = equals == 0 ? "less dangerous" : alike
-        let rows = shown.map { machine in
+        var rows = shown.map { machine in
             [
                 machine.name, Phrase.amount(machine.masters), Phrase.amount(machine.replicas),
-                isFatal(machine) > 0 ? Phrase.percent(isFatal(machine)) : "-",
+                fatalFraction(machine) > 0 ? Phrase.percent(fatalFraction(machine)) : "-",
             ]
         }
-        return EndSection.plain(
-            "Placement at the end, on average",
-            [
-                .table(
-                    ["At the end, on average", "masters", "replicas", "its loss is fatal"],
-                    others > 0 ? rows + [["\(others) others, \(comparison)", "", "", ""]] : rows)
-            ] + masters + [nextLoss].compactMap { $0.map { .line($0) } })
+        if shown.count < machines.count { rows.append([summaryOfWorkers(notIn: shown), "", "", ""]) }
+        let header = ["At the end, on average", "masters", "replicas", "its loss is fatal"]
+        var blocks: [Report.Block] = [.table(header, rows)] + masters
+        if let nextLoss { blocks.append(.line(nextLoss)) }
+        return EndSection.plain("Placement at the end, on average", blocks)
+    }
+
+    /// Compares the omitted workers with the least dangerous one that is shown: "12 others, less dangerous".
+    private func summaryOfWorkers(notIn shown: [FinalPlacement.Machine]) -> String {
+        let omitted = end.machines.count - shown.count
+        let lowestShown = shown.map(fatalFraction).min() ?? 0
+        let asDangerous = lowestShown > 0 ? end.machines.count { fatalFraction($0) >= lowestShown } - shown.count : 0
+        switch asDangerous {
+        case 0: return "\(omitted) others, less dangerous"
+        case omitted: return "\(omitted) others, as dangerous"
+        default: return "\(omitted) others, \(asDangerous) of them as dangerous, the rest less"
+        }
     }
 
     /// The most frequent master of each slot range.

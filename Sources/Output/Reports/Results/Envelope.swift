@@ -46,8 +46,8 @@ struct Envelope {
     private var notice: [Report.Block] {
         guard let roles, let notice = roles.notice, let command = roles.command else { return [] }
         // Don't repeat the condition if the answer already contains it.
-        let isAnswer = roles.survivedOnlyIf?.value.map { answer?.contains($0) ?? false } ?? false
-        let condition = isAnswer ? "" : roles.survivedOnlyIf?.value.map { " \($0)" } ?? ""
+        var condition = ""
+        if let onlyIf = roles.survivedOnlyIf?.value, answer?.contains(onlyIf) != true { condition = " \(onlyIf)" }
         return [.paragraph("\(notice)\(condition) To use the real roles:"), .code([command])]
     }
 
@@ -73,6 +73,7 @@ struct Envelope {
             if character == "'" { isQuoted.toggle() }
             if character == " ", !isQuoted { words.append("") } else { words[words.count - 1].append(character) }
         }
+        // The first two words are `rehearse` and the subcommand.
         let files = words.dropFirst(2).prefix { !$0.hasPrefix("--") || Self.inputOptions.contains($0) }
         return files.isEmpty ? nil : files.map(PipedModel.named).joined(separator: " ")
     }
@@ -111,7 +112,8 @@ struct Envelope {
                 assumption.subject, assumption.value, source: assumption.source,
                 isGuess: assumption.kind == .guess, isDecision: assumption.kind == .reader)
         }
-        // Decisions first: one wrong decision can reverse an answer, one wrong number seldom does.
+        // Choices made while reading the input come first, because a wrong one is more likely to reverse the answer
+        // than a wrong number is.
         return all.filter(\.isDecision) + all.filter { !$0.isDecision }
     }
 

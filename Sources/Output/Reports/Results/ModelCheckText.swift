@@ -44,15 +44,16 @@ package struct ModelCheckText {
 
     /// Says what was compared, and what was not.
     var scope: String {
-        let never = "Placement, storage and latencies are not compared with the model."
+        let neverCompared = "Placement, storage and latencies are not compared with the model."
         guard check.unknown.isEmpty else {
             let others = check.unknown.count - Self.maxUnknownNames
             let names = Array(check.unknown.prefix(Self.maxUnknownNames)) + (others > 0 ? ["\(others) more"] : [])
             return "The model may differ in settings that not every server has confirmed: \(Phrase.list(names)). "
-                + never
+                + neverCompared
         }
         return differs
-            ? never : "The model has the cluster's version, shards, replicas and simulated directives. \(never)"
+            ? neverCompared
+            : "The model has the cluster's version, shards, replicas and simulated directives. \(neverCompared)"
     }
 
     /// - Parameter effect: sentences on what the differences do to the forecast.
@@ -75,6 +76,8 @@ package struct ModelCheckText {
     package func lines(width: Int) -> [String] {
         let unknown = check.unknown.isEmpty ? [] : [scope]
         guard differs else { return unknown }
-        return [heading] + table.lines(width: width) + [advice] + (options.map { ["  \($0)"] } ?? []) + unknown
+        var lines = [heading] + table.lines(width: width) + [advice]
+        if let options { lines.append("  \(options)") }
+        return lines + unknown
     }
 }

@@ -15,7 +15,7 @@ struct ModelComparisonPage {
         let names = names.joined(separator: " and ")
         var report = Report(
             title: names, question: "How do the two models differ, and what is the effect?",
-            answer: scenarios.isEmpty ? [ModelComparisonPage.nothing] : scenarios.map(answer))
+            answer: scenarios.isEmpty ? [ModelComparisonPage.noCommonScenario] : scenarios.map(answer))
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.opening = []
         let differences = differences(result.differences)
@@ -24,11 +24,11 @@ struct ModelComparisonPage {
             Report.Section(room == .file ? "Differences" : names, differences.isEmpty ? [alike] : differences)
         ]
         report.sections += scenarios.map(section)
-        if scenarios.isEmpty { report.closing = [.line(ModelComparisonPage.nothing)] }
+        if scenarios.isEmpty { report.closing = [.line(ModelComparisonPage.noCommonScenario)] }
         return report
     }
 
-    private static let nothing = "They have no scenario in common."
+    private static let noCommonScenario = "They have no scenario in common."
 
     /// The statistically significant differences.
     private func answer(_ scenario: Scenario) -> String {
@@ -67,12 +67,9 @@ struct ModelComparisonPage {
         }
         let reached = zip(scenario.precision ?? [], scenario.replications).map(StatisticValue.precision)
         let precisions = zip(names, reached).map { name, precision in Report.Block.line("\(name): \(precision)") }
-        return Report.Section(
-            scenario.scenario,
-            [
-                .paragraph(scenario.question),
-                .line("\(replications), seed \(result.seed)"),
-            ] + differences(scenario.differences) + [.table([""] + names + ["difference"], rows, left: [0, 3])]
-                + precisions)
+        var blocks: [Report.Block] = [.paragraph(scenario.question), .line("\(replications), seed \(result.seed)")]
+        blocks += differences(scenario.differences)
+        blocks.append(.table([""] + names + ["difference"], rows, left: [0, 3]))
+        return Report.Section(scenario.scenario, blocks + precisions)
     }
 }

@@ -19,11 +19,12 @@ struct ObservedSection {
         let notes = values.filter { !$0.note.isEmpty }.map { Report.Block.paragraph("\(name(of: $0)): \($0.note)") }
         let changed = Report.Block.line(
             "The incident happened with the settings in the files. This forecast changes them with --set.")
-        return Report.Section(
-            "Observed in a real incident",
-            [.line("Observed (\(observed.source)), compared with the forecast"), .table(table)]
-                + (room == .narrow ? [] : notes)
-                + (isChanged ? [changed] : []), isPlain: true)
+        var blocks: [Report.Block] = [
+            .line("Observed (\(observed.source)), compared with the forecast"), .table(table),
+        ]
+        if room != .narrow { blocks += notes }
+        if isChanged { blocks.append(changed) }
+        return Report.Section("Observed in a real incident", blocks, isPlain: true)
     }
 
     private func name(of value: ObservedIncident.Value) -> String { value.quantity ?? value.frequency?.event ?? "?" }
@@ -33,6 +34,7 @@ struct ObservedSection {
         if let frequency = value.frequency { return cells(frequency) + [answer] }
         let measured = value.measurement
         let unit = measured?.unit ?? .count
+        // Results have times in ms, and `phrase` takes ns.
         let scale = unit == .ms ? 1e6 : 1
         func range(_ ends: Bounds?) -> String {
             unit.phrase(low: (ends?.low ?? -.infinity) * scale, high: (ends?.high ?? .infinity) * scale)

@@ -42,11 +42,11 @@ extension DiffResult: Reportable {
         report.sections = clusters.map { cluster in
             var blocks: [Report.Block] = (cluster.costSentences + (cluster.notes ?? [])).map { .paragraph($0) }
             if !cluster.items().isEmpty { blocks.append(.list(cluster.items().map { "\($0.label): \($0.text)" })) }
-            for (columns, rows) in [
+            let tables = [
                 (Self.columns, rows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
                 (Self.yearColumns, yearRows(cluster)), (Self.fieldColumns, cluster.fieldRows),
             ]
-            where !rows.isEmpty {
+            for (columns, rows) in tables where !rows.isEmpty {
                 blocks.append(.table(columns, rows, left: [0, 1, 2, 3]))
             }
             return Report.Section(cluster.headline, blocks).prominent()
@@ -54,17 +54,16 @@ extension DiffResult: Reportable {
         return report.headed(by: dashboard, in: room)
     }
 
-    /// The first line tells a script which comment to replace.
+    /// The lines of a pull request comment in Markdown. Each cluster begins with a hidden marker, by which a CI
+    /// script finds the comment to replace.
     ///
     /// - Parameter isWide: lists each changed field.
     package func comment(isWide: Bool) -> [String] {
-        clusters.flatMap { cluster -> [String] in
+        var lines = clusters.flatMap { cluster -> [String] in
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
-            let head =
-                [Self.marker(cluster.name)] + notice + [headline, ""]
-                + ([SettingsLine.text(command: command)].compactMap(\.self) + cluster.costSentences).flatMap {
-                    [MarkdownText.escaped($0), ""]
-                }
+            var head = [Self.marker(cluster.name)] + notice + [headline, ""]
+            let paragraphs = [SettingsLine.text(command: command)].compactMap(\.self) + cluster.costSentences
+            for paragraph in paragraphs { head += [MarkdownText.escaped(paragraph), ""] }
             let list = cluster.items().map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
             let note = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [
@@ -76,8 +75,12 @@ extension DiffResult: Reportable {
                 (cluster.notes ?? []).map(MarkdownText.escaped),
             ]
             return head + parts.filter { !$0.isEmpty }.flatMap { $0 + [""] }
-        } + single(gone) { "**\($0): WORSE: it is only in the old files, so the change deletes it.**" }
-            + single(added) { "\($0): only in the new files." }
+        }
+        lines += comments(onUnmatched: gone) {
+            "**\($0): WORSE: it is only in the old files, so the change deletes it.**"
+        }
+        lines += comments(onUnmatched: added) { "\($0): only in the new files." }
+        return lines
     }
 
     private static func marker(_ name: String) -> String { "<!-- rehearse \(name.filter { !"<>".contains($0) }) -->" }
@@ -97,32 +100,38 @@ extension DiffResult: Reportable {
     }
 
     /// The comments for clusters that only one side has.
-    private func single(_ names: [String], _ sentence: (String) -> String) -> [String] {
+    private func comments(onUnmatched names: [String], _ sentence: (String) -> String) -> [String] {
         names.flatMap { [Self.marker($0), sentence(MarkdownText.escaped($0)), ""] }
     }
 }
 
 extension DiffResult.Cluster {
     /// The class, the object, the path and the reason of each changed field.
-    var fieldRows: [[String]] {
+    var changedFields: [(label: String, object: String, path: String, reason: String)] {
         (fields ?? []).map { field in
             let label = field.class == .notUnderstood ? "not understood" : field.class.rawValue
             let reason = field.vouched ?? (field.class == .simulated ? "" : field.reason)
-            return [field.vouched == nil ? label : "vouched for", field.object, field.path, reason]
+            return (field.vouched == nil ? label : "vouched for", field.object, field.path, reason)
         }
     }
+
+    var fieldRows: [[String]] { changedFields.map { [$0.label, $0.object, $0.path, $0.reason] } }
 
     /// The cost of the rollout, and beside it that of the plan.
     var costSentences: [String] {
         let accepted = (rollout?.harms ?? []).compactMap { damage in
             damage.accepted.map { "Not counted as worse: it \(damage.words) (\($0))." }
         }
-        let hasCost = rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
-        let hint =
-            hasCost && rollout?.reshardingSeconds == nil
-            ? "To look for a safer order, add --patch FOLDER." : nil
-        let planned = plan?.summary ?? noPlan.map { "No plan was written: \($0)." } ?? hint
-        return [rollout?.summary].compactMap(\.self) + accepted + [planned].compactMap(\.self)
+        var sentences = [rollout?.summary].compactMap(\.self) + accepted
+        if let plan {
+            sentences.append(plan.summary)
+        } else if let noPlan {
+            sentences.append("No plan was written: \(noPlan).")
+        } else if let rollout, rollout.reshardingSeconds == nil {
+            let hasCost = !rollout.harms.isEmpty || (rollout.downtimeSeconds ?? 0) >= 1
+            if hasCost { sentences.append("To look for a safer order, add --patch FOLDER.") }
+        }
+        return sentences
     }
 
     /// New findings, open points and resolved findings, each with its label.

@@ -21,8 +21,8 @@ struct PlacementPage {
             Report.Section("Current placement", [today].compact, isInDrawing: true),
             Report.Section(
                 "If the pods are recreated",
-                [.table([], result.probabilities.entries.map(claim), left: [0, 3])], isPlain: true),
-            Report.Section("Placements of \(span), most likely first", listing),
+                [.table([], result.probabilities.entries.map(probabilityRow), left: [0, 3])], isPlain: true),
+            Report.Section("Placements of \(podNames), most likely first", listing),
         ].filter { !$0.isEmpty }
         report.drawing = result.today.flatMap(picture).map { .pictures([$0]) }
         return report
@@ -53,7 +53,7 @@ struct PlacementPage {
 
     // MARK: Probabilities
 
-    private func claim(_ name: String, _ share: PlaceResult.Probability) -> [String] {
+    private func probabilityRow(_ name: String, _ share: PlaceResult.Probability) -> [String] {
         let interval = share.interval.map { "(95 %: \(Amounts.percents($0)))" }
         return [share.words ?? Amounts.phrase(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
     }
@@ -72,7 +72,7 @@ struct PlacementPage {
         result.pods ?? (0..<(placements.map(\.nodes.count).max() ?? 0)).map { "\(result.statefulSet)-\($0)" }
     }
 
-    private var span: String {
+    private var podNames: String {
         result.pods == nil ? "\(pods.first ?? "-") to \(pods.last ?? "-")" : pods.joined(separator: ", ")
     }
 
@@ -83,10 +83,10 @@ struct PlacementPage {
     private static let minTrials = 10
 
     private var listing: [Report.Block] {
-        let least = result.trials.map { Double(PlacementPage.minTrials) / Double($0) - 1e-9 } ?? 0
-        let shown = placements.prefix(room == .narrow ? PlacementPage.listed : placements.count).prefix {
-            $0.probability.value >= least
-        }
+        // The tolerance keeps rounding from excluding a placement with exactly `minTrials`.
+        let minProbability = result.trials.map { Double(PlacementPage.minTrials) / Double($0) - 1e-9 } ?? 0
+        let maxCount = room == .narrow ? PlacementPage.listed : placements.count
+        let shown = placements.prefix(maxCount).prefix { $0.probability.value >= minProbability }
         let rows = shown.map { placement in
             let absent = placement.notCreated ?? []
             let nodes = placement.nodes.enumerated().map { pod, node in
@@ -98,8 +98,9 @@ struct PlacementPage {
         let share = rest.reduce(0) { $0 + $1.probability.value }
         let others =
             "  and \(Phrase.count(rest.count, "other")) with \(Phrase.percent(share)) together (-o wide lists all)"
-        return (rows.isEmpty ? [] : [.table([], rows, left: [2])])
-            + (rest.isEmpty ? [] : [.line(others)])
-            + (result.pending ?? []).map { .line("  Pending: \($0)") }
+        var blocks: [Report.Block] = []
+        if !rows.isEmpty { blocks.append(.table([], rows, left: [2])) }
+        if !rest.isEmpty { blocks.append(.line(others)) }
+        return blocks + (result.pending ?? []).map { .line("  Pending: \($0)") }
     }
 }

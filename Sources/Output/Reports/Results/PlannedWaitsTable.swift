@@ -1,7 +1,8 @@
 import Results
 import Wording
 
-/// The waits of busy and quiet clients in the planned events of a `ClientsResult`.
+/// A table of how long clients wait during planned events, such as a rolling restart. Each library is simulated
+/// as a busy client, which writes continuously, and as a quiet one, which writes only now and then.
 struct PlannedWaitsTable {
     let events: [ClientsResult.PlannedEvent]
     /// The presets that were not measured.
@@ -32,7 +33,10 @@ struct PlannedWaitsTable {
         let longest = waits.longest
         guard longest.p50 != nil else { return "stuck" }
         // A median must not hide the clients that never recover.
-        guard longest.unended == 0 else { return "\(max(1, 100 * longest.unended / max(1, longest.count)))% stuck" }
+        if longest.unended != 0 {
+            let stuckPercent = max(1, 100 * longest.unended / max(1, longest.count))
+            return "\(stuckPercent)% stuck"
+        }
         return waits.errors < 0.5 ? time(longest.p50) : "\(time(longest.p50)) (\(Digits.fixed(waits.errors, 0)))"
     }
 }

@@ -2,6 +2,9 @@ import Results
 import Wording
 
 /// The probability of a rare event (`rehearse.rare/v1`) as a report.
+///
+/// The estimate uses importance sampling: runs have delays that are biased towards the event, and are weighted by
+/// their likelihood ratios. A hit is a run in which the event happens.
 struct RarePage {
     let result: RareResult
 
@@ -14,7 +17,7 @@ struct RarePage {
         )
         let settings = result.set
         let changes = settings.isEmpty ? "" : ", with \(settings.joined(separator: ", "))"
-        report.caption = "\(subject)\(changes): \(effort)"
+        report.caption = "\(subject)\(changes): \(sampleNote)"
         Envelope(
             result.header, result.provenance, seed: result.seed, replications: result.replications, settings: settings
         ).fill(&report)
@@ -24,7 +27,7 @@ struct RarePage {
                 "Unusual delays in runs with the event",
                 [.table(["delay", "", "in an event"], rows, left: [0, 1])])
         ].filter { !$0.isEmpty }
-        report.closing = [.line(ratios), .line(unseen)]
+        report.closing = [.line(likelihoodRatioNote), .line(missedEventsNote)]
         report.dashboards = [dashboard]
         return report
     }
@@ -33,12 +36,13 @@ struct RarePage {
         let runs = Tile(Digits.grouped(hits), "of \(Phrase.count(result.replications, "biased run")) have the event")
         guard hits > 0, let value = result.probability?.value, value > 0 else {
             return Dashboard(
-                tone: .unknown, verdict: "No run had the event \(result.event)", explanation: [unseen], tiles: [runs])
+                tone: .unknown, verdict: "No run had the event \(result.event)", explanation: [missedEventsNote],
+                tiles: [runs])
         }
         let tone: Tone = result.trusted ? .neutral : .unknown
-        let upperBound = (result.interval.last??.value).map(RarePage.share) ?? "unknown"
+        let upperBound = (result.interval.last??.value).map(RarePage.formatted) ?? "unknown"
         return Dashboard(
-            tone: tone, verdict: "The event \(result.event) has a probability of about \(RarePage.share(value))",
+            tone: tone, verdict: "The event \(result.event) has a probability of about \(RarePage.formatted(value))",
             explanation: result.trusted ? [] : ["Too few runs have the event for a reliable estimate."],
             tiles: [
                 Tile("1 in \(Amounts.grouped(1 / value))", "runs has the event", tone),
@@ -54,13 +58,13 @@ struct RarePage {
         }
         let low = result.interval.first??.value ?? 0
         let high = result.interval.last??.value
-        let interval = high.map { "\(RarePage.share(low)) to \(RarePage.share($0))" } ?? "unknown"
+        let interval = high.map { "\(RarePage.formatted(low)) to \(RarePage.formatted($0))" } ?? "unknown"
         let cases = (1 / value).rounded()
-        return "a probability of \(RarePage.share(value)) (95 %: \(interval))"
+        return "a probability of \(RarePage.formatted(value)) (95 %: \(interval))"
             + (cases > 1 ? ", once in \(Phrase.amount(cases)) runs." : ".")
     }
 
-    private var effort: String {
+    private var sampleNote: String {
         let isUnreliable = !result.trusted && hits > 0
         return "\(Phrase.count(result.replications, "run")) with biased delays, "
             + "\(Digits.grouped(hits)) of them with the event (effective sample size "
@@ -70,15 +74,15 @@ struct RarePage {
                 ? " Too few events for a reliable interval: try --max-runs or --round." : "")
     }
 
-    private var ratios: String {
+    private var likelihoodRatioNote: String {
         let interval = result.likelihoodRatioInterval.map { " (95 %: \(number($0.low, 3)) to \(number($0.high, 3)))" }
         return "Likelihood ratios are \(number(result.meanLikelihoodRatio, 3)) on average\(interval ?? ""); "
             + "the expected mean is 1."
     }
 
-    private var unseen: String {
+    private var missedEventsNote: String {
         "Events that need no unusual delay may have been missed. Their probability is at most "
-            + "\(RarePage.share(result.unseenAtMost?.value ?? 1)) (95 %)."
+            + "\(RarePage.formatted(result.unseenAtMost?.value ?? 1)) (95 %)."
     }
 
     private func number(_ value: Double?, _ decimals: Int) -> String {
@@ -86,7 +90,7 @@ struct RarePage {
     }
 
     /// Two significant digits, in scientific notation if the value is small.
-    private static func share(_ value: Double) -> String {
+    private static func formatted(_ value: Double) -> String {
         guard value > 0, value < 0.001 else { return Phrase.percent(value) }
         var digits = value
         var power = 0

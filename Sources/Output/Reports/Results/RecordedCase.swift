@@ -13,7 +13,7 @@ struct RecordedCase {
         let origin = recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
         let done = actions.isEmpty ? "No actions were taken." : origin
         let notes =
-            recording.caveats.map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
+            recording.caveats.map { "Note: \($0)." } + [initialStateNote, matchNote].compactMap(\.self)
         let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes
         return [
             Report.Section(recording.path, story.map { .line($0) }),
@@ -40,20 +40,20 @@ struct RecordedCase {
         }
     }
 
-    private var beginning: String? {
+    private var initialStateNote: String? {
         recording.pingsKnown
             ? "Runs start with the ping ages from the first CLUSTER NODES replies."
             : "Runs start at a random moment between pings."
     }
 
-    private var acceptance: String? {
+    private var matchNote: String? {
         guard isRepeatable else { return "There is nothing to compare." }
         if let violation = recording.violation {
             return "Protocol violation: \(violation.seen). Expected: \(violation.expected)."
         }
-        if let strange = recording.unpredicted {
-            return "Never seen in the simulation: \(strange.seen), at "
-                + "\(Amounts.duration(strange.time))."
+        if let unpredicted = recording.unpredicted {
+            return "Never seen in the simulation: \(unpredicted.seen), at "
+                + "\(Amounts.duration(unpredicted.time))."
         }
         let count = recording.transitions.count
         return count > 0 ? "Each of the \(Phrase.count(count, "transition")) also occurs in the simulation." : nil
@@ -72,15 +72,17 @@ struct RecordedCase {
     private func stage(_ stage: ReplayedRecording.Stage) -> Stage {
         let timing = stage.timing
         let predicted = stage.timing.predicted
+        // The recorder polls, so it only knows an interval for each stage. The midpoint is shown.
         let ends = [timing.after, timing.before].compactMap(\.self)
         let observed = ends.count == 2 ? ends[0] / 2 + ends[1] / 2 : nil
         let quantiles = [predicted.p5, predicted.p50, predicted.p95]
-        let known = quantiles.compactMap(\.self)
         let name = stage.words ?? Amounts.phrase(for: stage.stage)
+        var bar: Chart.Bar?
+        if let p5 = predicted.p5, let p50 = predicted.p50, let p95 = predicted.p95 {
+            bar = Chart.Bar(at: 0, value: p50 / 1e3, low: p5 / 1e3, high: p95 / 1e3)
+        }
         return Stage(
-            name: name, observed: observed.map { $0 / 1e3 },
-            predicted: known.count == 3
-                ? Chart.Bar(at: 0, value: known[1] / 1e3, low: known[0] / 1e3, high: known[2] / 1e3) : nil,
+            name: name, observed: observed.map { $0 / 1e3 }, predicted: bar,
             cells: [name, observed.map(Amounts.duration) ?? "not seen"]
                 + quantiles.map { $0.map(Amounts.duration) ?? "-" }
                 + [timing.rank, predicted.share].map { $0.map(Phrase.percent) ?? "-" })

@@ -17,8 +17,8 @@ struct ReplayHeadline {
             .filter { $0.stage == stage.stage }.map(\.timing)
         let observed = timings.compactMap(\.observed)
         // The figures must be those of the table, which shows either the one recording or the stage's medians.
-        let isOne = result.recordings.count == 1
-        guard let measured = (isOne ? nil : stage.observedMedian) ?? observed.median else { return nil }
+        let stageMedian = result.recordings.count == 1 ? nil : stage.observedMedian
+        guard let measured = stageMedian ?? observed.median else { return nil }
         self.result = result
         self.stage = stage
         self.measured = measured
@@ -50,13 +50,15 @@ struct ReplayHeadline {
 
     /// A sentence on what the model's differences do to the forecast.
     static func effectOfDifferences(in result: ReplayResult) -> String {
-        guard let headline = ReplayHeadline(result), let own = headline.modelForecast else {
+        guard let headline = ReplayHeadline(result), let forecast = headline.modelForecast else {
             return "The recording has no failover with which the effect on the forecast can be simulated."
         }
         let measured = "\(headline.measuredText) was measured."
-        guard own.p50 != nil else { return "As written, the model has no \(headline.subject) in any run; \(measured)" }
-        let runs = own.share.flatMap { $0 < 0.95 ? " in \(Phrase.percent($0)) of runs" : nil } ?? ""
-        return "As written, the model forecasts a \(headline.subject) of \(own.text)\(runs); \(measured)"
+        guard forecast.p50 != nil else {
+            return "As written, the model has no \(headline.subject) in any run; \(measured)"
+        }
+        let runs = forecast.share.flatMap { $0 < 0.95 ? " in \(Phrase.percent($0)) of runs" : nil } ?? ""
+        return "As written, the model forecasts a \(headline.subject) of \(forecast.text)\(runs); \(measured)"
     }
 }
 

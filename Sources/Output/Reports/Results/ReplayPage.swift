@@ -24,14 +24,8 @@ struct ReplayPage {
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
         report.opening = opening
-        let isFew = recordings.count <= ReplayPage.maxShown
         let isOne = recordings.count == 1
-        report.sections =
-            ((isFew ? recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } : [])
-            + (isFew && !isFile ? [] : [Report.Section("Failover stages", stageBlocks)])
-            + (isOne && !isFile ? [] : [Report.Section("Accuracy of the predicted ranges", coverageBlocks)])
-            + [isFile ? Report.Section("Recordings", [.table(each)]) : strange])
-            .filter { !$0.isEmpty }
+        report.sections = sections
         if isFile {
             report.sections.insert(contentsOf: modelSections, at: 0)
             let fault = isOne ? nil : directory
@@ -45,6 +39,18 @@ struct ReplayPage {
             ]
         }
         return report
+    }
+
+    /// A file has all sections. A terminal omits the summaries if it can show each recording.
+    private var sections: [Report.Section] {
+        let showsEach = recordings.count <= ReplayPage.maxShown
+        let isOne = recordings.count == 1
+        var sections: [Report.Section] = []
+        if showsEach { sections += recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } }
+        if isFile || !showsEach { sections.append(Report.Section("Failover stages", stageBlocks)) }
+        if isFile || !isOne { sections.append(Report.Section("Accuracy of the predicted ranges", coverageBlocks)) }
+        sections.append(isFile ? Report.Section("Recordings", [.table(recordingsTable)]) : outliers)
+        return sections.filter { !$0.isEmpty }
     }
 
     /// Draws the recording for playback. The forecast is shown beside each stage below.
@@ -100,7 +106,8 @@ struct ReplayPage {
         return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
     }
 
-    /// A model that differs from the cluster was not simulated, so the verdict must not read as if it were about it.
+    /// If the model differs from the cluster, the replay used the cluster's settings. The verdict then says so,
+    /// because it does not validate the model.
     private var verdict: String {
         guard let check, check.differs else { return result.verdict.rawValue }
         let outcome =
@@ -171,11 +178,11 @@ struct ReplayPage {
     /// A chart of each stage's deviation from its prediction, with its interval.
     private var stageFigure: Report.Picture? {
         let known = stageRows.compactMap { stage in
-            stage.error.flatMap { Chart.Bar($0) }.map { (name(stage), $0) }
+            stage.error.flatMap { Chart.Bar($0) }.map { (name: name(stage), bar: $0) }
         }
         guard !known.isEmpty else { return nil }
         let bars = known.enumerated().map { index, stage in
-            var bar = stage.1
+            var bar = stage.bar
             bar.at = Double(known.count - index)
             return bar
         }
@@ -187,7 +194,7 @@ struct ReplayPage {
             title: "Prediction error by stage",
             description: "The median over the recordings, with its 95 % interval. Zero is an exact match.",
             chart: .rows(
-                known.reversed().map(\.0),
+                known.reversed().map(\.name),
                 x: Chart.Axis("observed minus predicted, ms", low: low - margin, high: high + margin),
                 marks: [.verticalRule(0, "", .muted), .horizontalBars(bars, .first, name: nil)]),
             numbers: stages, textFallback: [.table(stages)])
@@ -244,49 +251,48 @@ struct ReplayPage {
         func tests(_ kind: ReplayResult.TransitionKind?) -> [String] {
             isFile ? [error(kind?.error), number(kind?.distance), number(kind?.limit)] : []
         }
-        let all = result.bands.first.map { [["all", "\($0.count)"] + cells(result.bands) + tests(nil)] }
-        return Report.Table(
-            header: ["", "transitions"] + shares.map { "in the middle \(Digits.shortest($0 * 100, 1)) %" }
-                + (isFile ? ["error (95 %)", "distance", "limit"] : []),
-            rows: (all ?? [])
-                + result.transitions.map { kind in
-                    [kind.words ?? Amounts.phrase(for: kind.kind), "\(kind.count)"] + cells(kind.bands)
-                        + tests(kind)
-                })
+        var header = ["", "transitions"] + shares.map { "in the middle \(Digits.shortest($0 * 100, 1)) %" }
+        if isFile { header += ["error (95 %)", "distance", "limit"] }
+        var rows: [[String]] = []
+        if let band = result.bands.first { rows.append(["all", "\(band.count)"] + cells(result.bands) + tests(nil)) }
+        for kind in result.transitions {
+            let name = kind.words ?? Amounts.phrase(for: kind.kind)
+            rows.append([name, "\(kind.count)"] + cells(kind.bands) + tests(kind))
+        }
+        return Report.Table(header: header, rows: rows)
     }
 
     // MARK: Recordings
 
-    private var each: Report.Table {
+    private var recordingsTable: Report.Table {
         Report.Table(
             header: ["Recording", "Servers", "node timeout", "Actions", "Never simulated", "timing"],
             rows: recordings.map { recording in
                 [
                     recording.path, recording.engine, Amounts.setting(Double(recording.nodeTimeout)),
-                    recording.done.joined(separator: ", "), ReplayPage.strange(recording) ?? "nothing",
+                    recording.done.joined(separator: ", "), ReplayPage.unexpectedEvent(recording) ?? "nothing",
                     number(recording.timingSurprise),
                 ]
             }, left: [0, 1, 3, 4])
     }
 
-    private static func strange(_ recording: ReplayedRecording) -> String? {
+    private static func unexpectedEvent(_ recording: ReplayedRecording) -> String? {
         recording.violation?.seen ?? recording.unpredicted?.seen
     }
 
     /// With many recordings, only this many outliers are named.
     private static let maxOutliers = 10
 
-    private var strange: Report.Section {
-        let strange = recordings.compactMap { recording in
-            ReplayPage.strange(recording).map { [recording.path, $0] }
+    private var outliers: Report.Section {
+        let heading = "Recordings with events that were never simulated"
+        guard recordings.count > ReplayPage.maxShown else { return Report.Section(heading, []) }
+        let rows = recordings.compactMap { recording in
+            ReplayPage.unexpectedEvent(recording).map { [recording.path, $0] }
         }
-        let others = strange.count - ReplayPage.maxOutliers
-        return Report.Section(
-            "Recordings with events that were never simulated",
-            recordings.count <= ReplayPage.maxShown
-                ? []
-                : [.table([], Array(strange.prefix(ReplayPage.maxOutliers)), left: [0, 1])]
-                    + (others > 0 ? [.line("  and \(others) more")] : []))
+        var blocks: [Report.Block] = [.table([], Array(rows.prefix(ReplayPage.maxOutliers)), left: [0, 1])]
+        let omitted = rows.count - ReplayPage.maxOutliers
+        if omitted > 0 { blocks.append(.line("  and \(omitted) more")) }
+        return Report.Section(heading, blocks)
     }
 
     private func error(_ error: ReplayResult.TimingError?) -> String {

@@ -21,5 +21,4 @@ package enum ReportBuilder {
             return report
         }
     }
-
 }

@@ -11,13 +11,16 @@ struct RestartPage {
             "restart time and failover",
             question: "How long can a master be down before its replica is promoted?",
             subject: "Restarts of",
-            sections: [Report.Section("Probability of a failover", [figure].compact)] + curves.map(section) + [own])
+            sections: [Report.Section("Probability of a failover", [figure].compact)] + curves.map(section) + [
+                actualRestarts
+            ])
     }
 
     private static func cells(_ outcome: RestartResult.Outcome) -> [String] {
         [Amounts.share(outcome.promoted)] + [.p50, .p99].map { Amounts.estimate(outcome.outage.estimate($0)) }
     }
 
+    /// The words for the address at which the master returns. Each curve is for one such case.
     private func address(_ curve: RestartResult.Curve) -> String { curve.words ?? Amounts.phrase(for: curve.returns) }
 
     private func section(_ curve: RestartResult.Curve) -> Report.Section {
@@ -27,7 +30,7 @@ struct RestartPage {
             [.table(["down for", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
-    private var own: Report.Section {
+    private var actualRestarts: Report.Section {
         let faults = [("a master's pod is deleted", result.asModelled), ("only its process crashes", result.crashed)]
         let rows = faults.compactMap { fault, outcome in outcome.map { [fault] + RestartPage.cells($0) } }
         return Report.Section(

@@ -54,8 +54,9 @@ package struct ResultFile: Sendable {
 
     private static func position(ofByte offset: Int, in bytes: [UInt8]) -> (line: Int, column: Int) {
         let before = bytes.prefix(max(0, offset))
-        let line = before.count { $0 == 10 } + 1
-        let start = before.lastIndex(of: 10).map { $0 + 1 } ?? 0
+        let newline = UInt8(ascii: "\n")
+        let line = before.count { $0 == newline } + 1
+        let start = before.lastIndex(of: newline).map { $0 + 1 } ?? 0
         // UTF-8 continuation bytes don't count as columns.
         return (line, before[start...].count { $0 & 0xC0 != 0x80 } + 1)
     }

@@ -15,7 +15,7 @@ struct RunCosts {
 
     private func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "-" }
     private func duration(_ value: Double?) -> String { value.map(Amounts.duration) ?? "-" }
-    private func occurs(_ figure: Figure) -> Bool { figures[figure]?.mean ?? 0 > 0 }
+    private func occurs(_ figure: Figure) -> Bool { (figures[figure]?.mean ?? 0) > 0 }
 
     private func assumed(_ subject: String) -> String? {
         result.provenance.assumptions.first { $0.subject == subject }?.value
@@ -23,7 +23,8 @@ struct RunCosts {
 
     var dataLoss: String {
         if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
-        guard assumed("environment.load").flatMap(Double.init) ?? 0 > 0 || occurs(.writesLost) else {
+        let writeLoad = assumed("environment.load").flatMap(Double.init) ?? 0
+        guard writeLoad > 0 || occurs(.writesLost) else {
             return "Data loss: not counted, because no write load is set (--set environment.load=\(load))"
         }
         return "Data loss: \(amount(figures[.writesLost]?.mean)) acknowledged writes on average, "
@@ -38,7 +39,7 @@ struct RunCosts {
         return "Keys lost: \(amount(keys.count * lost / Double(keys.shards))) of \(amount(keys.count)) on average"
     }
 
-    /// The writes per second of one master, according to the workload.
+    /// The value to suggest for `environment.load`: one master's writes per second, or a placeholder.
     private var load: String {
         guard let keys = result.keys, keys.writesPerSecond > 0, keys.shards > 0 else {
             return "WRITES-PER-SECOND-AND-MASTER"
@@ -48,7 +49,7 @@ struct RunCosts {
     }
 
     var emptyDataset: String? {
-        guard assumed("environment.process.loading") == "0s", result.keys?.count ?? 0 == 0 else { return nil }
+        guard assumed("environment.process.loading") == "0s", (result.keys?.count ?? 0) == 0 else { return nil }
         return "Dataset: assumed empty, so a server needs no time to load it "
             + "(--set environment.process.loading=20s, or demand.yaml)"
     }

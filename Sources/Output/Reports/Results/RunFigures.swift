@@ -19,6 +19,7 @@ struct RunFigures {
     /// There is nothing to draw if no outage has a duration.
     private var hasOutages: Bool { points(anySlot).count > 1 && points(anySlot).contains { $0.seconds > 0 } }
 
+    /// Whether the worst shard's downtime differs from the overall one by more than 5 % at some percentile.
     private var worstDiffers: Bool {
         zip(points(anySlot), points(worstSlot)).contains { ($0.seconds - $1.seconds).magnitude > 0.05 * $0.seconds }
     }
@@ -55,10 +56,11 @@ struct RunFigures {
         let beyond = points(anySlot).filter { $0.share < 1 }.map { Chart.Point(1 / (1 - $0.share), $0.seconds) }
         guard beyond.count > 1, let last = beyond.last, last.x >= 10 else { return nil }
         let bars = bars(at: { 100 / (100 - $0) })
-        let ticks = [
-            (1.0, "0 %"), (2, "50 %"), (10, "90 %"), (100, "99 %"), (1e3, "99.9 %"), (1e4, "99.99 %"),
+        let labels: [(position: Double, text: String)] = [
+            (1, "0 %"), (2, "50 %"), (10, "90 %"), (100, "99 %"), (1e3, "99.9 %"), (1e4, "99.99 %"),
             (1e5, "99.999 %"), (1e6, "99.9999 %"),
-        ].filter { $0.0 <= last.x * 1.01 }.map { Chart.Tick($0.0, $0.1) }
+        ]
+        let ticks = labels.filter { $0.position <= last.x * 1.01 }.map { Chart.Tick($0.position, $0.text) }
         return Report.Picture(
             title: "Tail of the write downtime, by percentile",
             description: "The downtime at each percentile. On this axis, p90, p99 and p99.9 are evenly spaced. "

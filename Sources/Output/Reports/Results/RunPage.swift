@@ -7,9 +7,9 @@ struct RunPage {
     let result: RunResult
     let room: Report.Room
 
-    /// The horizon formatted for sentences, and as scenario files write it.
+    /// The simulated time after the fault, formatted for sentences ("10 min") and as in scenario files ("10min").
     private var horizon: String { Amounts.setting(result.horizon) }
-    private var limit: String { Amounts.written(result.horizon) }
+    private var compactHorizon: String { Amounts.written(result.horizon) }
     private var replications: Int { result.replications }
     private var probabilities: RunResult.Probabilities { result.probabilities }
 
@@ -93,37 +93,41 @@ struct RunPage {
 
     var remainingProblemsText: String? {
         guard let remains = result.remains else { return nil }
-        let wrong = remains.wrong ?? replications
-        let often =
-            wrong < replications ? "In \(Phrase.percent(Double(wrong) / Double(replications))) of runs" : ""
-        // Random victims differ between runs, but the outcome hardly does.
+        let affectedRuns = remains.wrong ?? replications
+        // If the runs end with different problems, such as other random victims, the sentence is only an example.
         let isExample = remains.count < remains.of
-        let something = often.isEmpty ? "Something" : " something"
-        let lead = often + (isExample ? "\(something) is wrong at the end, for example" : "")
-        return lead.isEmpty ? remains.sentence : "\(lead): \(remains.sentence)"
+        guard affectedRuns < replications else {
+            return isExample ? "Something is wrong at the end, for example: \(remains.sentence)" : remains.sentence
+        }
+        var lead = "In \(Phrase.percent(Double(affectedRuns) / Double(replications))) of runs"
+        if isExample { lead += " something is wrong at the end, for example" }
+        return "\(lead): \(remains.sentence)"
     }
 
     // MARK: The answer
 
     /// The labelled outcomes that occur in some run.
     private func occurring(_ outcomes: [(String, ShareValue?)]) -> [(String, ShareValue)] {
-        outcomes.compactMap { label, share in share.flatMap { $0.value ?? 0 > 0 ? (label, $0) : nil } }
+        outcomes.compactMap { label, share in
+            guard let share, (share.value ?? 0) > 0 else { return nil }
+            return (label, share)
+        }
     }
 
     private var answer: [String] {
-        let reservations = occurring([
+        let residualRisks = occurring([
             ("\(ResidualRiskText.withoutKeys.capitalizedFirst) in", probabilities.withoutKeys),
             ("But then \(ResidualRiskText.withoutReplica) in", probabilities.withoutReplica),
             ("But then \(ResidualRiskText.withoutPod) in", probabilities.withoutPod),
             ("But the drain hangs, because a PodDisruptionBudget blocks an eviction, in", probabilities.undrained),
         ])
-        let recovery = reservations.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
+        let recovery = residualRisks.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
         let outcomes = [
             ("A replica is promoted in", probabilities.promoted),
             ("\(recovery) \(horizon) in", probabilities.recovered),
         ]
         var statements = [remainingProblemsText].compactMap(\.self) + [downtimeText] + [driftText].compactMap(\.self)
-        for (text, share) in outcomes + reservations {
+        for (text, share) in outcomes + residualRisks {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
             statements.append("\(text) \(Phrase.percent(value)) of runs\(interval).")
@@ -143,9 +147,9 @@ struct RunPage {
         let outage = result.outage.anySlot
         guard hasDowntime else { return Self.noDowntime }
         func quantile(_ quantile: SummaryStatistic) -> String {
-            let ends = outage.intervals[quantile]
-            let interval = ends?.low == nil ? "" : ends.map { " (95 %: \(Amounts.durations($0)))" } ?? ""
-            return (outage[quantile].map(Amounts.duration) ?? "longer than \(horizon)") + interval
+            let value = outage[quantile].map(Amounts.duration) ?? "longer than \(horizon)"
+            guard let ends = outage.intervals[quantile], ends.low != nil else { return value }
+            return "\(value) (95 %: \(Amounts.durations(ends)))"
         }
         return "Write downtime is \(quantile(.p50)) at the median and \(quantile(.p99)) at the 99th percentile."
     }
@@ -157,19 +161,19 @@ struct RunPage {
     }
 
     var ends: Report.Section {
-        let reservations = occurring([
+        let residualRisks = occurring([
             (ResidualRiskText.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
             ("  but then \(ResidualRiskText.withoutReplica)", probabilities.withoutReplica),
             ("  but then \(ResidualRiskText.withoutPod)", probabilities.withoutPod),
             ("  but the drain hangs: a PodDisruptionBudget blocks it", probabilities.undrained),
         ])
         // Don't say "recovered" if something is still missing.
-        let recovery = reservations.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
+        let recovery = residualRisks.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
         let outcomes =
             occurring([("A replica is promoted", probabilities.promoted)]) + [
-                ("\(recovery) \(limit)", probabilities.recovered)
+                ("\(recovery) \(compactHorizon)", probabilities.recovered)
             ]
-        let rows = (outcomes + reservations).map { label, share in
+        let rows = (outcomes + residualRisks).map { label, share in
             [
                 label, share.value.map(Phrase.percent) ?? "-",
                 share.interval.map { "(95 %: \(Amounts.percents($0)))" } ?? "",
@@ -194,12 +198,12 @@ struct RunPage {
         let name = work.name.capitalizedFirst
         let takes = work.takes
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
-        let most = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(limit) in 10 % of runs"
-        let isNeverDone = takes.unended == takes.count
-        let phrase =
-            time(takes.p50).map { "done after \($0) (p50), \(most)" }
-            ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the runs")"
-        return "\(name): \(phrase)"
+        guard let median = time(takes.p50) else {
+            let frequency = takes.unended == takes.count ? "" : " in half of the runs"
+            return "\(name): not done within \(compactHorizon)\(frequency)"
+        }
+        let tail = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(compactHorizon) in 10 % of runs"
+        return "\(name): done after \(median) (p50), \(tail)"
     }
 
     var worstShardDiffers: Bool {
@@ -212,13 +216,10 @@ struct RunPage {
 
     private func outages(_ figures: RunFigures) -> [Report.Section] {
         guard hasDowntime else { return [plain("Write downtime", [.line(Self.noDowntime)])] }
-        return [
-            Report.Section(
-                "Write downtime: at least one slot refuses writes for",
-                [figures.distribution].compact + [table(result.outage.anySlot)] + [figures.tail].compact)
-        ]
-            + (worstShardDiffers
-                ? [Report.Section("Write downtime of the worst shard", [table(result.outage.worstSlot)])] : [])
+        let blocks = [figures.distribution].compact + [table(result.outage.anySlot)] + [figures.tail].compact
+        let anySlot = Report.Section("Write downtime: at least one slot refuses writes for", blocks)
+        guard worstShardDiffers else { return [anySlot] }
+        return [anySlot, Report.Section("Write downtime of the worst shard", [table(result.outage.worstSlot)])]
     }
 
     private func table(_ outage: Downtime) -> Report.Block {
@@ -227,12 +228,13 @@ struct RunPage {
         ]
         let rows = quantiles.map { label, quantile in
             let value = outage[quantile].map { "at most \(Amounts.duration($0))" }
-            return [label, value ?? "not back within \(limit)", interval(outage, quantile)]
+            return [label, value ?? "not back within \(compactHorizon)", interval(outage, quantile)]
         }
         return .table([], rows, left: [0, 2])
     }
 
-    /// An end that the sample doesn't bound is open because there are few runs, unless some outages never end.
+    /// A quantile's confidence interval. A missing end means that there are too few runs, except that the upper end
+    /// is also missing if some downtime never ends.
     private func interval(_ outage: Downtime, _ quantile: SummaryStatistic) -> String {
         guard let ends = outage.intervals[quantile], ends.low != nil || outage[quantile] != nil else { return "" }
         let isOpen = ends.low == nil || ends.high == nil && outage.unended == 0
@@ -249,7 +251,7 @@ struct RunPage {
             "Causes of failed recovery",
             [
                 .line(
-                    lead: "Not recovered within \(limit)",
+                    lead: "Not recovered within \(compactHorizon)",
                     ": \(Digits.grouped(lost)) of \(Digits.grouped(replications)), because of"),
                 .table([], rows, left: [2]),
             ])
@@ -284,17 +286,19 @@ struct RunPage {
 
     /// An explanation of the stages if the fault hits no server, or if its victims keep running in isolation.
     private var remarks: [String] {
-        let byTheHit = probabilities.promoted.count - (result.milestones[Milestone.promoted.name]?.count ?? 0)
+        let promotedByVictimsOnly =
+            probabilities.promoted.count - (result.milestones[Milestone.promoted.name]?.count ?? 0)
         let others =
-            "The stages are measured on the servers that the fault did not affect. In \(Digits.grouped(byTheHit)) of "
+            "The stages are measured on the servers that the fault did not affect. "
+            + "In \(Digits.grouped(promotedByVictimsOnly)) of "
             + "\(Digits.grouped(replications)) runs, only affected servers promoted a replica, for "
             + "example on a host that is cut off with the majority."
         // A scenario's own explanation of its stages takes precedence.
         if let meaning = result.stagesMean, !meaning.isEmpty { return [meaning] }
-        return byTheHit > 0 ? [others] : []
+        return promotedByVictimsOnly > 0 ? [others] : []
     }
 
-    // MARK: What it rests on
+    // MARK: Sensitivity and hints
 
     var sensitivity: Report.Section {
         var blocks: [Report.Block] = []

@@ -10,10 +10,10 @@ struct RunPictures {
 
     /// Empty if the fault has no visible effect.
     var all: [ScenePicture] {
-        guard let course = result.picture.map(SceneHistory.init) else { return [] }
-        let moment = endsWithProblem ? horizon : course.worst(until: horizon) ?? horizon
-        let before = course.before
-        let after = course.scene(at: moment)
+        guard let history = result.picture.map(SceneHistory.init) else { return [] }
+        let moment = endsWithProblem ? horizon : history.worst(until: horizon) ?? horizon
+        let before = history.before
+        let after = history.scene(at: moment)
         guard after != before else { return [] }
         let title =
             moment < horizon

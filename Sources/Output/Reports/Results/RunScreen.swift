@@ -17,7 +17,8 @@ struct RunScreen {
 
     private var result: RunResult { page.result }
 
-    /// Expectations, observations and the sensitivity come on top of the screen, because the user has asked for them.
+    /// Adds each detail that still fits. Expectations, observations and the sensitivity don't count against the
+    /// height, because the user has asked for them.
     var report: Report {
         var details: [Detail] = []
         for detail in Detail.allCases {

@@ -10,17 +10,19 @@ struct ScenariosPage {
         let envelope = Envelope(version: result.version, command: result.command)
         let path = envelope.path ?? "the model"
         let names = scenarios.map(\.name).joined(separator: ", ")
-        let nothing =
+        let noScenarioText =
             (result.scenarioErrors ?? []).isEmpty
             ? "\(path) has no scenario; add files to \(path)/scenarios/" : "No scenario of \(path) can be read."
         var report = Report(
             title: "\(result.model): scenarios", question: "Which scenarios does this model have?",
-            answer: [scenarios.isEmpty ? nothing : "\(Phrase.count(scenarios.count, "scenario")): \(names)"])
+            answer: [scenarios.isEmpty ? noScenarioText : "\(Phrase.count(scenarios.count, "scenario")): \(names)"])
         envelope.fill(&report)
         report.validation = []
         report.opening = scenarios.isEmpty ? nil : []
         report.sections = scenarios.map { scenario in
-            let rows = scenario.parameters.map { ["--set scenario.\($0.name)=\($0.value)", legal($0), $0.description] }
+            let rows = scenario.parameters.map {
+                ["--set scenario.\($0.name)=\($0.value)", allowedValues($0), $0.description]
+            }
             return Report.Section(
                 scenario.name,
                 [.paragraph(scenario.question)]
@@ -28,7 +30,7 @@ struct ScenariosPage {
             ).prominent()
         }
         let errors = result.scenarioErrors ?? []
-        let verdict = scenarios.isEmpty ? nothing : "The model has \(Phrase.count(scenarios.count, "scenario"))"
+        let verdict = scenarios.isEmpty ? noScenarioText : "The model has \(Phrase.count(scenarios.count, "scenario"))"
         report.dashboards = [Dashboard(tone: errors.isEmpty ? .neutral : .warn, verdict: verdict, explanation: errors)]
         return report
     }
@@ -36,7 +38,7 @@ struct ScenariosPage {
     private static let maxChoices = 6
 
     /// The values allowed for a parameter, or their type if the list does not fit a line.
-    private func legal(_ parameter: ScenariosResult.Parameter) -> String {
+    private func allowedValues(_ parameter: ScenariosResult.Parameter) -> String {
         let choices = parameter.choices
         let shown = choices.prefix(ScenariosPage.maxChoices).joined(separator: ", ")
         switch parameter.type {

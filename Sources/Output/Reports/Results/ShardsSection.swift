@@ -28,7 +28,7 @@ struct ShardsSection {
     }
 
     /// With fewer shards than this, the overall downtime is enough.
-    private static let many = 5
+    private static let minShards = 5
 
     /// The most rows of the table of moments on a terminal.
     private static let maxRows = 10
@@ -37,14 +37,14 @@ struct ShardsSection {
 
     /// Empty for small clusters, and if no two shards are down at the same time.
     var section: Report.Section {
-        guard !moments.isEmpty, shards.of >= Self.many else { return Report.Section("", []) }
-        return Report.Section(
-            "Shards that refuse writes",
-            [.table(["Median (p50)", "most at once", "half of them back", "all back"], summary)]
-                + (room == .file ? [.figure(figure)] : [])
-                + [.table(["After the fault", "without writes", "master gone"], rows), coverage, bus]
-                .compactMap(\.self),
-            isPlain: true)
+        guard !moments.isEmpty, shards.of >= Self.minShards else { return Report.Section("", []) }
+        var blocks: [Report.Block] = [
+            .table(["Median (p50)", "most at once", "half of them back", "all back"], summary)
+        ]
+        if room == .file { blocks.append(.figure(figure)) }
+        blocks.append(.table(["After the fault", "without writes", "master gone"], rows))
+        blocks += [coverage, bus].compactMap(\.self)
+        return Report.Section("Shards that refuse writes", blocks, isPlain: true)
     }
 
     private var summary: [[String]] {
@@ -63,11 +63,11 @@ struct ShardsSection {
     private var rows: [[String]] {
         let counts = moments.map { [Self.range($0.withoutWrites), Self.range($0.withoutMaster)] }
         let changes = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
-        // The last moment always gets a row.
-        let stride = (changes.count + Self.maxRows - 2) / (Self.maxRows - 1)
-        return changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }.map {
-            [Amounts.setting(moments[$0.element].time)] + counts[$0.element]
-        }
+        // One row is reserved for the last change. The division rounds up.
+        let otherRows = Self.maxRows - 1
+        let stride = (changes.count + otherRows - 1) / otherRows
+        let shown = changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }
+        return shown.map { _, index in [Amounts.setting(moments[index].time)] + counts[index] }
     }
 
     /// Explains why shards with a working master don't accept writes either.

@@ -5,6 +5,7 @@ import Wording
 struct SizeSections {
     let result: CapacityResult
 
+    /// The planning period of `--in`; 0 if only today's workload is sized.
     private var months: Double { result.later?.months ?? 0 }
     private var isOnHosts: Bool { result.pods.isEmpty }
 
@@ -69,7 +70,7 @@ struct SizeSections {
     /// Whether the use changes by more than 5 %. A flatter line says no more than the table of sizes.
     private static func moves(_ trend: ResourceTrend) -> Bool {
         let uses = trend.points.map(\.use)
-        return uses.max() ?? 0 > 1.05 * (uses.min() ?? 0)
+        return (uses.max() ?? 0) > 1.05 * (uses.min() ?? 0)
     }
 
     private static func byteUnit(upTo largest: Double) -> (name: String, bytes: Double) {
@@ -163,7 +164,7 @@ struct SizeSections {
         {
             let boxes = workers.reversed().enumerated().compactMap { index, worker -> Chart.Box? in
                 guard let (from, to) = span(worker), to > from else { return nil }
-                return Chart.Box(x: from / scale...to / scale, y: (Double(index) + 0.7)...(Double(index) + 1.3))
+                return Chart.Box(x: from / scale...to / scale, y: Chart.extent(ofRow: index))
             }
             return boxes.isEmpty ? nil : .boxes(boxes, ink, faint: false, name: name)
         }
@@ -192,22 +193,27 @@ struct SizeSections {
 }
 
 extension SizeSections {
+    /// Compares the two ways to hold more data: more memory for each server, or more shards.
     var cures: Report.Section {
         let cures = result.cures ?? []
         // A cache that only evicts earlier needs no other size, so capacity has no patch for it.
         let isSized = sizes.contains { $0.isShort && ["memory.limit", "maxmemory"].contains($0.resource) }
         let resizing = isSized ? "capacity --in TIME --patch" : "edit sizes, then diff --patch"
-        let lines: [(String, (CapacityCure) -> String)] = [
-            ("order", \.order), ("added memory", { Phrase.bytes($0.addedMemory) }),
-            ("time", { RolloutResult.time($0.seconds) }), ("risk", \.risk),
-            ("safe plan", { $0.id == .moreMemory ? resizing : "more pods, then diff --patch" }),
-            (
-                "full again",
-                { $0.date ?? $0.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth" }
-            ),
+        func row(_ name: String, _ cell: (CapacityCure) -> String) -> [String] { [name] + cures.map(cell) }
+        func fullAgain(_ cure: CapacityCure) -> String {
+            if let date = cure.date { return date }
+            return cure.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth"
+        }
+        let rows = [
+            row("order", \.order),
+            row("added memory") { Phrase.bytes($0.addedMemory) },
+            row("time") { RolloutResult.time($0.seconds) },
+            row("risk", \.risk),
+            row("safe plan") { $0.id == .moreMemory ? resizing : "more pods, then diff --patch" },
+            row("full again", fullAgain),
         ]
-        let columns = [""] + cures.map { $0.id == .moreMemory ? "more memory" : "\($0.shards) shards" }
-        let table = Report.Block.table(columns, lines.map { [$0.0] + cures.map($0.1) }, left: [0, 1, 2])
+        let columns = row("") { $0.id == .moreMemory ? "more memory" : "\($0.shards) shards" }
+        let table = Report.Block.table(columns, rows, left: [0, 1, 2])
         return Report.Section("Two ways to make room", cures.isEmpty ? [] : [table])
     }
 }

@@ -28,5 +28,6 @@ struct StatisticText {
         return quantity?.sentence(value, cases) ?? "\(name) is \(value)"
     }
 
+    /// The phrase for a value of zero.
     var none: String { quantity?.sentenceForNone ?? "\(name) is 0" }
 }

@@ -3,7 +3,6 @@ import Wording
 
 /// The values of a statistic in words. Times are in ns here.
 extension StatisticUnit {
-
     package func phrase(_ value: Double) -> String {
         guard !value.isNaN else { return "-" }
         switch self {
@@ -54,6 +53,7 @@ struct StatisticValue {
         self.unit = unit
     }
 
+    /// Converts a result's ms to the ns that `StatisticUnit` formats.
     private var scale: Double { unit == .ms ? 1e6 : 1 }
 
     var number: Double { (estimate?.value ?? .infinity) * scale }
@@ -88,15 +88,17 @@ struct StatisticValue {
         let unit = precision.unit
         let goal = precision.goal
         let statistic = precision.statisticName
-        let half =
-            precision.halfWidth.map { width in
-                unit == .share
-                    ? "within \(Digits.fixed(width * 100, 2)) points"
-                    : "within \(unit.phrase(width * (unit == .ms ? 1e6 : 1)))"
-            } ?? "the interval is still unbounded"
-        let share = unit == .share ? nil : precision.relative.map { " (\(Digits.fixed($0 * 100, 1)) %)" }
-        return "Precision \(precision.reached ? "reached" : "not reached") after "
-            + "\(Phrase.count(replications, "run")): \(statistic) \(half)\(share ?? ""); the target was \(goal)"
+        var margin: String
+        switch (precision.halfWidth, unit) {
+        case (nil, _): margin = "the interval is still unbounded"
+        case (let width?, .share): margin = "within \(Digits.fixed(width * 100, 2)) points"
+        case (let width?, .ms): margin = "within \(unit.phrase(width * 1e6))"
+        case (let width?, .count): margin = "within \(unit.phrase(width))"
+        }
+        if unit != .share, let relative = precision.relative { margin += " (\(Digits.fixed(relative * 100, 1)) %)" }
+        let outcome = precision.reached ? "reached" : "not reached"
+        let runs = Phrase.count(replications, "run")
+        return "Precision \(outcome) after \(runs): \(statistic) \(margin); the target was \(goal)"
     }
 }
 

@@ -1,4 +1,5 @@
-/// Alternatives as curves over one factor whose values are numbers or durations.
+/// The results of a sweep as curves. A factor is a setting that the sweep varies. The numeric factor with the most
+/// values becomes the x axis, and each combination of the other factors gets a curve.
 struct SweepCurves {
     private var axis: (name: String, ticks: [Chart.Tick])
     private var curves: [(name: String, bars: [Chart.Bar])] = []
@@ -18,25 +19,23 @@ struct SweepCurves {
         let keys = points.first?.settings.map(\.key) ?? []
         func values(_ key: String) -> [String] {
             var values: [String] = []
-            for value in points.compactMap({ $0.settings.first { $0.key == key }?.value }) where !values.contains(value)
-            {
-                values.append(value)
-            }
+            let all = points.compactMap { point in point.settings.first { $0.key == key }?.value }
+            for value in all where !values.contains(value) { values.append(value) }
             return values
         }
         let numeric = keys.filter {
             values($0).count > 2 && values($0).allSatisfy { SweepCurves.number(in: $0) != nil }
         }
-        guard let along = numeric.max(by: { values($0).count < values($1).count }) else { return nil }
+        guard let axisKey = numeric.max(by: { values($0).count < values($1).count }) else { return nil }
         axis = (
-            short(along) + (meaning(along).map { " (\($0))" } ?? ""),
-            values(along).map { Chart.Tick(SweepCurves.number(in: $0) ?? 0, $0) }
+            short(axisKey) + (meaning(axisKey).map { " (\($0))" } ?? ""),
+            values(axisKey).map { Chart.Tick(SweepCurves.number(in: $0) ?? 0, $0) }
         )
         for point in points {
-            guard let text = point.settings.first(where: { $0.key == along })?.value,
+            guard let text = point.settings.first(where: { $0.key == axisKey })?.value,
                 let position = SweepCurves.number(in: text)
             else { return nil }
-            let others = point.settings.filter { $0.key != along }.map { "\(short($0.key))=\($0.value)" }
+            let others = point.settings.filter { $0.key != axisKey }.map { "\(short($0.key))=\($0.value)" }
             let name = others.joined(separator: ", ")
             var bar = point.bar
             bar.at = position

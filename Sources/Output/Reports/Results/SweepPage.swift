@@ -22,11 +22,7 @@ struct SweepPage {
             answer: [answers.prefix(SweepPage.leading).joined(separator: " ")] + meanings
                 + answers.dropFirst(SweepPage.leading))
         if answers.isEmpty { report.answer = ["The result contains no statistics."] }
-        if !result.complete {
-            report.answer.append(
-                "The sweep was stopped. These "
-                    + "alternatives are complete.")
-        }
+        if !result.complete { report.answer.append("The sweep was stopped. These alternatives are complete.") }
         Envelope(result.header, result.provenance, seed: result.seed, engine: result.engine, settings: result.set).fill(
             &report)
         let verdicts = VerdictTable.sections(
@@ -59,19 +55,16 @@ struct SweepPage {
             least == most
             ? "\(Phrase.count(most, "run")) each"
             : "\(Digits.grouped(least)) to \(Phrase.count(most, "run"))"
-        let settings = result.set
-        return Report.Section(
-            "\(result.model), \(result.scenario): "
-                + factors.joined(separator: " and "),
-            [
-                .line(
-                    "\(Phrase.count(alternatives.count, "alternative")), \(replications), "
-                        + "seed \(result.seed), \(result.engine)"),
-                .paragraph(result.question),
-            ] + (settings.isEmpty ? [] : [.line("With " + settings.joined(separator: ", "))]) + [
-                .line(
-                    "Differences from \(baseline) compare runs with the same random numbers, and have 95 % intervals.")
-            ])
+        var blocks: [Report.Block] = [
+            .line(
+                "\(Phrase.count(alternatives.count, "alternative")), \(replications), "
+                    + "seed \(result.seed), \(result.engine)"),
+            .paragraph(result.question),
+        ]
+        if !result.set.isEmpty { blocks.append(.line("With " + result.set.joined(separator: ", "))) }
+        blocks.append(
+            .line("Differences from \(baseline) compare runs with the same random numbers, and have 95 % intervals."))
+        return Report.Section("\(result.model), \(result.scenario): " + factors.joined(separator: " and "), blocks)
     }
 
     /// The name that `--baseline` accepts.
@@ -88,7 +81,7 @@ struct SweepPage {
             .prominent(if: name == result.leadingStatistic)
     }
 
-    /// For example, "servers, load and for".
+    /// The names of the varied settings as a list, such as "servers and load".
     private var varied: String {
         let names = factors.map(SweepPage.short)
         guard let last = names.last, names.count > 1 else { return names.first ?? "nothing" }
@@ -145,7 +138,8 @@ struct SweepPage {
         let value = largest.number.isFinite ? largest.value : "longer than was simulated"
         let interval = largest.ends.map { _ in "95 %: \(largest.interval)" }
         if Set(numbers).count == 1 {
-            return "\(text.some(value + (interval.map { " (\($0))" } ?? "")).capitalizedFirst) in every case."
+            let valueWithInterval = interval.map { "\(value) (\($0))" } ?? value
+            return "\(text.some(valueWithInterval).capitalizedFirst) in every case."
         }
         let label = [self.name(settings(alternatives[most])), interval].compactMap(\.self).joined(separator: "; ")
         let without = zeroSettings(numbers)
@@ -157,13 +151,13 @@ struct SweepPage {
     private func zeroSettings(_ values: [Double]) -> [String] {
         guard values.contains(0) else { return [] }
         return result.vary.entries.compactMap { factor, list in
-            let nothing = list.filter { value in
+            let alwaysZero = list.filter { value in
                 alternatives.indices.allSatisfy { index in
                     values[index] == 0
                         || !settings(alternatives[index]).contains { $0.key == factor && $0.value == value }
                 }
             }
-            return nothing.isEmpty ? nil : "\(SweepPage.short(factor))=\(nothing.joined(separator: ", "))"
+            return alwaysZero.isEmpty ? nil : "\(SweepPage.short(factor))=\(alwaysZero.joined(separator: ", "))"
         }
     }
 

@@ -19,7 +19,7 @@ struct TimelinePage {
         let replication = "run \(result.replication) of seed \(result.seed)"
         var report = Report(
             title: "\(subject): \(replication)", question: "What happens in one run, and what does each server see?",
-            answer: [keyLoss, ending, nextLoss, served].compactMap(\.self))
+            answer: [keyLoss, ending, nextLoss, downtimeSummary].compactMap(\.self))
         report.caption = "Times are after the fault."
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.opening = [
@@ -30,7 +30,7 @@ struct TimelinePage {
             report.drawing = drawing
             report.dashboards = [dashboard(above: report.drawing)]
         }
-        // A terminal shows the end of a long text.
+        // On a terminal the answer comes last, because a long timeline scrolls its beginning out of view.
         if room != .file { report.closing = report.answer.map { .line($0) } }
         return report
     }
@@ -53,12 +53,13 @@ struct TimelinePage {
 
     /// It has no tiles, so that the player stays on the first screen.
     private func dashboard(above drawing: Report.Drawing?) -> Dashboard {
-        var dashboard = Dashboard(tone: .down, verdict: served, explanation: [ending])
+        var dashboard = Dashboard(tone: .down, verdict: downtimeSummary, explanation: [ending])
         if result.recovered { dashboard.tone = result.missing.isEmpty ? .neutral : .warn }
         if case .story(_, let headline) = drawing { dashboard.verdict = headline }
         if let keyLoss {
             dashboard.explanation.insert("\(dashboard.verdict).", at: 0)
-            (dashboard.tone, dashboard.verdict) = (.down, keyLoss)
+            dashboard.tone = .down
+            dashboard.verdict = keyLoss
         }
         return dashboard
     }
@@ -87,13 +88,14 @@ struct TimelinePage {
     private static let maxUnmergedServers = 12
 
     private var story: [String] {
-        let told = result.story
+        let events = result.story
         let areMany = result.before.count > Self.maxUnmergedServers
-        let lines = areMany ? StoryLines.merged(told) : told.map(StoryLines.line)
+        let lines = areMany ? StoryLines.merged(events) : events.map(StoryLines.line)
         let times = lines.map { Digits.fixed($0.time / 1e3, 3) }
         let widest = times.map(\.count).max() ?? 0
         return zip(times, lines).flatMap { time, line in
             let clock = String(repeating: " ", count: widest - time.count) + time
+            // Changes of CLUSTER NODES are indented past the time, the server's name and their separators.
             let indent = String(repeating: " ", count: widest + width + 7)
             let changes = line.changes.flatMap { change in
                 [("-", change.before), ("+", change.after)].compactMap { sign, text in
@@ -115,22 +117,18 @@ struct TimelinePage {
         }
         let state = "every slot accepts writes and every running server reports cluster_state:ok"
         let missing = result.missing
-        guard missing.count > Self.maxMissing else {
-            return missing.isEmpty
-                ? "\(end) \(state)."
-                : "\(end) \(state), but "
-                    + "\(missing.joined(separator: "; "))."
-        }
+        if missing.isEmpty { return "\(end) \(state)." }
+        if missing.count <= Self.maxMissing { return "\(end) \(state), but \(missing.joined(separator: "; "))." }
         let named = missing.prefix(Self.maxMissing - 1).joined(separator: "; ")
         return "\(end) \(state), but \(named); and \(missing.count - Self.maxMissing + 1) more like these."
     }
 
     /// Nil if there is only one worker or host.
     private var nextLoss: String? {
-        result.scene?.machines.count ?? 0 > 1 ? ResidualRiskText.nextLoss(result.fatalMachines ?? []) : nil
+        (result.scene?.machines.count ?? 0) > 1 ? ResidualRiskText.nextLoss(result.fatalMachines ?? []) : nil
     }
 
-    private var served: String {
+    private var downtimeSummary: String {
         "At least one slot refused writes for "
             + "\(result.anySlotUnserved.map(Amounts.duration) ?? "an unknown time") in total; "
             + "\(Phrase.count(result.elections ?? 0, "election")), "

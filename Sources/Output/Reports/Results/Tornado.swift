@@ -7,21 +7,21 @@ struct Tornado {
     let sensitivity: SensitivityTable
 
     /// The number of assumptions shown. The rest have smaller effects.
-    private static let shown = 12
+    private static let maxChartRows = 12
 
     private struct Setting {
         var name: String
         /// Differences of the mean in s with their intervals; nil if that end was not run.
         var low: Chart.Bar?
         var high: Chart.Bar?
-        var words: [String]
+        var cells: [String]
     }
 
     private var settings: [Setting] {
         sensitivity.settings.map { setting in
             Setting(
                 name: setting.setting, low: bar(setting.low), high: bar(setting.high),
-                words: [setting.setting, setting.value] + words(setting.low) + words(setting.high))
+                cells: [setting.setting, setting.value] + cells(setting.low) + cells(setting.high))
         }
     }
 
@@ -29,14 +29,14 @@ struct Tornado {
         Chart.Bar(end?.difference, within: end?.interval, scale: 1e-3)
     }
 
-    private func words(_ end: SensitivityTable.Effect?) -> [String] {
+    private func cells(_ end: SensitivityTable.Effect?) -> [String] {
         guard let end, let difference = end.difference else { return ["-", "-"] }
         return [end.value, Amounts.change(difference, end.interval)]
     }
 
     var figure: Report.Picture? {
         let settings = settings
-        let drawn = Array(settings.prefix(Tornado.shown))
+        let drawn = Array(settings.prefix(Tornado.maxChartRows))
         guard !drawn.isEmpty else { return nil }
         var low: [Chart.Box] = []
         var high: [Chart.Box] = []
@@ -65,14 +65,14 @@ struct Tornado {
                 ]),
             numbers: Report.Table(
                 header: ["Estimate", "value", "lower", "changes the mean by", "higher", "changes the mean by"],
-                rows: settings.map(\.words), left: [0, 1, 2, 4]), textFallback: textFallback)
+                rows: settings.map(\.cells), left: [0, 1, 2, 4]), textFallback: textFallback)
     }
 
     /// The number of rows in the text version.
-    private static let told = 5
+    private static let maxTextRows = 5
 
     private var textFallback: [Report.Block] {
-        let rows = sensitivity.settings.prefix(Tornado.told).map { setting in
+        let rows = sensitivity.settings.prefix(Tornado.maxTextRows).map { setting in
             [setting.setting]
                 + [setting.low, setting.high].flatMap { end -> [String] in
                     guard let end, let change = end.difference else { return ["", ""] }

@@ -7,6 +7,7 @@ struct TradeoffPage {
     let room: Report.Room
 
     private struct Point {
+        /// In seconds, like the downtime.
         var timeout: Double
         var outage: Chart.Bar
         var falseFailovers: Double
@@ -34,7 +35,7 @@ struct TradeoffPage {
             ])
     }
 
-    /// The current timeout and the one at the knee, with their intervals.
+    /// Sentences on the current timeout and on the best trade-off, which is at the knee of the curve.
     private var compared: [String] {
         result.points.filter { $0.timeout == result.modelTimeout || $0.timeout == result.knee }.map { point in
             "With \(TradeoffPage.timeout(point)) the median downtime is "
@@ -44,7 +45,7 @@ struct TradeoffPage {
     }
 
     /// Lower monthly rates of false failovers are drawn at this value, because a logarithmic axis has no zero.
-    private static let least = 1e-3
+    private static let lowestDrawnRate = 1e-3
 
     private var knee: Point? {
         result.knee.flatMap { knee in points.first { $0.timeout == Double(knee) / 1e3 } }
@@ -53,22 +54,22 @@ struct TradeoffPage {
     private var curve: Report.Picture? {
         let points = points
         guard points.count > 1 else { return nil }
-        let positions = points.map { Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.least)) }
+        let positions = points.map {
+            Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.lowestDrawnRate))
+        }
         let x = positions.map(\.x)
         let y = positions.map(\.y)
-        let axes = (
-            Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
-            Chart.Axis(
-                "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
-        )
+        let xAxis = Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05)
+        let yAxis = Chart.Axis(
+            "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
         var marks: [Chart.Mark] = [
             .line(positions, .first, dashed: false, name: nil), .points(positions, .first, name: nil),
         ]
-        marks += CurveLabels(positions, x: axes.0, y: axes.1).marks(
+        marks += CurveLabels(positions, x: xAxis, y: yAxis).marks(
             points.map { point in
                 let text = Amounts.setting(point.timeout * 1e3)
                 if point.timeout == knee?.timeout { return ("\(text): best", .alert) }
-                return isPresent(point) ? ("\(text): current", .text) : (text, .muted)
+                return isCurrentTimeout(point) ? ("\(text): current", .text) : (text, .muted)
             })
         if let index = points.firstIndex(where: { $0.timeout == knee?.timeout }) {
             marks.append(.points([positions[index]], .alert, name: nil))
@@ -81,11 +82,11 @@ struct TradeoffPage {
                     "The best trade-off is \(Amounts.setting($0.timeout * 1e3)), where the curve bends: shorter "
                         + "timeouts save little downtime and cause many more false failovers."
                 } ?? "The curve has no clear best trade-off."),
-            chart: Chart(x: axes.0, y: axes.1, marks: marks, rightMargin: 0.08),
+            chart: Chart(x: xAxis, y: yAxis, marks: marks, rightMargin: 0.08),
             numbers: numbers, textFallback: [.table(numbers)])
     }
 
-    private func isPresent(_ point: Point) -> Bool {
+    private func isCurrentTimeout(_ point: Point) -> Bool {
         Double(result.modelTimeout) / 1e3 == point.timeout
     }
 
@@ -131,12 +132,7 @@ struct TradeoffPage {
     private var causes: Report.Section {
         let points = result.points
         let names = points.first?.causes.map { $0.words ?? Amounts.phrase(for: $0.cause) } ?? []
-        let rows =
-            names.isEmpty
-            ? []
-            : points.map { point in
-                [TradeoffPage.timeout(point)] + point.causes.map(rate)
-            }
+        let rows = names.isEmpty ? [] : points.map { [TradeoffPage.timeout($0)] + $0.causes.map(rate) }
         // A terminal wraps the headings of left-aligned columns only.
         let left = room == .narrow ? Set(0...names.count) : [0]
         return Report.Section("False failovers per month, by cause", [.table(["timeout"] + names, rows, left: left)])

@@ -38,28 +38,31 @@ struct BriefStory {
             let last = isSpreadOut ? ", the last at \(Self.clock(line.until))" : ""
             return [Self.clock(line.time), (line.who ?? "") + others, line.text + last]
         }
+        // The text wraps in the width that the columns for the time and the server leave.
         let margin = [0, 1].map { column in 2 + (rows.map { $0[column].count }.max() ?? 0) }.reduce(0, +)
         let heights = rows.map { Phrase.lines(of: $0[2], width: max(16, 80 - margin)).count }
         let shown = Self.choose(entries.map(\.rank), heights: heights)
         return Report.Table(header: [], rows: shown.map { rows[$0] }, left: [1, 2])
     }
 
-    /// A rank is shown in full or not at all, unless the screen would stay half empty. It then gets its earliest lines.
+    /// Returns the indices of the entries to show, taking the most important ranks first. A rank that does not fit
+    /// is skipped, unless more than half of the screen is still free. In that case its earliest lines are shown.
     private static func choose(_ ranks: [Rank], heights: [Int]) -> [Int] {
         var shown = [Int]()
-        var room = maxLines
+        var freeLines = maxLines
         for rank in Rank.allCases {
             let candidates = ranks.indices.filter { ranks[$0] == rank }
-            guard candidates.map({ heights[$0] }).reduce(0, +) <= room || room > maxLines / 2 else { continue }
-            for index in candidates where heights[index] <= room {
+            let neededLines = candidates.map { heights[$0] }.reduce(0, +)
+            guard neededLines <= freeLines || freeLines > maxLines / 2 else { continue }
+            for index in candidates where heights[index] <= freeLines {
                 shown.append(index)
-                room -= heights[index]
+                freeLines -= heights[index]
             }
         }
         return shown.sorted()
     }
 
-    /// A server's own action ranks by the change that the scene has for it at that moment.
+    /// Nil for a line that is never shown. A server's action is ranked by how its role or state changes at that time.
     private func rank(of line: StoryLines.Line, among changes: [SceneChange]) -> Rank? {
         guard let who = line.who else { return line.text.hasPrefix(StoryPlayback.Line.fault) ? .fault : .platform }
         if let news = line.news { return Self.observations[news.prefix { $0 != " " }] }

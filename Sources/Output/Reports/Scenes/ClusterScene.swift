@@ -47,7 +47,7 @@ package struct ClusterScene: Sendable, Equatable {
     /// Servers that do not answer.
     var away: [Int] { servers.indices.filter { servers[$0].state != .running } }
 
-    /// Only running servers count.
+    /// The number of these servers that are running. The flags that a stopped server has set don't count.
     func observers(among servers: Set<Int>) -> Int {
         servers.count { self.servers.indices.contains($0) && self.servers[$0].state == .running }
     }

@@ -25,7 +25,7 @@ struct PlacedCluster {
         }
         scene.sortMachines()
         scene.slots = slots.map { ClusterScene.Slots(range: $0.slots, shard: $0.shard + 1, master: nil, reply: "") }
-        settle()
+        electMasters()
     }
 
     private mutating func add(_ machine: String, _ zones: [ZoneLoss]) -> Int {
@@ -46,21 +46,22 @@ struct PlacedCluster {
         }
         for index in scene.servers.indices {
             let machine = scene.servers[index].machine
-            if machine.map({ cluster.scene.machines[$0].outage != nil }) ?? true {
+            let isLost = machine.map { cluster.scene.machines[$0].outage != nil } ?? true
+            if isLost {
                 cluster.scene.servers[index].state = .down
             }
         }
-        cluster.settle()
+        cluster.electMasters()
         return cluster
     }
 
     private var masters: [ClusterScene.Server] { scene.servers.filter(\.isMaster) }
     private var votersLeft: Int { masters.count { $0.state == .running } }
-    /// The majority of the original masters; `settle` does not change their count.
+    /// The majority of the original masters; `electMasters` does not change their count.
     private var quorum: Int { Quorum(of: scene.slots.count).size }
 
     /// Assigns a master to each range that can have one.
-    private mutating func settle() {
+    private mutating func electMasters() {
         let hasMajority = votersLeft >= quorum
         for part in scene.slots.indices {
             let shard = scene.servers.indices.filter { scene.servers[$0].shard == scene.slots[part].shard }
@@ -76,7 +77,8 @@ struct PlacedCluster {
                 scene.slots[part].reply = running.isEmpty ? "no copy is left" : "no election"
             }
         }
-        guard !hasMajority || needsEverySlot && !scene.unserved.isEmpty else { return }
+        let isClusterDown = !hasMajority || (needsEverySlot && !scene.unserved.isEmpty)
+        guard isClusterDown else { return }
         for part in scene.slots.indices where scene.slots[part].master != nil {
             scene.slots[part].master = nil
             scene.slots[part].reply = "CLUSTERDOWN"

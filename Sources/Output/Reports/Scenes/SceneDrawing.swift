@@ -2,13 +2,13 @@ import Wording
 
 /// A picture of the cluster as HTML: zones and workers as boxes, the servers in them, and the slots below.
 ///
-/// Each trait is an attribute that the style sheet draws, plus a text if it has one. A script changes the picture by
-/// changing both.
+/// A trait is a property that can change during playback, such as a server's role. It is written as a `data-`
+/// attribute for the style sheet, and may also appear as text. The playback script updates both.
 struct SceneDrawing {
     let scene: ClusterScene
 
-    /// With more servers than this, each has little room.
-    private static let few = 24
+    /// A cluster with more servers than this is drawn with smaller boxes.
+    private static let fewServers = 24
     /// With more ranges than this, only colours are legible.
     private static let fewRanges = 8
 
@@ -17,7 +17,7 @@ struct SceneDrawing {
     // MARK: Machines
 
     private var domains: String {
-        let size = scene.servers.count > SceneDrawing.few ? " many" : ""
+        let size = scene.servers.count > SceneDrawing.fewServers ? " many" : ""
         let zones = scene.machines.indices.reduce(into: [String?]()) { zones, machine in
             if !zones.contains(scene.machines[machine].zone) { zones.append(scene.machines[machine].zone) }
         }

@@ -1,6 +1,6 @@
 import Results
 
-/// A result's picture over time, from which single moments can be taken.
+/// The states of the cluster during one run, reconstructed from a result's initial scene and its list of changes.
 struct SceneHistory {
     private let beginning: SceneReader
     /// In chronological order.
@@ -39,28 +39,29 @@ struct SceneHistory {
             ?? heaviest(until: end, \.away) { _, _ in 1 }
     }
 
-    /// A moment in the period with the highest weight in which the same parts are missing throughout.
+    /// Splits the time into periods in which the same slot ranges or servers are `missing`, and returns the middle of
+    /// the costliest. A period's cost is its length times the sum of the weights of the missing parts.
     private func heaviest(
         until end: Double, _ missing: (ClusterScene) -> [Int], _ weight: (ClusterScene, Int) -> Int
     ) -> Double? {
         var reader = beginning
         var gone = missing(reader.scene)
-        var since = 0.0
+        var periodStart = 0.0
         var worst: (cost: Double, moment: Double)?
-        func weigh(until moment: Double) {
-            let all = gone.reduce(0) { $0 + weight(reader.scene, $1) }
-            let cost = Double(all) * (moment - since)
-            if cost > worst?.cost ?? 0 { worst = (cost, moment < end ? (since + moment) / 2 : end) }
+        func closePeriod(until moment: Double) {
+            let totalWeight = gone.reduce(0) { $0 + weight(reader.scene, $1) }
+            let cost = Double(totalWeight) * (moment - periodStart)
+            if cost > (worst?.cost ?? 0) { worst = (cost, moment < end ? (periodStart + moment) / 2 : end) }
         }
         for change in changes {
             _ = reader.apply(change)
             let now = missing(reader.scene)
             guard now != gone else { continue }
-            weigh(until: change.time)
+            closePeriod(until: change.time)
             gone = now
-            since = change.time
+            periodStart = change.time
         }
-        weigh(until: end)
+        closePeriod(until: end)
         return worst?.moment
     }
 }

@@ -3,6 +3,7 @@ import Results
 /// Reads a result's picture of the cluster at the start of its story, and then applies one change at a time.
 struct SceneReader {
     private(set) var scene = ClusterScene()
+    /// Indices into the scene's arrays, by name.
     private var machines: [String: Int] = [:]
     private var servers: [String: Int] = [:]
     private var slots: [String: Int] = [:]
@@ -37,9 +38,9 @@ struct SceneReader {
     mutating func apply(_ change: SceneChange) -> Set<ScenePart> {
         switch change.event {
         case .state(let name, let state):
-            // Its view of the other servers starts or stops counting.
-            return update(name) { $0.state = state }.isEmpty
-                ? [] : Set(scene.servers.indices.map(ScenePart.server))
+            guard !update(name, { $0.state = state }).isEmpty else { return [] }
+            // Only the PFAIL and FAIL flags of running servers are shown, so every server may look different now.
+            return Set(scene.servers.indices.map(ScenePart.server))
         case .opinion(let name, let opinion, let observer):
             guard let observer = servers[observer] else { return [] }
             let changed = update(name) { server in

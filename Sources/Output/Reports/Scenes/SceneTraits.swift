@@ -109,7 +109,7 @@ extension ClusterScene {
             ? "No slot accepts writes" : "\(ClusterScene.displayName(missing.map { slots[$0] }, most: 1)) no writes"
     }
 
-    /// "Slots 0-5460 take", "10,923 slots take".
+    /// The subject and verb of a sentence about these slots: "Slots 0-5460 accept", "10,923 slots accept".
     ///
     /// - Parameter most: the most ranges that are named.
     static func displayName(_ slots: [Slots], most: Int = 2) -> String {

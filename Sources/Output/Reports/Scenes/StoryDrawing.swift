@@ -1,4 +1,4 @@
-/// A story as HTML: a picture with playback controls, and the whole story as a list, which needs no script.
+/// A story (the events of one run) as HTML: a picture with playback controls, and a list that needs no script.
 struct StoryDrawing {
     let playback: StoryPlayback
     /// Distinguishes the stories of one page.
@@ -81,8 +81,8 @@ struct StoryDrawing {
 
     private func folded(_ nodes: [StoryPlayback.Change]) -> String {
         let lines = nodes.flatMap { change in
-            [("del", change.before), ("ins", change.after)].filter { !$0.1.isEmpty }.map { element, line in
-                "<\(element)>\(Markup.escaped(line))</\(element)>"
+            [("del", change.before), ("ins", change.after)].compactMap { element, line in
+                line.isEmpty ? nil : "<\(element)>\(Markup.escaped(line))</\(element)>"
             }
         }
         return "<details><summary>CLUSTER NODES</summary><pre>\(lines.joined(separator: "\n"))</pre></details>"
@@ -103,7 +103,8 @@ enum ScriptText {
         return "{\"weights\":[\(weights.joined(separator: ","))],\"cues\":[\(cues.joined(separator: ",\n"))]}"
     }
 
-    /// Escapes everything except letters, digits and spaces by code, so that no text can end its enclosing element.
+    /// A JSON string in which quotes, HTML's special characters and everything but printable ASCII are escaped, so
+    /// that no text can end the enclosing script element.
     static func quoted(_ text: String) -> String {
         var quoted = "\""
         for unit in Markup.plain(text).utf16 {

@@ -1,6 +1,6 @@
 import Wording
 
-/// A story in one sentence: the fault, and its effect on the slots.
+/// Summarises one run in a sentence: the fault, and its effect on the slots.
 struct StoryHeadline {
     let playback: StoryPlayback
     let isRecovered: Bool
@@ -14,9 +14,12 @@ struct StoryHeadline {
 
     private var cause: String {
         let faults = playback.moments.flatMap(\.lines).filter(\.isFault).map { brief($0.text) }
-        guard let first = faults.first else { return "no fault" }
-        return faults.count < 2
-            ? first : "\(first), then \(faults.count == 2 ? faults[1] : "\(faults.count - 1) more faults")"
+        switch faults.count {
+        case 0: return "no fault"
+        case 1: return faults[0]
+        case 2: return "\(faults[0]), then \(faults[1])"
+        default: return "\(faults[0]), then \(faults.count - 1) more faults"
+        }
     }
 
     /// Omits the details that the picture shows.
@@ -40,7 +43,7 @@ struct StoryHeadline {
     // MARK: Effect
 
     private var effect: String {
-        guard isRecovered else { return remains }
+        guard isRecovered else { return lastingDamage }
         guard downtime >= 0.5 else { return "no write downtime" }
         return
             "some slots refuse writes for \(Amounts.duration(downtime))"
@@ -49,11 +52,13 @@ struct StoryHeadline {
 
     /// The new master, if there is exactly one.
     private var successor: String? {
-        let new = zip(playback.beginning.servers, playback.ending.servers).filter { !$0.isMaster && $1.isMaster }
-        return new.count == 1 && promotions == 1 ? new[0].1.name : nil
+        let promoted = zip(playback.beginning.servers, playback.ending.servers).compactMap { before, after in
+            !before.isMaster && after.isMaster ? after.name : nil
+        }
+        return promoted.count == 1 && promotions == 1 ? promoted[0] : nil
     }
 
-    private var remains: String {
+    private var lastingDamage: String {
         let missing = playback.ending.unserved
         guard !missing.isEmpty else { return "the cluster does not recover" }
         return missing.count == playback.ending.slots.count

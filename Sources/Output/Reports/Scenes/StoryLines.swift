@@ -1,10 +1,11 @@
 import Results
 import Wording
 
-/// The lines of a story in words (`story` of `rehearse.timeline/v1`).
+/// Turns the events of one run (`story` of `rehearse.timeline/v1`) into lines of text.
 enum StoryLines {
     struct Line {
         let time: Double
+        /// The server that acts or observes; nil for an event that belongs to no server.
         let who: String?
         let text: String
         var changes: [StoryEvent.NodeChange]
@@ -19,7 +20,7 @@ enum StoryLines {
         }
     }
 
-    /// One line without merging. In a large cluster it represents all servers that report the same.
+    /// The line of one event. In a large cluster, the event itself may already stand for several servers.
     static func line(_ event: StoryEvent) -> Line {
         Line(
             time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
@@ -27,38 +28,41 @@ enum StoryLines {
     }
 
     /// A repetition after this long counts as a new event, ms.
-    private static let episode = 10_000.0
+    private static let mergeWindow = 10_000.0
 
     /// All lines, with identical observations of several servers merged into the first.
     static func merged(_ story: [StoryEvent]) -> [Line] {
         var lines: [Line] = []
-        var known: [String: (index: Int, latest: Double, speakers: Set<String>)] = [:]
+        /// For each observation: the index of its line, when it was last made, and the servers that have made it.
+        var observations: [String: (index: Int, latest: Double, observers: Set<String>)] = [:]
         /// The index of each server's last line.
-        var positions: [String: Int] = [:]
-        for value in story {
-            let line = line(value)
-            guard let who = line.who, let news = value.news?.value, line.others == 0 else {
-                if let who = line.who { positions[who] = lines.count }
+        var lastLineOfServer: [String: Int] = [:]
+        for event in story {
+            let line = line(event)
+            guard let who = line.who, let news = event.news?.value, line.others == 0 else {
+                if let who = line.who { lastLineOfServer[who] = lines.count }
                 lines.append(line)
                 continue
             }
             // Repeated failure reports about a server, and their withdrawals, are not new events (`reported`,
             // `reportWithdrawn`).
             let isReport = news.hasPrefix("report")
-            let former = known[news].flatMap { line.time - $0.latest < episode ? $0 : nil }
-            guard let former, !former.speakers.contains(who) || isReport else {
-                known[news] = (lines.count, line.time, [who])
-                positions[who] = lines.count
+            let recent = observations[news].flatMap { line.time - $0.latest < mergeWindow ? $0 : nil }
+            guard let recent, !recent.observers.contains(who) || isReport else {
+                observations[news] = (lines.count, line.time, [who])
+                lastLineOfServer[who] = lines.count
                 lines.append(line)
                 continue
             }
-            known[news]?.latest = line.time
-            if known[news]?.speakers.insert(who).inserted == true {
-                lines[former.index].others += 1
-                lines[former.index].until = line.time
+            observations[news]?.latest = line.time
+            if observations[news]?.observers.insert(who).inserted == true {
+                lines[recent.index].others += 1
+                lines[recent.index].until = line.time
             }
             // A server's last line at a moment gets the changes of all its lines at that moment.
-            if let index = positions[who], lines[index].time == line.time { lines[index].changes += line.changes }
+            if let index = lastLineOfServer[who], lines[index].time == line.time {
+                lines[index].changes += line.changes
+            }
         }
         return lines
     }

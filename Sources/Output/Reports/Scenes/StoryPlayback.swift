@@ -1,6 +1,7 @@
 import Wording
 
-/// A story as moments that can be played: the text of each, and what changes in the picture with it.
+/// The events of one run as a sequence of moments for the HTML player. Each moment has its text, and its changes
+/// to the picture of the cluster.
 package struct StoryPlayback: Sendable, Equatable {
     struct Line: Sendable, Equatable {
         /// Nil for events that belong to no server.
@@ -13,7 +14,7 @@ package struct StoryPlayback: Sendable, Equatable {
         static let fault = "FAULT: "
     }
 
-    /// Either may be empty.
+    /// A line of CLUSTER NODES before and after an event. Either may be empty.
     struct Change: Sendable, Equatable {
         var before: String
         var after: String
@@ -33,7 +34,8 @@ package struct StoryPlayback: Sendable, Equatable {
         /// Nil for moments between chapters.
         var chapter: StoryChapter?
 
-        /// How much there is to see, relative to other moments.
+        /// The relative time for which the player shows this moment: longest for a chapter, and shortest if only the
+        /// highlighted servers change.
         var weight: Int {
             guard chapter == nil else { return 7 }
             return cues.contains { $0.trait.name != StoryPlayback.speaks } ? 3 : 1
@@ -49,7 +51,7 @@ package struct StoryPlayback: Sendable, Equatable {
     let moments: [Moment]
 }
 
-/// A moment that readers look for in a story.
+/// A key moment, such as the first PFAIL or a promotion, to which the player has a link.
 struct StoryChapter: Sendable, Equatable {
     enum Kind: CaseIterable { case fault, loss, suspicion, failure, blackout, promotion, recovery, end }
 
@@ -62,12 +64,12 @@ struct StoryChapter: Sendable, Equatable {
     var clock: String { "\(Digits.fixed(time / 1e3, 1)) s" }
 
     /// More chapters would overlap.
-    private static let most = 9
+    private static let maxChapters = 9
 
     /// All chapters or, if there are many, the first and the last of each kind.
     static func chosen(_ moments: [StoryPlayback.Moment]) -> [StoryPlayback.Moment] {
         let positions = moments.indices.filter { moments[$0].chapter != nil }
-        guard positions.count > most else { return moments }
+        guard positions.count > maxChapters else { return moments }
         let kept = Kind.allCases.flatMap { kind in
             let alike = positions.filter { moments[$0].chapter?.kind == kind }
             return [alike.first, alike.last].compactMap(\.self)

@@ -1,7 +1,7 @@
 import Results
 import Wording
 
-/// Walks through a result's story and its scene changes in parallel.
+/// Builds the HTML player's moments from a run's events (its story) and the changes to its picture (its scene).
 struct StoryPlaybackBuilder {
     private let initialLines: [InitialNodeLine]
     private let horizon: Double
@@ -9,11 +9,12 @@ struct StoryPlaybackBuilder {
     /// In chronological order.
     private let changes: [SceneChange]
     private var reader: SceneReader
-    private var applied = 0
-    private var speakers: Set<ScenePart> = []
+    private var appliedChanges = 0
+    /// The servers that the previous moment's lines were about.
+    private var highlighted: Set<ScenePart> = []
     /// The last state of each part of the picture.
-    private var seen: [ScenePart: [SceneTrait]] = [:]
-    private var known: Set<StoryChapter.Kind> = []
+    private var lastTraits: [ScenePart: [SceneTrait]] = [:]
+    private var pastChapterKinds: Set<StoryChapter.Kind> = []
 
     init(_ scene: Scene, before: [InitialNodeLine], story: [StoryEvent], horizon: Double) {
         initialLines = before
@@ -59,7 +60,7 @@ struct StoryPlaybackBuilder {
                 StoryPlayback.Change(before: "", after: "\($0.who)  \($0.line ?? "not running")")
             }
             let line = StoryPlayback.Line(text: "The cluster before the fault.", nodes: nodes)
-            let cues = changed(Set(parts)) + servers.map { cue($0, speaks: false) }
+            let cues = traitCues(Set(parts)) + servers.map { cue($0, speaks: false) }
             return StoryPlayback.Moment(clock: "Before", lines: [line], cues: cues)
         }
     }
@@ -67,16 +68,16 @@ struct StoryPlaybackBuilder {
     private mutating func moment(at time: Double) -> StoryPlayback.Moment {
         let unserved = reader.scene.unserved
         var touched: Set<ScenePart> = []
-        let first = applied
-        while applied < changes.count, changes[applied].time <= time {
-            touched.formUnion(reader.apply(changes[applied]))
-            applied += 1
+        let first = appliedChanges
+        while appliedChanges < changes.count, changes[appliedChanges].time <= time {
+            touched.formUnion(reader.apply(changes[appliedChanges]))
+            appliedChanges += 1
         }
-        let told = (lines[time] ?? []).map(StoryPlaybackBuilder.line)
-        let chapter = chapter(told, changes[first..<applied], unserved: unserved, at: time)
+        let eventLines = (lines[time] ?? []).map(StoryPlaybackBuilder.line)
+        let chapter = chapter(eventLines, changes[first..<appliedChanges], unserved: unserved, at: time)
         return StoryPlayback.Moment(
-            clock: StoryPlaybackBuilder.clock(time), lines: told + service(since: unserved),
-            cues: changed(touched) + speaking(told.compactMap(\.who)), chapter: chapter)
+            clock: StoryPlaybackBuilder.clock(time), lines: eventLines + availabilityLines(since: unserved),
+            cues: traitCues(touched) + highlightCues(eventLines.compactMap(\.who)), chapter: chapter)
     }
 
     private static func line(_ event: StoryEvent) -> StoryPlayback.Line {
@@ -86,11 +87,11 @@ struct StoryPlaybackBuilder {
     }
 
     /// The changes that clients notice and no server reports.
-    private func service(since unserved: [Int]) -> [StoryPlayback.Line] {
+    private func availabilityLines(since unserved: [Int]) -> [StoryPlayback.Line] {
         let scene = reader.scene
         let now = reader.scene.unserved
         let lost = now.filter { !unserved.contains($0) }
-        let found = unserved.filter { !now.contains($0) }
+        let regained = unserved.filter { !now.contains($0) }
         var texts: [String] = []
         if !lost.isEmpty {
             texts.append(
@@ -98,11 +99,11 @@ struct StoryPlaybackBuilder {
                     ? "No slot accepts writes any more."
                     : "\(ClusterScene.displayName(lost.map { scene.slots[$0] })) no writes any more.")
         }
-        if !found.isEmpty {
+        if !regained.isEmpty {
             texts.append(
                 now.isEmpty
                     ? "Every slot accepts writes again."
-                    : "\(ClusterScene.displayName(found.map { scene.slots[$0] })) writes again.")
+                    : "\(ClusterScene.displayName(regained.map { scene.slots[$0] })) writes again.")
         }
         return texts.map { StoryPlayback.Line(text: $0) }
     }
@@ -117,12 +118,13 @@ struct StoryPlaybackBuilder {
 
     private var servers: [ScenePart] { reader.scene.servers.indices.map(ScenePart.server) }
 
-    private mutating func changed(_ touched: Set<ScenePart>) -> [StoryPlayback.Cue] {
+    /// Instructions for the player to update those traits of the given parts that have changed.
+    private mutating func traitCues(_ touched: Set<ScenePart>) -> [StoryPlayback.Cue] {
         var cues: [StoryPlayback.Cue] = []
         for part in touched.isEmpty ? [] : parts where touched.contains(part) {
-            let old = seen[part] ?? []
+            let old = lastTraits[part] ?? []
             let new = reader.scene.traits(of: part)
-            seen[part] = new
+            lastTraits[part] = new
             for (index, trait) in new.enumerated() where !old.indices.contains(index) || old[index] != trait {
                 cues.append(StoryPlayback.Cue(part: part, trait: trait))
             }
@@ -130,11 +132,11 @@ struct StoryPlaybackBuilder {
         return cues
     }
 
-    private mutating func speaking(_ names: [String]) -> [StoryPlayback.Cue] {
+    private mutating func highlightCues(_ names: [String]) -> [StoryPlayback.Cue] {
         let now = Set(names.compactMap(reader.server(named:)))
-        defer { speakers = now }
-        guard now != speakers else { return [] }
-        return servers.filter { now.contains($0) != speakers.contains($0) }.map { cue($0, speaks: now.contains($0)) }
+        defer { highlighted = now }
+        guard now != highlighted else { return [] }
+        return servers.filter { now.contains($0) != highlighted.contains($0) }.map { cue($0, speaks: now.contains($0)) }
     }
 
     private func cue(_ server: ScenePart, speaks: Bool) -> StoryPlayback.Cue {
@@ -143,8 +145,11 @@ struct StoryPlaybackBuilder {
 
     // MARK: Chapters
 
+    /// The most important chapter that begins at this moment, if any.
+    ///
+    /// - Parameter unserved: the slot ranges that accepted no writes just before it.
     private mutating func chapter(
-        _ told: [StoryPlayback.Line], _ changes: ArraySlice<SceneChange>, unserved: [Int], at time: Double
+        _ eventLines: [StoryPlayback.Line], _ changes: ArraySlice<SceneChange>, unserved: [Int], at time: Double
     ) -> StoryChapter? {
         let now = reader.scene.unserved
         var promoted: String?
@@ -154,7 +159,7 @@ struct StoryPlaybackBuilder {
             if case .opinion(_, let opinion, _) = change.event { opinions.insert(opinion) }
         }
         let candidates: [(kind: StoryChapter.Kind, title: String?)] = [
-            (.fault, told.contains(where: \.isFault) ? "the fault" : nil),
+            (.fault, eventLines.contains(where: \.isFault) ? "the fault" : nil),
             (.promotion, promoted.map { "\($0) is master" }),
             (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot accepts writes" : nil),
             (.failure, opinions.contains(.failed) ? "flagged FAIL" : nil),
@@ -163,8 +168,8 @@ struct StoryPlaybackBuilder {
             (.loss, now.count > unserved.count ? "slots without a master" : nil),
         ]
         // Only the first occurrence of a kind becomes a chapter, except for faults, promotions and recoveries.
-        let old = known.subtracting([.fault, .promotion, .recovery])
-        known.formUnion(candidates.filter { $0.title != nil }.map(\.kind))
+        let old = pastChapterKinds.subtracting([.fault, .promotion, .recovery])
+        pastChapterKinds.formUnion(candidates.filter { $0.title != nil }.map(\.kind))
         return candidates.first { $0.title != nil && !old.contains($0.kind) }.map { candidate in
             StoryChapter(kind: candidate.kind, time: time, title: candidate.title ?? "")
         }

@@ -12,15 +12,14 @@ package struct TerminalPage {
         if let settings = report.settingsLine, !report.opensWithSettings, !opening.isEmpty {
             opening[0].blocks.append(.line(settings))
         }
-        let sections =
-            opening + report.sections.filter { !$0.isInOpening }
-            + (report.showsAssumptions ? TerminalPage.basis(report) : [])
-        parts =
-            ([Report.Section("", report.notice)] + sections + [
-                Report.Section("", report.closing), Report.Section("", report.change),
-            ]).map { section in
-                Report.Section(section.isPlain ? "" : section.heading, section.blocks.flatMap(TerminalPage.told))
-            }.filter { !$0.blocks.isEmpty }
+        var sections = [Report.Section("", report.notice)] + opening
+        sections += report.sections.filter { !$0.isInOpening }
+        if report.showsAssumptions { sections += TerminalPage.basis(report) }
+        sections += [Report.Section("", report.closing), Report.Section("", report.change)]
+        let printable = sections.map { section in
+            Report.Section(section.isPlain ? "" : section.heading, section.blocks.flatMap(TerminalPage.textBlocks))
+        }
+        parts = printable.filter { !$0.blocks.isEmpty }
     }
 
     private static func basis(_ report: Report) -> [Report.Section] {
@@ -33,10 +32,10 @@ package struct TerminalPage {
         ]
     }
 
-    /// Omits blocks that would show nothing.
-    private static func told(_ block: Report.Block) -> [Report.Block] {
+    /// Replaces a chart with its text version, and omits blocks that would show nothing.
+    private static func textBlocks(_ block: Report.Block) -> [Report.Block] {
         switch block {
-        case .figure(let figure): figure.textFallback.flatMap(told)
+        case .figure(let figure): figure.textFallback.flatMap(textBlocks)
         case .table(let table) where table.rows.isEmpty: []
         case .code(let lines) where lines.isEmpty: []
         case .paragraph(""): []
@@ -60,8 +59,8 @@ package struct TerminalPage {
             if !part.heading.isEmpty { lines.append(heading(part.heading)) }
             for (index, block) in part.blocks.enumerated() {
                 if index > 0, let last, !TerminalPage.areClose(last, block) { lines.append("") }
-                let isBelow = !part.heading.isEmpty || index > 0 && TerminalPage.leads(part.blocks[index - 1])
-                lines += Self.lines(of: block, indent: isBelow ? 2 : 0, width: width, heading: heading)
+                let isUnderHeading = !part.heading.isEmpty || index > 0 && TerminalPage.leads(part.blocks[index - 1])
+                lines += Self.lines(of: block, indent: isUnderHeading ? 2 : 0, width: width, heading: heading)
                 last = block
             }
         }

@@ -8,9 +8,9 @@ extension Report.Table {
     ///
     /// - Parameter narrowest: the minimum width of a wrapped column.
     package func lines(indent: Int = 2, width: Int, narrowest: Int = 16) -> [String] {
-        columns(indent: indent, width: width, narrowest: narrowest) ?? withShortNames?.columns(
-            indent: indent, width: width, narrowest: narrowest)
-            ?? stacked(indent: indent, width: width)
+        if let lines = columns(indent: indent, width: width, narrowest: narrowest) { return lines }
+        if let lines = withShortNames?.columns(indent: indent, width: width, narrowest: narrowest) { return lines }
+        return stacked(indent: indent, width: width)
     }
 
     /// Nil if the shortened names would be ambiguous.
@@ -30,20 +30,19 @@ extension Report.Table {
         return Set(names.values).count == names.count ? table : nil
     }
 
-    /// "ip-10-0-101-234..internal"
+    /// Longer words are shortened in the middle, as in "ip-10-0-101-234..internal".
     private static let longestName = 26
 
     /// Nil if the table is too wide.
     private func columns(indent: Int, width: Int, narrowest: Int) -> [String]? {
         let all = (header.isEmpty ? [] : [header]) + rows
         let count = all.map(\.count).max() ?? 0
-        var widths = (0..<count).map { column in all.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0 }
-        let room = width - indent - 2 * max(0, count - 1)
+        let columns = (0..<count).map { column in all.filter { column < $0.count }.map { $0[column] } }
+        var widths = columns.map { cells in cells.map(\.count).max() ?? 0 }
+        let availableWidth = width - indent - 2 * max(0, count - 1)
         // A word that is longer than its column would push the others aside.
-        let words = (0..<count).map { column in
-            all.map { column < $0.count ? Self.longestWord($0[column]) : 0 }.max() ?? 0
-        }
-        guard Self.narrow(&widths, to: room, left, words, narrowest: narrowest) else { return nil }
+        let longestWords = columns.map { cells in cells.map(Self.longestWord).max() ?? 0 }
+        guard Self.narrow(&widths, to: availableWidth, left, longestWords, narrowest: narrowest) else { return nil }
         return all.flatMap { lines(of: $0, widths, indent: indent) }
     }
 
@@ -51,16 +50,20 @@ extension Report.Table {
 
     /// Narrows the widest text columns until all fit; false if they can't.
     ///
-    /// - Parameter words: the length of the longest word of each column.
-    private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int], narrowest: Int)
+    /// - Parameter longestWords: the length of the longest word of each column.
+    private static func narrow(
+        _ widths: inout [Int], to availableWidth: Int, _ left: Set<Int>, _ longestWords: [Int], narrowest: Int
+    )
         -> Bool
     {
-        var excess = widths.reduce(0, +) - room
+        var excess = widths.reduce(0, +) - availableWidth
         while excess > 0 {
-            let texts = widths.indices.filter { left.contains($0) && widths[$0] > max(narrowest, words[$0]) }
-            guard let widest = texts.max(by: { widths[$0] < widths[$1] }) else { return false }
-            let next = texts.filter { $0 != widest }.map { widths[$0] }.max() ?? narrowest
-            let cut = min(excess, max(1, widths[widest] - max(next, narrowest, words[widest])))
+            let shrinkable = widths.indices.filter {
+                left.contains($0) && widths[$0] > max(narrowest, longestWords[$0])
+            }
+            guard let widest = shrinkable.max(by: { widths[$0] < widths[$1] }) else { return false }
+            let secondWidest = shrinkable.filter { $0 != widest }.map { widths[$0] }.max() ?? narrowest
+            let cut = min(excess, max(1, widths[widest] - max(secondWidest, narrowest, longestWords[widest])))
             widths[widest] -= cut
             excess -= cut
         }
@@ -83,18 +86,19 @@ extension Report.Table {
 
     /// Prints the first cell of each row above the other cells, each with its column's name.
     private func stacked(indent: Int, width: Int) -> [String] {
-        let title =
-            header.first.map { $0.isEmpty ? [] : Phrase.wrapped($0, width: width - indent - 2, indent: indent) } ?? []
-        return title
-            + rows.flatMap { row -> [String] in
-                let others = row.enumerated().dropFirst().filter { !["", "-"].contains($0.element) }.map {
-                    column, cell in
-                    column < header.count && !header[column].isEmpty ? "\(header[column]) \(cell)" : cell
-                }
-                let text = others.joined(separator: ", ")
-                return Phrase.wrapped(row.first ?? "", width: width - indent - 2, indent: indent)
-                    + (text.isEmpty
-                        ? [] : Phrase.wrapped(text, width: width - indent - 2, indent: indent + 2, hanging: 0))
+        let textWidth = width - indent - 2
+        var lines: [String] = []
+        if let title = header.first, !title.isEmpty { lines = Phrase.wrapped(title, width: textWidth, indent: indent) }
+        for row in rows {
+            lines += Phrase.wrapped(row.first ?? "", width: textWidth, indent: indent)
+            var details: [String] = []
+            for (column, cell) in row.enumerated().dropFirst() where !cell.isEmpty && cell != "-" {
+                let hasName = column < header.count && !header[column].isEmpty
+                details.append(hasName ? "\(header[column]) \(cell)" : cell)
             }
+            guard !details.isEmpty else { continue }
+            lines += Phrase.wrapped(details.joined(separator: ", "), width: textWidth, indent: indent + 2, hanging: 0)
+        }
+        return lines
     }
 }
