@@ -62,7 +62,6 @@ struct Rehearse: ParsableCommand {
                 name: "Shortcuts to one topic of the overview",
                 subcommands: [AdviseCommand.self, MaintenanceCommand.self, RestartCommand.self]),
             CommandGroup(name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
-
         ])
 
     static var commandNames: [String] {

@@ -4,6 +4,7 @@ import FoundationEssentials
 import Glibc
 import SavedText
 
+/// Carries out the plan of a patch folder on a live cluster, or undoes it.
 struct ApplyCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "apply",
@@ -58,7 +59,8 @@ struct ApplyCommand: ParsableCommand {
         guard yes || dryRun || isatty(STDIN_FILENO) == 1 else {
             throw ValidationError("there is no terminal to ask on: add --yes, or --dry-run to see the steps")
         }
-        // A signal that nohup ignores stays ignored.
+        // Under nohup, SIGHUP is ignored and must stay so. `signal` returns the previous handler, and C function
+        // pointers can only be compared as integers.
         let ignoresHangUp = unsafeBitCast(signal(SIGHUP, SIG_IGN), to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
         Interruption.install(signals: [SIGINT, SIGTERM] + (ignoresHangUp ? [] : [SIGHUP]))
         switch session.run() {
@@ -89,6 +91,7 @@ struct ApplyCommand: ParsableCommand {
             request.redirectionSeconds = Double(seconds)
         }
         var access = connection
+        // CLI_OPTIONS has connection options in redis-cli's syntax. Those on the command line take precedence.
         if let text = request.variables["CLI_OPTIONS"] {
             let arguments = text.split(whereSeparator: \.isWhitespace).map(String.init).filter {
                 $0 != "--no-auth-warning"
@@ -148,6 +151,7 @@ private struct StandardTerminal: ApplyTerminal {
         _ = StandardStream.output.write(ArraySlice((PrintableText.line(of: line) + "\n").utf8))
     }
 
+    /// Polls every 100 ms, so that Ctrl-C ends the wait. Nil if interrupted, at end of input, or for an overlong line.
     func readLine() -> String? {
         var line: [UInt8] = []
         var byte: UInt8 = 0

@@ -63,7 +63,9 @@ struct AvailabilityCommand: ParsableCommand {
         let values = try options.values()
         defer { work.report(values) }
         var request = AvailabilityRequest(values)
-        (request.gate, request.isStrict, request.counts) = (conditions, gate.strict, try gate.eventCounts())
+        request.gate = conditions
+        request.isStrict = gate.strict
+        request.counts = try gate.eventCounts()
         request.objective = objective
         request.years = years
         request.arguments = arguments
@@ -106,7 +108,10 @@ struct AvailabilityCommand: ParsableCommand {
 
     /// The options that affect the result, for the command that reproduces it.
     private var arguments: [String] {
-        let pairs = [("--slo", slo), ("--years", years.map(String.init)), ("--counts", gate.counts)]
-        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + planning.arguments
+        var arguments: [String] = []
+        arguments.appendOption("--slo", slo)
+        arguments.appendOption("--years", years.map(String.init))
+        arguments.appendOption("--counts", gate.counts)
+        return arguments + planning.arguments
     }
 }

@@ -165,17 +165,20 @@ struct CapacityCommand: ParsableCommand {
         }
     }
 
+    /// Designs a new cluster that meets the goal or, if a cluster is given, finds the smallest change that does.
     private func run(goal: String) throws {
         let isNew = system.words.isEmpty
         if isNew, system.chartOptions.chart == nil, !system.values.isEmpty {
             throw ValidationError("--values needs --chart PATH")
         }
-        if !isNew { try system.validate() }
-        let cluster =
-            try isNew
-            ? ClusterInput(
+        let cluster: ClusterInput
+        if isNew {
+            cluster = try ClusterInput(
                 [], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet))
-            : system.input(isQuiet: progress.isQuiet)
+        } else {
+            try system.validate()
+            cluster = try system.input(isQuiet: progress.isQuiet)
+        }
         let options = StudyOptions(cluster, seed: random.seed, threads: threads.count)
         defer { work.report(options) }
         var request = GoalRequest(goal, options)
@@ -220,10 +223,13 @@ struct CapacityCommand: ParsableCommand {
         }
     }
 
+    /// The options that affect the result, for the command that reproduces it.
     private var workloadOptions: [String] {
-        let live = from.flatMap { ["--from", "\($0)"] }
-        let sampling = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
-        return live + sampling + (later.map { ["--in", $0] } ?? []) + accepted.flatMap { ["--accept", $0] }
+        var arguments = from.flatMap { ["--from", "\($0)"] }
+        if !from.isEmpty { arguments += ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"] }
+        arguments.appendOption("--in", later)
+        arguments.appendOption("--accept", each: accepted)
+        return arguments
     }
 
     private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {

@@ -97,19 +97,20 @@ struct CompareCommand: ParsableCommand {
         let session = CompareSession(
             node: node, model: loaded.model, scenario: scenario, forecast: forecast, interval: interval,
             connection: connection, client: self.connection.client, output: output, replaces: force)
-        let wasThere = FileManager.default.fileExists(atPath: output)
+        let fileExisted = FileManager.default.fileExists(atPath: output)
         do {
             try AsynchronousWork.run { try await session.run() }
         } catch let error as RecordingError {
-            Console.error("\(error.description)\(wasThere && !force ? "; --force replaces it" : "")")
+            Console.error("\(error.description)\(fileExisted && !force ? "; --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)
         }
-        // The observations so far are evaluated, however the recording ended.
+        // Ctrl-C may have ended the recording. Installing the handler again clears it, so that the replay can run.
         Interruption.install()
-        try judge(loaded, input.absoluteOverrides, survey, options, writer)
+        try replayAndReport(loaded, input.absoluteOverrides, survey, options, writer)
     }
 
-    private func judge(
+    /// Compares the finished recording with the simulation, prints the result, and exits with its status.
+    private func replayAndReport(
         _ loaded: LoadedModel, _ overrides: [String], _ survey: DriftSurvey, _ options: ReplayOptions,
         _ writer: ReportWriter?
     )

@@ -3,7 +3,7 @@ import ArgumentParser
 /// The parser's own completion scripts, patched so that no space follows a key's equals sign. Fish needs no patch.
 enum Completion {
     static func script(for shell: CompletionCommand.Shell) -> String {
-        let script = Rehearse.completionScript(for: shell.known)
+        let script = Rehearse.completionScript(for: shell.parserShell)
         return switch shell {
         case .bash: script + "\n\n" + bash
         case .zsh: zsh(script)

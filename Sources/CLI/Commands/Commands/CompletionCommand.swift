@@ -16,7 +16,7 @@ struct CompletionCommand: ParsableCommand {
     enum Shell: String, ExpressibleByArgument, CaseIterable {
         case bash, zsh, fish
 
-        var known: CompletionShell {
+        var parserShell: CompletionShell {
             switch self {
             case .bash: .bash
             case .zsh: .zsh

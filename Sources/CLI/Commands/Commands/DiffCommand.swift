@@ -82,8 +82,8 @@ struct DiffCommand: ParsableCommand {
                 "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE. "
                     + "To try a setting on one cluster, use what-if")
         }
-        guard (arguments + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2
-        else {
+        let inputs = arguments + on + options.system.values + options.system.demand.arguments
+        guard inputs.count(where: { $0 == "-" }) < 2 else {
             throw ValidationError("standard input can be read only once")
         }
     }
@@ -128,8 +128,9 @@ struct DiffCommand: ParsableCommand {
             ExitDeadline.lift()
             Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
         }
-        for condition in result.gate?.conditions ?? []
-        where (condition.id == "rollout" || condition.id.hasPrefix(Gate.clientsID)) && condition.verdict != .passed {
+        for condition in result.gate?.conditions ?? [] where condition.verdict != .passed {
+            let isDowntimeLimit = condition.id == "rollout" || condition.id.hasPrefix(Gate.clientsID)
+            guard isDowntimeLimit else { continue }
             Console.error(
                 "\(condition.verdict.rawValue): the limit is \(condition.allowed). \(condition.found)")
         }

@@ -4,14 +4,15 @@ extension String {
     /// The help text with each paragraph on one line, so that a terminal of any width can wrap it. Indented lines, such
     /// as commands, are kept if they fit in 80 columns; longer ones are split with shell continuations.
     var reflowed: String {
+        func isVerbatim(_ line: Substring) -> Bool { line.hasPrefix(" ") || line.hasPrefix("rehearse ") }
+        func isProse(_ line: Substring) -> Bool { !line.isEmpty && !isVerbatim(line) }
         let lines = split(separator: "\n", omittingEmptySubsequences: false)
         var text = ""
         for (index, line) in lines.enumerated() {
-            text += line.hasPrefix(" ") || line.hasPrefix("rehearse ") ? HelpText.fitted(String(line)) : String(line)
+            text += isVerbatim(line) ? HelpText.fitted(String(line)) : String(line)
             guard index + 1 < lines.count else { break }
-            let next = lines[index + 1]
-            let isWithin = !line.isEmpty && !next.isEmpty && !line.hasPrefix(" ") && !next.hasPrefix(" ")
-            text += isWithin && !next.hasPrefix("rehearse ") && !line.hasPrefix("rehearse ") ? " " : "\n"
+            let continuesParagraph = isProse(line) && isProse(lines[index + 1])
+            text += continuesParagraph ? " " : "\n"
         }
         return text
     }
@@ -27,11 +28,12 @@ enum HelpText {
             return "\(indent)\(line[comment.lowerBound...].trimming(where: \.isWhitespace))\n"
                 + fitted(indent + command, width: width)
         }
-        let room = line.index(line.startIndex, offsetBy: width - 2)
-        guard let end = line[..<room].ranges(of: " -").last,
-            line[..<end.lowerBound].contains(where: { $0 != " " })
+        // Two columns are reserved for the space and the backslash.
+        let limit = line.index(line.startIndex, offsetBy: width - 2)
+        guard let lastOption = line[..<limit].ranges(of: " -").last,
+            line[..<lastOption.lowerBound].contains(where: { $0 != " " })
         else { return line }
-        return "\(line[..<end.lowerBound]) \\\n"
-            + fitted("\(indent)    \(line[end.lowerBound...].dropFirst())", width: width)
+        return "\(line[..<lastOption.lowerBound]) \\\n"
+            + fitted("\(indent)    \(line[lastOption.lowerBound...].dropFirst())", width: width)
     }
 }

@@ -106,12 +106,12 @@ struct ImportCommand: ParsableCommand {
         options.sample = sample
         let seeds = nodes
         let access = try connection.options()
-        let asked = options
+        let importOptions = options
         let objects = try kubernetes.map { selector throws(LiveClusterError) in
             try KubernetesObjects.read(selector: selector, namespace: namespace)
         }
         return try AsynchronousWork.run {
-            try await LiveModel.read(seeds, as: name, objects: objects, options: asked, connection: access)
+            try await LiveModel.read(seeds, as: name, objects: objects, options: importOptions, connection: access)
         }
     }
 

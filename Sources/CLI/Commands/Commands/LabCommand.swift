@@ -142,19 +142,19 @@ struct LabCommand: ParsableCommand {
         Console.error(
             "\(scenario.name) on \(binary.displayName), \(Phrase.count(trials, "trial")), results in \(output)/")
         let report = LabReport()
-        let held = try AsynchronousWork.run { try await lab.run { report.show($0) } }
+        let finishedTrials = try AsynchronousWork.run { try await lab.run { report.show($0) } }
         if Interruption.isRequested {
-            Console.error("interrupted after \(Phrase.count(report.held, "trial")) of \(trials)")
+            Console.error("interrupted after \(Phrase.count(report.finishedTrials, "trial")) of \(trials)")
             throw ExitCode(Interruption.exitStatus)
         }
-        if options.application != nil, held > 0,
+        if options.application != nil, finishedTrials > 0,
             let forecast = ApplicationReport.forecast(
                 loaded.model, scenario, on: binary.engine, seed: options.seed,
                 threads: ProcessInfo.processInfo.activeProcessorCount)
         {
             report.show(forecast)
         }
-        if held < trials { throw ExitCode(LabCommand.unavailable) }
+        if finishedTrials < trials { throw ExitCode(LabCommand.unavailable) }
     }
 }
 
@@ -163,7 +163,7 @@ private final class LabReport: Sendable {
     private let lines = Mutex((count: 0, stream: ResultStream(endsWithReader: true)))
 
     /// The number of trials reported so far.
-    var held: Int { lines.withLock { $0.count } }
+    var finishedTrials: Int { lines.withLock { $0.count } }
 
     func show(_ phrase: String) {
         lines.withLock { lines in
@@ -188,16 +188,17 @@ private final class LabReport: Sendable {
         }
     }
 
-    /// `kill process 2; promoted after 6.83 s, ok on all after 6.88 s`
+    /// `kill process 2; promoted after 6.83 s, all servers ok after 6.88 s`. The outcome's times are in µs.
     private static func sentence(_ outcome: TrialOutcome) -> String {
         let actions = outcome.actions.map(\.displayName).joined(separator: ", ")
         func after(_ time: Int64) -> String { "after \(Phrase.duration(Double(time) * 1000))" }
         let milestones = outcome.milestones
         guard let promoted = milestones[.promoted] else {
-            let changes = zip(outcome.before, outcome.after).enumerated().filter { $1.0 != $1.1 }
-            let told = changes.map { "process \($0) is \($1.1), and was \($1.0)" }.joined(separator: "; ")
-            return "\(actions); no failover within \(Phrase.duration(Double(outcome.end) * 1000))"
-                + (told.isEmpty ? "" : "; \(told)")
+            var clauses = [actions, "no failover within \(Phrase.duration(Double(outcome.end) * 1000))"]
+            for (process, (old, new)) in zip(outcome.before, outcome.after).enumerated() where old != new {
+                clauses.append("process \(process) is \(new), and was \(old)")
+            }
+            return clauses.joined(separator: "; ")
         }
         let healed = milestones[.healed].map { ", all servers ok \(after($0))" } ?? ""
         return "\(actions); promoted \(after(promoted))\(healed)"

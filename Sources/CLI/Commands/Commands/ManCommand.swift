@@ -35,6 +35,7 @@ struct ManCommand: ParsableCommand {
             throw ExitCode(ResultStream.writeFailure)
         }
         let page = try page(of: manual)
+        // `Pager.show` replaces this process, and returns only if man can't be started.
         if StandardStream.output.isTerminal { Pager.show(page.text) }
         ResultStream.print(page.text)
     }

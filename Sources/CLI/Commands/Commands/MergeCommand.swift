@@ -27,15 +27,17 @@ struct MergeCommand: ParsableCommand {
     @OptionGroup var output: OutputOptions<EveryFormat>
 
     func run() throws {
-        let pile = try PartContents(parts)
-        switch pile.kind {
-        case .sweep: try joinSweep(pile)
-        case .rareEvent: try joinRareEvent(pile)
+        let contents = try PartContents(parts)
+        switch contents.kind {
+        case .sweep: try joinSweep(contents)
+        case .rareEvent: try joinRareEvent(contents)
         }
     }
 
-    private func joinSweep(_ pile: PartContents) throws {
-        let merger = try PartMerger(pile)
+    /// Joins the parts into one journal, and resumes the original sweep from it. The sweep finds all its runs done,
+    /// and only prints the result.
+    private func joinSweep(_ contents: PartContents) throws {
+        let merger = try PartMerger(contents)
         let path = journal ?? FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID()).jsonl").path
         defer { if journal == nil { try? FileManager.default.removeItem(atPath: path) } }
         try merger.write(to: path)
@@ -47,11 +49,11 @@ struct MergeCommand: ParsableCommand {
         }
     }
 
-    private func joinRareEvent(_ pile: PartContents) throws {
+    private func joinRareEvent(_ contents: PartContents) throws {
         guard !output.output.format.isSpecial, journal == nil else {
             throw ValidationError("rows and --journal apply only to sweeps: these parts come from `rehearse rare`")
         }
-        let joined = try RareParts(pile)
+        let joined = try RareParts(contents)
         guard let rare = try Rehearse.parseAsRoot(joined.command + ["--quiet"]) as? RareCommand else {
             throw ValidationError("\(parts[0]): not written by `rehearse rare`")
         }

@@ -49,14 +49,15 @@ struct OverviewCommand: ParsableCommand {
 
     private var clients: [String] { libraries.presets }
 
-    private var width: Double? {
+    /// `--precision` as a fraction; nil if it is absent or not a number.
+    private var relativePrecision: Double? {
         precision.flatMap { text in
             text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
         }
     }
 
     func validate() throws {
-        if let precision, !(0.001...1).contains(width ?? 0) {
+        if let precision, !(0.001...1).contains(relativePrecision ?? 0) {
             throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
         }
         if let slo, AvailabilityTarget.fraction(slo) == nil {
@@ -79,11 +80,13 @@ struct OverviewCommand: ParsableCommand {
         let request = try planning.request(gate: conditions, objective: objective)
         let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
         var survey = OverviewSurvey(options: try options.values(), scope: noAdvice ? scopeWithoutAdvice : .everything)
-        (survey.gate, survey.isStrict, survey.counts) = (conditions, gate.strict, try gate.eventCounts())
+        survey.gate = conditions
+        survey.isStrict = gate.strict
+        survey.counts = try gate.eventCounts()
         survey.clients = clients
         survey.objective = objective
         survey.request = request
-        survey.precision = width
+        survey.precision = relativePrecision
         survey.keepsExamples = try options.output.reporting.file.map(ReportWriter.Form.init) == .html
         survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments
@@ -100,6 +103,7 @@ struct OverviewCommand: ParsableCommand {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
         let screen = ScreenInParts()
+        // The events are printed as soon as they are known, while the plan is still being simulated.
         var answer = try survey.answer { cluster in
             guard options.output.output.format == .table else { return }
             screen.append((settingLines + OverviewScreen(cluster, width: Console.width).eventLines).map(Console.render))
@@ -117,13 +121,20 @@ struct OverviewCommand: ParsableCommand {
 
     private var settingLines: [StyledLine] { SettingsLine.lines(of: options.system.overrides, width: Console.width) }
 
+    /// The options that affect the result, for the command that reproduces it.
     private var arguments: [String] {
-        let runs = options.requestedRuns.map(String.init)
-        let values: [(option: String, value: String?)] =
-            [("--slo", slo), ("--fail-on", gate.failOn), ("--policy", gate.policy), ("--counts", gate.counts)]
-            + [("--runs", runs), ("--precision", precision)] + clients.map { ("--client", $0) }
-        let flags = (gate.strict ? ["--strict"] : []) + (noAdvice ? ["--no-advice"] : [])
-        return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + planning.arguments + flags
+        var arguments: [String] = []
+        arguments.appendOption("--slo", slo)
+        arguments.appendOption("--fail-on", gate.failOn)
+        arguments.appendOption("--policy", gate.policy)
+        arguments.appendOption("--counts", gate.counts)
+        arguments.appendOption("--runs", options.requestedRuns.map(String.init))
+        arguments.appendOption("--precision", precision)
+        arguments.appendOption("--client", each: clients)
+        arguments += planning.arguments
+        if gate.strict { arguments.append("--strict") }
+        if noAdvice { arguments.append("--no-advice") }
+        return arguments
     }
 
     private func show(_ result: OverviewResult, on screen: ScreenInParts) throws {

@@ -65,7 +65,9 @@ struct PlaceCommand: ParsableCommand {
 
     func validate() throws {
         try chart.validate(values: values)
-        guard (model.isEmpty && chart.chart == nil) != (file == nil) else {
+        let hasModel = !model.isEmpty || chart.chart != nil
+        let placesOnePod = file != nil
+        guard hasModel != placesOnePod else {
             throw ValidationError(
                 "specify the cluster's files or a model directory, or use -f OBJECTS to place one pod")
         }

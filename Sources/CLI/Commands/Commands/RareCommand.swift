@@ -70,9 +70,9 @@ struct RareCommand: ParsableCommand {
         guard (100...1_000_000).contains(round) else {
             throw ValidationError("--round \(round) is out of range: use 100 to 1000000")
         }
-        guard (100...RunCountOptions.most).contains(maxRuns) else {
+        guard (100...RunCountOptions.runLimit).contains(maxRuns) else {
             throw ValidationError(
-                "--max-runs \(maxRuns) is out of range: use 100 to \(RunCountOptions.most)")
+                "--max-runs \(maxRuns) is out of range: use 100 to \(RunCountOptions.runLimit)")
         }
     }
 
@@ -92,7 +92,7 @@ struct RareCommand: ParsableCommand {
             shouldStop: { Interruption.isRequested })
         let digest = digest(of: loaded, scenario)
         if let parts, parts.digest != digest { return false }
-        if parts == nil, try share(sampler, scenario, digest) { return true }
+        if parts == nil, try runPartOrPrintJob(sampler, scenario, digest) { return true }
         let joined = parts.map { sampler.estimate(from: $0, exploration: round, precision: precision) }
         guard let estimate = joined ?? simulated(sampler) else {
             Console.error("interrupted before the event could be counted: its probability is still unknown")
@@ -119,8 +119,8 @@ struct RareCommand: ParsableCommand {
     // MARK: Parts
 
     /// Runs one part, or prints the job file for all parts. Returns false if the whole study is requested.
-    private func share(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
-        guard sharing.isAsked else { return false }
+    private func runPartOrPrintJob(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
+        guard sharing.isDistributed else { return false }
         try PartOptions.refusePiped(system.paths + system.demand.arguments)
         // Use the name as given, because a shipped model may have another path on other machines.
         let command =

@@ -70,13 +70,13 @@ struct RecordCommand: ParsableCommand {
     }
 
     func run() throws {
-        let wasThere = FileManager.default.fileExists(atPath: output)
+        let fileExisted = FileManager.default.fileExists(atPath: output)
         do {
             let options = try connection.options()
             let session = RecordSession(self, connection: options)
             try AsynchronousWork.run { try await session.run() }
         } catch let error as RecordingError {
-            let wouldOverwrite = wasThere && !append && !force
+            let wouldOverwrite = fileExisted && !append && !force
             Console.error(
                 "\(error.description)\(wouldOverwrite ? "; --append continues it, --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)

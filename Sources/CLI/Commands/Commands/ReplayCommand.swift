@@ -80,11 +80,11 @@ struct ReplayCommand: ParsableCommand {
         let options = ReplayOptions(
             runCount: runCount ?? Judgement.sufficientRuns(recordings: inputs.recordings.count),
             seed: UInt64(random.seed), jobs: threads.count, shouldStop: { Interruption.isRequested })
-        var isReadable = false
-        let replays = try replay(&inputs, options, &isReadable)
+        var anyWasReadable = false
+        let replays = try replay(&inputs, options, &anyWasReadable)
         if replays.isEmpty {
             // A recording that starts too late is valid input, but has too little data.
-            let status = isReadable ? ReplayCommand.tooLittleData : Rehearse.invalidInput
+            let status = anyWasReadable ? ReplayCommand.tooLittleData : Rehearse.invalidInput
             throw ExitCode(Interruption.isRequested ? Interruption.exitStatus : status)
         }
         let unreadable = Interruption.isRequested ? 0 : inputs.recordings.count - replays.count
@@ -104,7 +104,7 @@ struct ReplayCommand: ParsableCommand {
 
     /// Replays the recordings, and reports those that can't be read or replayed. An interrupted replay is left out.
     private func replay(
-        _ inputs: inout ReplayInputs, _ options: ReplayOptions, _ isReadable: inout Bool
+        _ inputs: inout ReplayInputs, _ options: ReplayOptions, _ anyWasReadable: inout Bool
     ) throws -> [(path: String, replay: RecordingReplay, scene: RecordedScene?)] {
         var replays: [(path: String, replay: RecordingReplay, scene: RecordedScene?)] = []
         var bar = ProgressBar(total: inputs.recordings.count, isWanted: !progress.isQuiet)
@@ -113,7 +113,7 @@ struct ReplayCommand: ParsableCommand {
             bar.show(number)
             do {
                 let recording = try inputs.read(path)
-                isReadable = true
+                anyWasReadable = true
                 let replay = try RecordingReplay(
                     recording, base: inputs.model, held: inputs.held, options: options, number: number)
                 try inputs.drift?.add(recording, replay, options)

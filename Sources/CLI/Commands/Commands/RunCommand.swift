@@ -21,7 +21,7 @@ struct RunCommand: ParsableCommand {
             always produce the same output, regardless of --jobs. -o wide adds all stages, and the commands of the fix.
             """.reflowed)
 
-    static let maxRuns = RunCountOptions.most
+    static let maxRuns = RunCountOptions.runLimit
 
     @OptionGroup var system: ModelOptions
 

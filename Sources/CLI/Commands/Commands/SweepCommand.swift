@@ -96,7 +96,7 @@ struct SweepCommand: ParsableCommand {
         let sweep = request.sweep
         InvariantFailure.install(
             context: "It happened in a sweep of \(request.scenario) of \(request.model) with seed \(sweep.seed).")
-        if try request.share(sharing, file: resume, runs) { return }
+        if try request.runPartOrPrintJob(sharing, file: resume, runs) { return }
         let journal = try resume.map {
             try SweepJournal(path: $0, digest: request.digest, alternatives: sweep.alternatives.map(\.name))
         }
@@ -150,9 +150,9 @@ struct SweepCommand: ParsableCommand {
             plan: runs.plan(file), baseline: baseline ?? file?.baseline)
     }
 
-    /// The model beside the experiment's file; else the shipped model that the file names.
+    /// The model's path relative to the experiment file or, if nothing is there, the name of a shipped model.
     private static func model(of file: ExperimentFile) -> String {
-        FileManager.default.fileExists(atPath: file.model) || !ShippedModels.isOne(file.writtenModel)
+        FileManager.default.fileExists(atPath: file.model) || !ShippedModels.contains(file.writtenModel)
             ? file.model : file.writtenModel
     }
 }

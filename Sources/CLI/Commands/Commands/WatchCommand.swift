@@ -114,8 +114,10 @@ struct WatchCommand: ParsableCommand {
 
     /// The options with which `import` connects to the same cluster.
     var importArguments: [String] {
-        let kubectl = [("--kubernetes", kubernetes), ("--namespace", namespace)]
-        return connection.arguments + kubectl.flatMap { name, value in value.map { [name, $0] } ?? [] }
+        var arguments = connection.arguments
+        arguments.appendOption("--kubernetes", kubernetes)
+        arguments.appendOption("--namespace", namespace)
+        return arguments
     }
 
     private func settings() throws -> WatchSettings {

@@ -83,6 +83,7 @@ struct WhatIfCommand: ParsableCommand {
     private static func isPath(_ argument: String) -> Bool {
         if WhatIfQuestion.bareWords.contains(argument) { return false }
         if argument == "-" || FileManager.default.fileExists(atPath: ShippedModels.path(argument)) { return true }
+        // A missing file still counts if it looks like a path, so that the user gets an error about the file.
         return !argument.contains("=") && argument.contains(/^\D.*\/|\.(ya?ml|json|txt|conf)$/)
     }
 
@@ -119,7 +120,8 @@ struct WhatIfCommand: ParsableCommand {
             let message = "\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)"
             Phrase.lines(of: message, width: min(100, Console.width)).forEach(Console.error)
             let corrected = survey.corrected(after: error).filter { Self.withoutSecret($0) == $0 }
-            // A gate or a plan for only a part of the question would mislead, or lack a change.
+            // If the suggestion drops some words, it drops the options too: --fail-on or --patch would otherwise
+            // act on only a part of what the user asked for.
             if corrected.count < words.count { survey.arguments = [] }
             Console.error("Try: \(survey.command(corrected))")
             throw ExitCode.validationFailure
@@ -129,14 +131,18 @@ struct WhatIfCommand: ParsableCommand {
         }
     }
 
+    /// The options that are repeated in suggested commands.
     private var arguments: [String] {
-        let values: KeyValuePairs<String, String?> = [
-            "--fail-on": failOn, "--policy": policy, "--patch": patch.folder, "--report": options.output.reporting.file,
-            "--runs": options.requestedRuns.map(String.init),
-        ]
-        return values.flatMap { option, value in value.map { [option, $0] } ?? [] }
-            + accept.flatMap { ["--accept", $0] } + (strict ? ["--strict"] : [])
-            + libraries.presets.flatMap { ["--client", $0] }
+        var arguments: [String] = []
+        arguments.appendOption("--fail-on", failOn)
+        arguments.appendOption("--policy", policy)
+        arguments.appendOption("--patch", patch.folder)
+        arguments.appendOption("--report", options.output.reporting.file)
+        arguments.appendOption("--runs", options.requestedRuns.map(String.init))
+        arguments.appendOption("--accept", each: accept)
+        if strict { arguments.append("--strict") }
+        arguments.appendOption("--client", each: libraries.presets)
+        return arguments
     }
 
     private static func withoutSecret(_ word: String) -> String {

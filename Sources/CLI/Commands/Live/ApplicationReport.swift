@@ -4,9 +4,9 @@ import Statistics
 import SystemModel
 import Wording
 
-/// The results of a lab's application in words, beside the forecast for its servers.
+/// Describes how the user's own program fared during a fault in `rehearse lab`, and the forecast for the servers.
 enum ApplicationReport {
-    /// `for 8.17 s no answer for the keys of process 2 (114 ms at most before the fault); none of 860 requests failed`
+    /// `no reply for the keys of server 2 for 8.17 s (114 ms at most before the fault); none of 860 requests failed`
     static func sentence(_ outcome: ApplicationOutcome) -> String {
         var parts: [String] = []
         if let longest = outcome.pauses.first {
@@ -19,11 +19,13 @@ enum ApplicationReport {
         }
         let failed = outcome.failures.reduce(0) { $0 + $1.count }
         let reasons = outcome.failures.map { "\(Digits.grouped($0.count)) \($0.reason)" }.joined(separator: ", ")
-        let asked = Digits.grouped(outcome.answered + failed)
-        let toll = failed == 0 ? "none" : Digits.grouped(failed)
-        parts.append(
-            "\(toll) of \(asked) requests failed"
-                + (failed == 0 ? "" : ": \(reasons) (not counting refused connections)"))
+        let total = Digits.grouped(outcome.answered + failed)
+        if failed == 0 {
+            parts.append("none of \(total) requests failed")
+        } else {
+            parts.append(
+                "\(Digits.grouped(failed)) of \(total) requests failed: \(reasons) (not counting refused connections)")
+        }
         if outcome.hasEnded { parts.insert("the command exited early, so downtime can't be measured", at: 0) }
         return parts.joined(separator: "; ")
     }
@@ -43,9 +45,9 @@ enum ApplicationReport {
         guard let outage = Forecast(table)?.anySlotUnserved else { return nil }
         func time(_ value: Double) -> String { value.isFinite ? Phrase.duration(value) : "longer than the scenario" }
         let median = time(outage.p50.value)
-        let late = time(outage.p90.value)
+        let p90 = time(outage.p90.value)
         return
             "Forecast for the servers alone (\(engine.rawValue)): write downtime is \(median) at p50 "
-            + "and \(late) at p90"
+            + "and \(p90) at p90"
     }
 }

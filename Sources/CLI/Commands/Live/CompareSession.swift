@@ -13,7 +13,7 @@ struct CompareSession: Sendable {
     let model: SystemModel
     let scenario: Scenario
     let forecast: StageForecast
-    /// In ns.
+    /// The interval at which the servers are polled, in ns.
     let interval: Int64
     let connection: ConnectionOptions
     /// redis-cli with this cluster's connection options.
@@ -23,8 +23,8 @@ struct CompareSession: Sendable {
 
     /// The interval between checks of the recording.
     private static let pollInterval = Duration.milliseconds(100)
-    /// The command is shown for servers that are found within this time of the first one, in ns.
-    private static let gathering: Int64 = 2_000_000_000
+    /// The time allowed for discovering the servers, before the command that injects the fault is shown, in ns.
+    private static let discoveryTime: Int64 = 2_000_000_000
 
     /// Throws RecordingError or LiveClusterError.
     func run() async throws {
@@ -41,14 +41,15 @@ struct CompareSession: Sendable {
         let failure = Task { do { try await recorder.wait() } catch { inbox.close() } }
         defer { failure.cancel() }
         let start = ContinuousClock.now
-        var isShown = false
+        var isCommandShown = false
         while !Interruption.isRequested, !inbox.isClosed {
             printStages(comparison.take(inbox.take()))
             let elapsed = Int64(start.duration(to: .now) / .nanoseconds(1))
-            if !isShown, elapsed > CompareSession.gathering {
+            if !isCommandShown, elapsed > CompareSession.discoveryTime {
                 show(comparison)
-                isShown = true
+                isCommandShown = true
             }
+            // Stop once the scenario's duration has passed since the fault. Times in a recording are in µs.
             if let fault = comparison.implied?.fault, elapsed - fault.before * 1000 > scenario.horizon { break }
             try? await Task.sleep(for: CompareSession.pollInterval)
         }
@@ -80,14 +81,15 @@ struct CompareSession: Sendable {
     private func printStages(_ reached: [LiveComparison.Reached]) {
         guard !reached.isEmpty else { return }
         let stream = ResultStream()
-        for one in reached {
-            let middle = one.after + (one.before - one.after) / 2
-            let prediction = forecast[one.stage]
-            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(one.stage.phrase)"
+        for observation in reached {
+            // The stage was reached between two polls.
+            let middle = observation.after + (observation.before - observation.after) / 2
+            let prediction = forecast[observation.stage]
+            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(observation.stage.phrase)"
             if let low = prediction.quantile(0.05), let median = prediction.quantile(0.5),
                 let high = prediction.quantile(0.95)
             {
-                let position = prediction.rank(after: one.after, before: one.before).middle
+                let position = prediction.rank(after: observation.after, before: observation.before).middle
                 line += ": at \(Phrase.percent(position)) of the forecast"
                 let quantiles = zip(["p5", "p50", "p95"], [low, median, high]).map { name, time in
                     "\(name) \(Phrase.duration(Double(time)))"

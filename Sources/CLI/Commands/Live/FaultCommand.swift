@@ -36,8 +36,7 @@ struct FaultCommand {
         }
     }
 
-    /// If a step targets several servers, or the servers of another one, a command that hits only one would be a
-    /// different fault.
+    /// Whether the target is one identifiable server. Commands are only suggested for such targets.
     private func isOneServer(_ target: Target) -> Bool {
         switch target {
         case .process, .pod: true

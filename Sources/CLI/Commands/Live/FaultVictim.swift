@@ -65,15 +65,16 @@ struct PodVictim: FaultVictim {
     /// SIGSTOP, so they must come from the pod's worker. The server need not be that first process, but shares its
     /// namespaces.
     private func signalCommands(_ action: Action) -> [String] {
-        let (pods, told, label) =
+        let (podSelector, shownFacts, podName) =
             switch identity {
             case .name: (name, "its worker", name)
             case .address(let ip): ("--field-selector status.podIP=\(ip)", "its NAME and its worker", "NAME")
             }
         let containers = Set(deployment.containers.map(\.name)).sorted().joined(separator: "|")
         return [
-            "kubectl get pods \(pods)\(namespace) --output wide     # shows \(told); on that worker, as root:",
-            "c=$(crictl ps --quiet --name '^(\(containers))$' --label io.kubernetes.pod.name=\(label))",
+            "kubectl get pods \(podSelector)\(namespace) --output wide     # shows \(shownFacts); "
+                + "on that worker, as root:",
+            "c=$(crictl ps --quiet --name '^(\(containers))$' --label io.kubernetes.pod.name=\(podName))",
             "p=$(crictl inspect --output go-template --template '{{.info.pid}}' $c)",
             action.signals { "pkill -\($0) --ns $p '(redis|valkey)-server'" },
         ]

@@ -37,7 +37,7 @@ struct RecordSession: Sendable {
     /// Runs until the task is cancelled, the time is up or the file can't be written.
     func run() async throws {
         let observer = LiveObserver(
-            entries: { [screen] in screen?.add($0) }, problem: { [screen] in screen?.say($0) ?? Console.error($0) })
+            entries: { [screen] in screen?.add($0) }, problem: { [screen] in screen?.report($0) ?? Console.error($0) })
         let start = ContinuousClock.now
         let recorder = try await LiveRecorder.start(
             seeds: seeds, options: options, connection: connection, to: destination, observer: observer)
@@ -48,6 +48,7 @@ struct RecordSession: Sendable {
         let typed = Task { await RecordSession.take(TypedNotes.lines(), to: recorder) }
         defer { typed.cancel() }
 
+        // Wait for a failure of the recorder or for the end of --duration, whichever comes first.
         let (ends, end) = AsyncStream.makeStream(of: End.self)
         let failure = Task {
             do { try await recorder.wait() } catch { end.yield(.failed(error)) }

@@ -31,7 +31,7 @@ final class WatchScreen: Sendable {
         }
     }
 
-    func say(_ problem: String) {
+    func report(_ problem: String) {
         state.withLock {
             $0.problems = ($0.problems + [problem]).suffix(WatchScreen.maxProblems)
             $0.isStale = true

@@ -56,9 +56,10 @@ struct CommandPage {
 
     /// Adds references to commands' pages, and to the guides that have their own pages.
     private static func addReferences(to commands: [String], _ page: inout Roff) {
-        let all = commands.map { ($0, 1) } + Guide.allCases.filter { $0.section != 1 }.map { ($0.page, $0.section) }
+        let guides = Guide.allCases.filter { $0.section != 1 }.map { (name: $0.page, section: $0.section) }
+        let all = commands.map { (name: $0, section: 1) } + guides
         page.section("See also")
-        page.paragraph(all.map { "\(Roff.bold(Roff.plain($0)))(\($1))" }.joined(separator: ", "))
+        page.paragraph(all.map { "\(Roff.bold(Roff.plain($0.name)))(\($0.section))" }.joined(separator: ", "))
     }
 
     private static func add(_ command: Command, below parent: String, to page: inout Roff) {

@@ -15,7 +15,8 @@ enum Guide: String, CaseIterable {
         self.init(rawValue: String(file.dropLast(3)))
     }
 
-    /// A guide with a command's name is appended to that command's page.
+    /// The section of the manual: 1 for commands, 5 for file formats, and 7 for other topics. A guide with a
+    /// command's name is appended to that command's page.
     var section: Int {
         switch self {
         case .models, .results, .recordings, .settings: 5

@@ -35,6 +35,7 @@ struct MarkedText {
         self.plain = plain
     }
 
+    /// Captures, in order: a code span, bold text, a link's text, and the link's target.
     private static var mark: Regex<(Substring, Substring?, Substring?, Substring?, Substring?)> {
         /`([^`]+)`|\*\*(.+?)\*\*|\[((?:[^\]`]|`[^`]*`)*)\]\(([^)]*)\)/
     }

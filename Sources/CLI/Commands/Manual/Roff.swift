@@ -5,7 +5,7 @@ import Wording
 struct Roff {
     private var lines: [String]
     /// False if nothing precedes the next paragraph, which then needs no macro.
-    private var isOpen = false
+    private var needsParagraphMacro = false
 
     var text: String { lines.joined(separator: "\n") + "\n" }
 
@@ -23,16 +23,16 @@ struct Roff {
     /// Titles are passed as plain text.
     mutating func section(_ title: String) {
         lines.append(".SH \(Self.plain(title.uppercased()))")
-        isOpen = false
+        needsParagraphMacro = false
     }
 
     mutating func subsection(_ title: String) {
         lines.append(".SS \(Self.plain(title))")
-        isOpen = false
+        needsParagraphMacro = false
     }
 
     mutating func paragraph(_ text: String) {
-        if isOpen { lines.append(".PP") }
+        if needsParagraphMacro { lines.append(".PP") }
         fill(text)
     }
 
@@ -44,7 +44,7 @@ struct Roff {
             fill(text)
             lines.append(".RE")
         } else {
-            lines += [".TP", term.isEmpty ? "\\&" : Self.harmless(term)]
+            lines += [".TP", term.isEmpty ? "\\&" : Self.escapedLine(term)]
             fill(text.isEmpty ? "\\&" : text)
         }
     }
@@ -56,18 +56,18 @@ struct Roff {
 
     /// Lines that are not reformatted.
     mutating func verbatim(_ block: [String], indent: Int = 0) {
-        if isOpen { lines.append(".PP") }
+        if needsParagraphMacro { lines.append(".PP") }
         if indent > 0 { lines.append(".RS \(indent)") }
         lines.append(".nf")
-        lines += block.map { $0.isEmpty ? "\\&" : Self.harmless(Self.code($0)) }
+        lines += block.map { $0.isEmpty ? "\\&" : Self.escapedLine(Self.code($0)) }
         lines.append(".fi")
         if indent > 0 { lines.append(".RE") }
-        isOpen = true
+        needsParagraphMacro = true
     }
 
     private mutating func fill(_ text: String) {
-        lines += Phrase.wrapped(text, width: Self.width).map(Self.harmless)
-        isOpen = true
+        lines += Phrase.wrapped(text, width: Self.width).map(Self.escapedLine)
+        needsParagraphMacro = true
     }
 
     /// The line width of a page's source, as mandoc requires.
@@ -77,8 +77,8 @@ struct Roff {
 
     static func plain(_ text: String) -> String {
         var escaped = ""
-        for sign in text {
-            switch sign {
+        for character in text {
+            switch character {
             case "\\": escaped += "\\e"
             case "-": escaped += "\\-"
             case "\"": escaped += "\\(dq"
@@ -86,7 +86,7 @@ struct Roff {
             case "^": escaped += "\\(ha"
             case "µ": escaped += "\\(mc"
             case "\n": escaped += " "
-            default: escaped.append(sign)
+            default: escaped.append(character)
             }
         }
         return escaped
@@ -101,7 +101,7 @@ struct Roff {
     static func italic(_ text: String) -> String { text.isEmpty ? "" : "\\fI\(text)\\fR" }
 
     /// Escapes a line of text that would be read as a roff request.
-    private static func harmless(_ line: String) -> String {
+    private static func escapedLine(_ line: String) -> String {
         line.hasPrefix(".") || line.hasPrefix("'") ? "\\&" + line : line
     }
 }

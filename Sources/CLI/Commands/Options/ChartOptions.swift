@@ -24,7 +24,7 @@ struct ChartOptions: ParsableArguments {
     func validate(values: [String]) throws {
         guard chart == nil else { return }
         let given = [("--values", values.first), ("--release", release), ("--namespace", namespace)]
-        if let option = given.first(where: { $0.1 != nil })?.0 { throw ValidationError("\(option) needs --chart PATH") }
+        for (option, value) in given where value != nil { throw ValidationError("\(option) needs --chart PATH") }
     }
 
     func source(values: [String]) -> ChartSource? {

@@ -59,11 +59,10 @@ struct ConnectionArguments: ParsableArguments {
     /// `redis-cli` with the same options, for people to run. It reads REDISCLI_AUTH by itself.
     var client: String {
         let password = passwordFile.map { "REDISCLI_AUTH=$(head -n 1 \(Phrase.shellQuoted($0))) " } ?? ""
-        let files = [("--cacert", cacert), ("--cert", cert), ("--key", key), ("--sni", sni), ("--user", user)]
-        let arguments =
-            (tls ? ["--tls"] : []) + (insecure ? ["--insecure"] : [])
-            + files.flatMap { name, value in value.map { [name, Phrase.shellQuoted($0)] } ?? [] }
-        return password + (["redis-cli"] + arguments).joined(separator: " ")
+        var words = ["redis-cli"] + tlsFlags
+        let options = [("--cacert", cacert), ("--cert", cert), ("--key", key), ("--sni", sni), ("--user", user)]
+        for (name, value) in options { words.appendOption(name, value.map(Phrase.shellQuoted)) }
+        return password + words.joined(separator: " ")
     }
 
     /// The same options for another Rehearse command. They name files with secrets, but contain no secrets.
@@ -72,8 +71,16 @@ struct ConnectionArguments: ParsableArguments {
             ("--user", user), ("--password-file", passwordFile), ("--cacert", cacert), ("--cert", cert), ("--key", key),
             ("--sni", sni),
         ]
-        return (tls ? ["--tls"] : []) + (insecure ? ["--insecure"] : [])
-            + named.flatMap { name, value in value.map { [name, $0] } ?? [] }
+        var arguments = tlsFlags
+        for (name, value) in named { arguments.appendOption(name, value) }
+        return arguments
+    }
+
+    private var tlsFlags: [String] {
+        var flags: [String] = []
+        if tls { flags.append("--tls") }
+        if insecure { flags.append("--insecure") }
+        return flags
     }
 
     /// The files that may be replaced while the program runs.

@@ -3,7 +3,7 @@ import ArgumentParser
 import Requests
 import Results
 
-/// The options of the commands that can be a gate.
+/// The options for a gate: conditions on the result that decide the exit status, for use in CI.
 struct GateOptions: ParsableArguments {
     @Option(
         name: .customLong("fail-on"),

@@ -29,15 +29,15 @@ struct ModelOptions: ParsableArguments {
     @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
 
-    private var parts: PositionalArguments { PositionalArguments(words, ifNone: chartArguments) }
+    private var parts: PositionalArguments { PositionalArguments(words, ifNone: chartPlaceholder) }
 
-    private var chartArguments: String? { chartOptions.source(values: values)?.word }
+    private var chartPlaceholder: String? { chartOptions.source(values: values)?.word }
 
     /// The directories and files on the command line.
-    private var files: [String] { parts.paths.filter { $0 != chartArguments } }
+    private var files: [String] { parts.paths.filter { $0 != chartPlaceholder } }
 
     /// The directories and files, followed by the chart's placeholder word (see `ChartSource`).
-    var paths: [String] { files + [chartArguments].compactMap(\.self) }
+    var paths: [String] { files + [chartPlaceholder].compactMap(\.self) }
 
     func validate() throws {
         try chartOptions.validate(values: values)

@@ -24,16 +24,16 @@ struct PartOptions: ParsableArguments {
     var image: String?
 
     /// The limit on parts, each of which is a file. With more, the parts would be too small.
-    static let most = 10_000
+    static let maxParts = 10_000
 
-    var isAsked: Bool { part != nil || slurm != nil || kubernetes != nil }
+    var isDistributed: Bool { part != nil || slurm != nil || kubernetes != nil }
 
     func validate() throws {
         guard [part != nil, slurm != nil, kubernetes != nil].count(where: { $0 }) <= 1 else {
             throw ValidationError("--part, --slurm and --kubernetes can't be used together")
         }
-        for count in [slurm, kubernetes].compactMap(\.self) where !(1...PartOptions.most).contains(count) {
-            throw ValidationError("\(count) parts is out of range: use 1 to \(PartOptions.most)")
+        for count in [slurm, kubernetes].compactMap(\.self) where !(1...PartOptions.maxParts).contains(count) {
+            throw ValidationError("\(count) parts is out of range: use 1 to \(PartOptions.maxParts)")
         }
         guard (image == nil) == (kubernetes == nil) else {
             throw ValidationError("--kubernetes COUNT and --image IMAGE must be used together")
@@ -44,9 +44,9 @@ struct PartOptions: ParsableArguments {
     /// Parses `3/40`, or `/40` if the queue supplies the part number.
     static func read(_ text: String, _ environment: [String: String]) throws -> SweepPart {
         let pieces = text.split(separator: "/", omittingEmptySubsequences: false)
-        guard pieces.count == 2, let count = Int(pieces[1]), (1...most).contains(count) else {
+        guard pieces.count == 2, let count = Int(pieces[1]), (1...maxParts).contains(count) else {
             throw ValidationError(
-                "--part \(text) is invalid: use NUMBER/COUNT, such as 3/40, with at most \(most) parts")
+                "--part \(text) is invalid: use NUMBER/COUNT, such as 3/40, with at most \(maxParts) parts")
         }
         let number: Int?
         if !pieces[0].isEmpty {
@@ -114,8 +114,8 @@ struct PartOptions: ParsableArguments {
 
 extension SweepRequest {
     /// Runs one part, or prints the job file for all parts. Returns false if the whole sweep is requested.
-    func share(_ sharing: PartOptions, file: String?, _ runs: RunCountOptions) throws -> Bool {
-        guard sharing.isAsked else { return false }
+    func runPartOrPrintJob(_ sharing: PartOptions, file: String?, _ runs: RunCountOptions) throws -> Bool {
+        guard sharing.isDistributed else { return false }
         try PartOptions.refusePiped([model] + modelOptions)
         guard sweep.plan.goal == nil else {
             throw ValidationError(

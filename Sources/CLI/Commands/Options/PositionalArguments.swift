@@ -12,10 +12,8 @@ struct PositionalArguments {
     /// - Parameter model: the model to use if no file is named. If nil, the first word is taken as a file.
     init(_ arguments: [String], ifNone model: String? = nil) {
         var paths = arguments
-        if paths.count > (model == nil ? 1 : 0), let last = paths.last,
-            // A folder with the scenario's name may be given as both model and scenario.
-            PositionalArguments.isName(last) || paths.dropLast().contains(last) && PositionalArguments.isWord(last)
-        {
+        let requiredPaths = model == nil ? 1 : 0
+        if paths.count > requiredPaths, Self.endsWithScenario(paths) {
             scenario = paths.removeLast()
         } else if paths.count > 1, let first = paths.first, PositionalArguments.isName(first) {
             scenario = paths.removeFirst()
@@ -33,10 +31,19 @@ struct PositionalArguments {
         throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)")
     }
 
+    private static func endsWithScenario(_ arguments: [String]) -> Bool {
+        guard let last = arguments.last else { return false }
+        // In `rehearse run drain drain`, the model is a folder that has the scenario's name.
+        let repeatsFolder = arguments.dropLast().contains(last) && isWord(last)
+        return isName(last) || repeatsFolder
+    }
+
+    /// Whether the argument is a plain word that names neither a file nor a shipped model.
     private static func isName(_ word: String) -> Bool {
         isWord(word) && !FileManager.default.fileExists(atPath: word) && ShippedModels.path(word) == word
     }
 
+    /// False for anything that looks like a path, standard input or a chart.
     private static func isWord(_ word: String) -> Bool {
         word != "-" && !word.contains("/") && !word.contains(".") && !ChartSource.isWord(word)
     }

@@ -17,7 +17,7 @@ struct RandomOptions: ParsableArguments {
 
 /// The number of threads that a command uses.
 struct ThreadOptions: ParsableArguments {
-    static let most = 1024
+    static let maxThreads = 1024
 
     @Option(
         name: .customLong("jobs"), parsing: .unconditional,
@@ -38,8 +38,8 @@ struct ThreadOptions: ParsableArguments {
     var count: Int { given ?? ThreadOptions.cores }
 
     func validate() throws {
-        if let given, !(1...ThreadOptions.most).contains(given) {
-            throw ValidationError("--jobs \(given) is out of range: use 1 to \(ThreadOptions.most)")
+        if let given, !(1...ThreadOptions.maxThreads).contains(given) {
+            throw ValidationError("--jobs \(given) is out of range: use 1 to \(ThreadOptions.maxThreads)")
         }
     }
 }

@@ -15,7 +15,7 @@ extension ReplayInputs {
             modelPath = last
             paths.removeLast()
         }
-        let isNamed = paths.count < arguments.count
+        let isModelGiven = paths.count < arguments.count
         let recordings = try Self.recordings(at: paths)
         let input = try modelPath.map { try ClusterInput([$0], overrides: overrides, host: Terminal()) }
         let loaded = try input?.load()
@@ -23,12 +23,12 @@ extension ReplayInputs {
             throw ValidationError("--set needs a model: add its directory after the recordings")
         }
         self.init(recordings, at: paths, loaded, modelPath, input?.absoluteOverrides ?? [])
-        if isNamed, let input {
+        if isModelGiven, let input {
             drift = DriftSurvey(input, model: model)
         } else {
-            let whose = modelPath.map { "the latencies of \($0)" } ?? "built-in latencies"
+            let latencies = modelPath.map { "the latencies of \($0)" } ?? "built-in latencies"
             Console.error(
-                "warning: no model given: using \(whose); add a model directory after the recordings")
+                "warning: no model given: using \(latencies); add a model directory after the recordings")
         }
     }
 
@@ -68,5 +68,4 @@ extension ReplayInputs {
         FileManager.default.fileExists(atPath: path + "/environment.yaml")
             || FileManager.default.fileExists(atPath: path + "/kubernetes")
     }
-
 }

@@ -4,7 +4,7 @@ import Scenarios
 
 /// Options for the number of runs, and how they are executed.
 struct RunCountOptions: ParsableArguments {
-    static let most = 10_000_000
+    static let runLimit = 10_000_000
     /// The default bounds on the number of runs for a precision goal.
     static let precise = (minimum: 200, maximum: 100_000)
 
@@ -37,8 +37,8 @@ struct RunCountOptions: ParsableArguments {
 
     func validate() throws {
         for (name, value) in [("runs", runCount), ("min-runs", minRuns), ("max-runs", maxRuns)] {
-            if let value, !(1...RunCountOptions.most).contains(value) {
-                throw ValidationError("--\(name) \(value) is out of range: use 1 to \(RunCountOptions.most)")
+            if let value, !(1...RunCountOptions.runLimit).contains(value) {
+                throw ValidationError("--\(name) \(value) is out of range: use 1 to \(RunCountOptions.runLimit)")
             }
         }
         if precision != nil, runCount != nil {
@@ -56,14 +56,14 @@ struct RunCountOptions: ParsableArguments {
         let option = try Expressions.precision(precision, option: "--precision")
         let goal = option ?? (runCount == nil ? file?.precision : nil)
         guard let goal else {
-            if minRuns ?? maxRuns != nil {
+            if minRuns != nil || maxRuns != nil {
                 throw ValidationError("--min-runs and --max-runs apply only with --precision")
             }
             return RunCountPlan(runCount: runCount ?? file?.runCount ?? 1000)
         }
         let minimum = minRuns ?? file?.minimumRuns
-        let usual = max(RunCountOptions.precise.maximum, minimum ?? 0)
-        let maximum = maxRuns ?? file?.maximumRuns ?? usual
+        let defaultMaximum = max(RunCountOptions.precise.maximum, minimum ?? 0)
+        let maximum = maxRuns ?? file?.maximumRuns ?? defaultMaximum
         return RunCountPlan(
             minimum: min(minimum ?? RunCountOptions.precise.minimum, maximum), maximum: maximum, goal: goal)
     }

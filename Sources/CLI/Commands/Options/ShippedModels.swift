@@ -3,14 +3,14 @@ import FoundationEssentials
 /// The models that ship with the program.
 enum ShippedModels {
     /// Whether a command-line word names a shipped model.
-    static func isOne(_ word: String) -> Bool { path(word) != word }
+    static func contains(_ word: String) -> Bool { path(word) != word }
 
     /// The path if it exists; else the shipped model of that name, with or without `models/` before it. A local
     /// `models` folder takes precedence.
     static func path(_ word: String) -> String {
-        guard word != "-", !word.hasPrefix("/"), !FileManager.default.fileExists(atPath: word), let folder,
-            !word.hasPrefix("models/") || !FileManager.default.fileExists(atPath: "models")
-        else { return word }
+        guard word != "-", !word.hasPrefix("/"), !FileManager.default.fileExists(atPath: word) else { return word }
+        let isInLocalFolder = word.hasPrefix("models/") && FileManager.default.fileExists(atPath: "models")
+        guard let folder, !isInLocalFolder else { return word }
         let parts = word.split(separator: "/", omittingEmptySubsequences: true)
         let name = parts.first == "models" ? parts.dropFirst() : parts[...]
         guard let first = name.first, names.contains(String(first)) else { return word }
@@ -21,7 +21,7 @@ enum ShippedModels {
     private static let folder: String? = ShippedFolder.path(of: "models")
 
     static let names: [String] = {
-        let there = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) }
-        return (there ?? []).filter { !$0.contains(".") }.sorted()
+        let entries = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0) }
+        return (entries ?? []).filter { !$0.contains(".") }.sorted()
     }()
 }

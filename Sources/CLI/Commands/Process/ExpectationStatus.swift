@@ -11,6 +11,7 @@ enum ExpectationStatus {
     /// Prints one line per verdict on standard error, for formats that can't include them.
     static func printVerdicts(_ verdicts: [ExpectationOutcome], about source: String = "") {
         for verdict in verdicts {
+            // The cells are the verdict's mark, the expectation, the value and its interval.
             let cells = VerdictTable.cells(verdict)
             let text = "\(cells[0]): \(cells[1]): \(cells[2]) \(cells[3])".withoutTrailingBlanks
             Console.error(source.isEmpty ? text : "\(source): \(text)")

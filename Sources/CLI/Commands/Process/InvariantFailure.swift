@@ -10,12 +10,12 @@ enum InvariantFailure {
         let text = "rehearse: an invariant of the simulator is broken; this is a bug, please report it. \(context)\n"
         let bytes = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: text.utf8.count)
         _ = bytes.initialize(fromContentsOf: text.utf8)
-        lastWords = bytes
+        crashMessage = bytes
         _ = spareStack
         var action = sigaction()
         action.sa_flags = SA_ONSTACK
         action.__sigaction_handler.sa_handler = { _ in
-            _ = Glibc.write(STDERR_FILENO, lastWords.baseAddress, lastWords.count)
+            _ = Glibc.write(STDERR_FILENO, crashMessage.baseAddress, crashMessage.count)
             // EX_SOFTWARE of sysexits.h.
             _exit(70)
         }
@@ -34,4 +34,4 @@ enum InvariantFailure {
 
 /// The message that a signal handler writes. It is prepared before the run, because a handler can't allocate. Global,
 /// because a signal handler captures nothing.
-nonisolated(unsafe) private var lastWords = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 0)
+nonisolated(unsafe) private var crashMessage = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 0)

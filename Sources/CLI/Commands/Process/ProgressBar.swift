@@ -41,7 +41,8 @@ struct ProgressBar: ProgressDisplay {
 
     /// Erases the line when the work has ended.
     mutating func clear() {
-        // The runs have stopped in time. Their summary is worth waiting for, even if there are millions.
+        // After a signal, getting here means that the runs have stopped in time. Cancel the forced exit, so that
+        // summarising them may take as long as it needs.
         if Interruption.isRequested { ExitDeadline.lift() }
         if isShown { Console.write("\r\u{1b}[K") }
         isShown = false
@@ -56,7 +57,8 @@ struct ProgressBar: ProgressDisplay {
         let bar = String(repeating: "#", count: filled) + String(repeating: ".", count: Self.barWidth - filled)
         let count = "[\(bar)] \(Digits.grouped(done)) of \(Digits.grouped(total))"
         // The first runs include the start-up, so an estimate from them would be far too long.
-        guard fraction >= 0.1 && elapsed >= 2 || fraction > 0 && elapsed >= 10 else { return count }
+        let canEstimate = (fraction >= 0.1 && elapsed >= 2) || (fraction > 0 && elapsed >= 10)
+        guard canEstimate else { return count }
         let left = (elapsed / fraction - elapsed).rounded(.up)
         return "\(count)  about \(Phrase.workingTime(left * 1e9)) left"
     }

@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A result for people whose beginning is printed while the rest is still being simulated.
+/// Terminal output whose first lines are printed while the rest of the result is still being simulated.
 final class ScreenInParts: Sendable {
     private let printed = Mutex<[String]>([])
 

@@ -2,20 +2,20 @@ import FoundationEssentials
 import Glibc
 import Synchronization
 
-/// Standard output or standard error. While a command runs inside another program, both are buffers.
+/// Standard output or standard error. If a command is run in process, as tests do, both go to buffers instead.
 enum StandardStream: Int32 {
     case output = 1
     case error = 2
 
     private static let buffers = Mutex<[StandardStream: [UInt8]]?>(nil)
-    private static let turn = Mutex(())
+    private static let captureLock = Mutex(())
 
-    /// The process belongs to another program, so a command must leave its signals alone.
+    /// Whether a command is being run in process. It must then not install signal handlers.
     static var areCaptured: Bool { buffers.withLock { $0 != nil } }
 
     /// Collects everything that `body` writes. Calls from several threads take turns.
     static func capture(_ body: () -> Void) -> (output: String, errors: String) {
-        turn.withLock { _ in
+        captureLock.withLock { _ in
             buffers.withLock { $0 = [:] }
             body()
             let written = buffers.withLock { exchange(&$0, with: nil) } ?? [:]
@@ -28,7 +28,11 @@ enum StandardStream: Int32 {
 
     /// Like write(2), returns the number of bytes that were written, or -1.
     func write(_ bytes: ArraySlice<UInt8>) -> Int {
-        if Self.buffers.withLock({ $0?[self, default: []].append(contentsOf: bytes) }) != nil { return bytes.count }
+        let isCaptured = Self.buffers.withLock { buffers in
+            buffers?[self, default: []].append(contentsOf: bytes)
+            return buffers != nil
+        }
+        if isCaptured { return bytes.count }
         return bytes.withUnsafeBytes { Glibc.write(rawValue, $0.baseAddress, $0.count) }
     }
 

@@ -6,7 +6,8 @@ import Wording
 
 /// Shows the warnings and the progress of an answer on standard error, and passes Ctrl-C on.
 final class Terminal: StudyHost {
-    /// All studies of a command share one count, so that it never runs backwards.
+    /// A command may run several studies (batches of simulations). They share one progress bar and one count of
+    /// runs, so that the count never goes backwards.
     private struct State {
         var bar: ProgressBar?
         var studies = 0
@@ -17,6 +18,7 @@ final class Terminal: StudyHost {
 
         mutating func erase() {
             bar?.clear()
+            // Move the cursor up by that many rows, and clear the screen below it.
             if temporaryRows > 0 { Console.write("\r\u{1B}[\(temporaryRows)A\u{1B}[J") }
             temporaryRows = 0
         }

@@ -2,7 +2,7 @@ import ArgumentParser
 import Requests
 import SavedText
 
-/// The command line that was probably meant by a wrong one.
+/// A "did you mean" suggestion: the command line that the user probably meant by an invalid one.
 struct CommandHint: CustomStringConvertible {
     private let purpose: String
     private let command: String
@@ -18,7 +18,7 @@ struct CommandHint: CustomStringConvertible {
     /// Words that people type for `run`.
     private static let synonymsOfRun = ["simulate", "sim", "forecast", "inject", "test", "try"]
 
-    /// For a first word that is no command.
+    /// A hint for a first word that is not a command, as in `rehearse simulate CLUSTER` or `rehearse drain CLUSTER`.
     static func replacing(_ word: String, before rest: [String]) -> CommandHint? {
         if ["what", "whatif"].contains(Spelling.plain(word)) {
             let arguments = Array(rest.drop { $0 == "if" })
@@ -46,7 +46,8 @@ struct CommandHint: CustomStringConvertible {
         return nil
     }
 
-    /// For a command that has failed, if the words beside its cluster belong elsewhere.
+    /// A hint for a valid command that has refused its positional arguments, as in `rehearse CLUSTER check` or
+    /// `rehearse capacity CLUSTER demand.keys=2M`.
     static func correcting(_ commandLine: [String]) -> CommandHint? {
         guard let name = commandLine.first, name != whatIf, let command = Rehearse.command(named: name) else {
             return nil
@@ -76,12 +77,12 @@ struct CommandHint: CustomStringConvertible {
         return simulating(question.words, question)
     }
 
-    /// The commands that read a cluster are those that take `--set`.
+    /// Whether the command declares the option. A command reads a cluster if it takes `--set`.
     private static func takes(_ option: String, _ command: any ParsableCommand.Type) -> Bool {
         DeclaredOption.all(of: command).contains { $0.name == option }
     }
 
-    /// Nil if some word is not understood.
+    /// Suggests `what-if` for changes or several events, and `run` for one scenario. Nil if a word is not understood.
     private static func simulating(_ words: [String], _ question: TypedQuestion) -> CommandHint? {
         if let words = question.whatIfWords(words) {
             return CommandHint("to try changes, or events in a row", whatIf, question.files + words + question.options)

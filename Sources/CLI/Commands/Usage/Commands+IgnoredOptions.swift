@@ -4,7 +4,7 @@ import Requests
 
 extension OverviewCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        // A policy may be a pipe, which can be read only once.
+        // A policy file is not read here, because it may be a pipe, which can be read only once.
         let conditions: Gate? = gate.failOn != nil && gate.policy == nil ? try? gate.read() : nil
         let skipsYear = noAdvice && slo == nil && conditions?.availabilityTargets.isEmpty == true
         let skipsClients = noAdvice && gate.policy == nil && conditions?.clientLimit == nil
@@ -73,13 +73,13 @@ extension CapacityCommand: OptionIgnoring {
 
 extension RunCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        let isBare = output.format.isSpecial && reporting.file == nil
+        let hasNoDetails = output.format.isSpecial && reporting.file == nil
         return [
             IgnoredOptions(
-                ["--sensitivity"], if: isBare,
+                ["--sensitivity"], if: hasNoDetails,
                 because: "-o \(output.format.rawValue) has no place for it; add --report FILE"),
             IgnoredOptions(
-                ["--with", "--skip"], if: isBare && patch.folder == nil,
+                ["--with", "--skip"], if: hasNoDetails && patch.folder == nil,
                 because: "it changes only the best fix, which -o \(output.format.rawValue) leaves out"),
         ]
     }
@@ -114,7 +114,7 @@ extension SweepCommand: OptionIgnoring {
         [
             .output(of: sharing),
             IgnoredOptions(
-                ["--resume"], if: sharing.isAsked && sharing.part == nil,
+                ["--resume"], if: sharing.isDistributed && sharing.part == nil,
                 because: "each part of a job resumes from its own file"),
         ]
     }

@@ -34,7 +34,7 @@ struct IgnoredOptions {
         }
     }
 
-    /// For a command that finds out only from its input.
+    /// Warns about one option. A command calls this itself if only its input shows that the option has no effect.
     static func warn(about option: String, because reason: String) {
         Console.error("warning: \(option) has no effect: \(reason)")
     }
@@ -76,6 +76,6 @@ extension IgnoredOptions {
     }
 
     static func output(of parts: PartOptions) -> IgnoredOptions {
-        IgnoredOptions(outputNames, if: parts.isAsked, because: "parts have no result yet; give it to merge")
+        IgnoredOptions(outputNames, if: parts.isDistributed, because: "parts have no result yet; give it to merge")
     }
 }

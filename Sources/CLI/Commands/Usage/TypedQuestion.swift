@@ -6,7 +6,8 @@ import Requests
 import Scenarios
 import Survival
 
-/// The positional arguments of a wrong command line: a cluster's files, and the words beside them.
+/// The positional arguments of an invalid command line, split into the cluster's files and the other words.
+/// `CommandHint` builds its suggestion from them.
 struct TypedQuestion {
     let files: [String]
     let words: [String]
@@ -26,7 +27,8 @@ struct TypedQuestion {
         guard !files.isEmpty || typed["--chart"] != nil else { return nil }
         options = typed.options.filter { Self.sharedOptions.contains($0.name) }.flatMap(\.words)
         let paths = files.map(ShippedModels.path)
-        loaded = typed["--chart"] == nil && paths.allSatisfy(Self.isSaved) ? try? ClusterInput(paths).read() : nil
+        let canReadAgain = typed["--chart"] == nil && paths.allSatisfy(Self.isFileOrFolder)
+        loaded = canReadAgain ? try? ClusterInput(paths).read() : nil
     }
 
     static func isInput(_ word: String) -> Bool {
@@ -34,7 +36,7 @@ struct TypedQuestion {
     }
 
     /// False for a pipe.
-    private static func isSaved(_ path: String) -> Bool {
+    private static func isFileOrFolder(_ path: String) -> Bool {
         var status = stat()
         return path != "-" && stat(path, &status) == 0 && [S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT)
     }
