@@ -10,7 +10,7 @@ import SystemModel
 /// The classes of changed directives. `DirectiveClass` says what a directive does to a cluster that has always had it.
 /// These rules add what happens if running servers and their clients have another value.
 extension VersionPair {
-    private static let links: Set<String> = [
+    private static let connectionDirectives: Set<String> = [
         "port", "cluster-port", "primaryuser", "aclfile", "replicaof", "cluster-enabled",
     ]
     private static let adminCommands: Set<String> = [
@@ -23,6 +23,7 @@ extension VersionPair {
         "cluster-enabled": "yes",
     ]
 
+    /// The directives that differ or that the servers now refuse, except those whose old value is only a placeholder.
     var changedDirectives: [String] {
         guard let before = old.configuration, let after = new.configuration else { return [] }
         let names = Set(after.refused).subtracting(before.refused).union(after.differences(from: before))
@@ -37,7 +38,7 @@ extension VersionPair {
                 .refusedDirective, "the servers refuse this value of \(name): no restarted server starts",
                 advice: "correct it, and give each directive a line or an --option of its own")
         }
-        if let usual = Self.defaults[name], old.directive(name) ?? usual == new.directive(name) ?? usual {
+        if let byDefault = Self.defaults[name], (old.directive(name) ?? byDefault) == (new.directive(name) ?? byDefault) {
             return .harmless("it is the default")
         }
         if let risk = riskUnderLoad(of: name) { return .notUnderstood(risk) }
@@ -48,20 +49,20 @@ extension VersionPair {
             if before.isEmpty, name != "user:default" { return .harmless("it adds a user") }
             return keepsLogins ? .notUnderstood("clients may need the user's old rights") : .passwordChange
         case _ where name.hasPrefix("tls-") && !name.hasPrefix("tls-session"): return .tlsChange
-        case _ where Self.links.contains(name):
+        case _ where Self.connectionDirectives.contains(name):
             return .notUnderstood("new servers or clients may not reach the old servers")
         case "dbfilename" where !hasAOF, "appendfilename" where hasAOF, "appenddirname" where hasAOF:
             return .notUnderstood("a restarted server does not find its data under the new name")
         case "loadmodule" where !Set(before).isSubset(of: after):
             return .notUnderstood("a server can't load keys of a module that it lacks")
         case "proto-max-bulk-len", "client-query-buffer-limit":
-            let usual: String = name == "proto-max-bulk-len" ? "512mb" : "1gb"
-            let sizes: [Double] = [before, after].map { UnitText.bytes($0.last ?? usual) ?? 0 }
-            return sizes[1] < sizes[0]
+            let defaultSize: String = name == "proto-max-bulk-len" ? "512mb" : "1gb"
+            func bytes(_ lines: [String]) -> Double { UnitText.bytes(lines.last ?? defaultSize) ?? 0 }
+            return bytes(after) < bytes(before)
                 ? .notUnderstood("clients may send larger requests") : .harmless("it refuses no more requests")
         case "cluster-databases":
-            let counts: [Int] = [before, after].map { Int($0.last ?? "1") ?? 0 }
-            return counts[1] > counts[0]
+            func databases(_ lines: [String]) -> Int { Int(lines.last ?? "1") ?? 0 }
+            return databases(after) > databases(before)
                 ? .harmless("it adds databases")
                 : .notUnderstood("a server can't load keys of a database that it lacks")
         case "rename-command":
@@ -69,16 +70,15 @@ extension VersionPair {
             return Self.adminCommands.isSuperset(of: commands)
                 ? .simulated : .notUnderstood("clients may need that command")
         case "notify-keyspace-events":
-            let events: [Set<Character>] = [before, after].map {
-                Set(($0.last ?? "").replacing("A", with: "g$lshzxetd"))
-            }
-            return events[0].isSubset(of: events[1])
+            // Each letter is a class of events, and A is an alias for most of them.
+            func events(_ lines: [String]) -> Set<Character> { Set((lines.last ?? "").replacing("A", with: "g$lshzxetd")) }
+            return events(before).isSubset(of: events(after))
                 ? .harmless("it adds events") : .notUnderstood("clients may wait for the events that it turns off")
         case "cluster-preferred-endpoint-type", "cluster-announce-hostname": return endpointClass
         case _ where name.hasPrefix("cluster-announce-client"):
             return .notUnderstood("clients may not reach that address")
         default:
-            // A value that the readers don't understand is reported by itself.
+            // A value that is not understood is reported separately, as an `UnreadItem`.
             if case .harmless(let reason) = DirectiveClass(name) { return .harmless(reason) }
             return .simulated
         }

@@ -6,6 +6,9 @@ import SystemModel
 
 /// Every field that differs between two versions of a cluster, with its class. A model omits most fields, so
 /// comparing two models alone would take a new password or namespace for no change.
+///
+/// A gate is a check that passes or fails a change in CI. A field that is not understood leaves it undecided, unless
+/// a `vouch` line in the user's policy file declares that field harmless.
 package struct FieldAccount: Sendable {
     package struct Entry: Sendable {
         /// Such as `statefulset/redis`, or `redis.conf` for a directive.
@@ -18,7 +21,7 @@ package struct FieldAccount: Sendable {
         let subject: String
     }
 
-    /// The objects of a second rendering of each version of a chart.
+    /// The objects of a second rendering of each version of a chart. They reveal the values that it draws at random.
     package typealias Renderings = (old: [ListedObject], new: [ListedObject])
 
     /// The worst come first.
@@ -62,21 +65,23 @@ package struct FieldAccount: Sendable {
                 : "The chart generates a Secret anew in each rendering, and Helm is assumed to keep the old one.")
     }
 
+    /// Adds each field with the class that its rule gives it, or with that of a worse consequence which it causes.
+    /// A consequence that no field accounts for gets an entry without a path.
     private mutating func add(_ fields: [FieldDifference], with consequences: [Consequence], in versions: VersionPair) {
         for field in fields {
             let object = field.object.key.reference
             let location = (field.new ?? field.old).map { " (\($0.location))" } ?? ""
-            let (own, subject) = FieldRule.classify(field, in: versions)
+            let (ruleClass, subject) = FieldRule.classify(field, in: versions)
             let causes = consequences.filter { !field.isEquivalent && $0.isCaused(field) }
             if let worst = causes.max(by: { $0.fieldClass.severity < $1.fieldClass.severity }),
-                worst.fieldClass.severity > own.severity
+                worst.fieldClass.severity > ruleClass.severity
             {
                 add(object, field.path.text, worst.fieldClass, id: worst.id, subject: worst.object.reference + location)
             } else {
-                addFinding(own, of: object)
+                addFinding(ruleClass, of: object)
                 let parts = [object, subject.text].filter { !$0.isEmpty }
                 add(
-                    object, field.path.text, own, id: parts.joined(separator: "/"),
+                    object, field.path.text, ruleClass, id: parts.joined(separator: "/"),
                     subject: parts.joined(separator: " ") + location)
             }
         }
@@ -117,7 +122,7 @@ package struct FieldAccount: Sendable {
     // MARK: The gate and the plan
 
     /// One entry for each ID that is not understood.
-    private var open: [(entry: Entry, reason: String)] {
+    private var notUnderstood: [(entry: Entry, reason: String)] {
         var seen: Set<String> = []
         return entries.compactMap { entry in
             guard case .notUnderstood(let reason) = entry.fieldClass, seen.insert(entry.id).inserted else { return nil }
@@ -127,7 +132,7 @@ package struct FieldAccount: Sendable {
 
     /// A sentence for each difference that leaves a gate undecided.
     package var doubts: [String] {
-        open.filter { vouched[$0.entry.id] == nil }.map { entry, reason in
+        notUnderstood.filter { vouched[$0.entry.id] == nil }.map { entry, reason in
             "The change of \(entry.subject) is not understood: \(reason). "
                 + "If it is harmless, write \"vouch \(entry.id): REASON\" in the file of --policy."
         }
@@ -135,10 +140,10 @@ package struct FieldAccount: Sendable {
 
     /// A sentence for each difference that passes only because of the policy.
     package var vouchedChanges: [String] {
-        open.compactMap { entry, _ in vouched[entry.id].map { "The policy vouches for \(entry.id): \($0)" } }
+        notUnderstood.compactMap { entry, _ in vouched[entry.id].map { "The policy vouches for \(entry.id): \($0)" } }
     }
 
-    /// A harm that the simulator does not have, so that its forecast of the rollout does not hold.
+    /// A harm that the simulator does not model, and that therefore invalidates its forecast of the rollout.
     package var failedRollout: Finding? { findings.first { $0.severity != .note && $0.rule != .movedFiles } }
 
     /// The same differences if a plan makes them. It recreates StatefulSets, and replaces servers whose files move.
@@ -160,7 +165,7 @@ package struct FieldAccount: Sendable {
         if entries.contains(where: { [.passwordChange, .tlsChange].contains($0.fieldClass) }) {
             return "a change of passwords or TLS needs several rollouts; see docs/passwords.md"
         }
-        let ids = open.map(\.entry.id) + unread.map(\.id)
+        let ids = notUnderstood.map(\.entry.id) + unread.map(\.id)
         return ids.first { vouched[$0] == nil }.map { "\($0) is not understood, and no policy vouches for it" }
     }
 }

@@ -2,9 +2,10 @@ package import InputFields
 import Manifests
 import ModelFile
 
-/// How a difference is accounted for. The texts are clauses, and never have a password.
+/// The effect of one field that differs between two versions of the manifests. The associated texts give the reason
+/// as a clause of a message, and never contain a password.
 package enum FieldClass: Equatable, Sendable {
-    /// The models have it, so the comparison of their rollouts, events and findings judges it.
+    /// The field is part of the model, so the simulations and findings of the two versions show its effect.
     case simulated
     case harmless(String)
     case notUnderstood(String)

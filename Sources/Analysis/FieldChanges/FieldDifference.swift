@@ -19,7 +19,7 @@ struct FieldPath: Hashable {
         return next.flatMap { $0.hasPrefix("[") ? String($0.dropFirst().dropLast()) : nil }
     }
 
-    /// The first keys, each with its item.
+    /// The path up to its first `count` keys. A list item stays with its key: `containers[redis]` counts as one.
     func prefix(keys count: Int) -> FieldPath {
         let end = parts.indices.filter { !parts[$0].hasPrefix("[") }.dropFirst(count).first ?? parts.count
         return FieldPath(parts: Array(parts[..<end]))
@@ -56,15 +56,20 @@ extension ObjectPair {
     }
 
     private func differences(ofEntries old: YAMLNode?, _ new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
-        let values = [old, new].map { Dictionary(($0?.entries ?? []).map { ($0.key, $0.value) }) { _, last in last } }
-        return Set(values[0].keys).union(values[1].keys).sorted().flatMap { key -> [FieldDifference] in
-            let before = values[0][key]?.unlessNull
-            let after = values[1][key]?.unlessNull
+        func valuesByKey(_ node: YAMLNode?) -> [String: YAMLNode] {
+            Dictionary((node?.entries ?? []).map { ($0.key, $0.value) }) { _, last in last }
+        }
+        let oldValues = valuesByKey(old)
+        let newValues = valuesByKey(new)
+        return Set(oldValues.keys).union(newValues.keys).sorted().flatMap { key -> [FieldDifference] in
+            let before = oldValues[key]?.unlessNull
+            let after = newValues[key]?.unlessNull
             let inner = path.appending(key)
             if isOverDump, after == nil, !Self.isAlwaysWritten(inner) { return [] }
             var found = differences(from: before, to: after, at: inner)
-            let isText = ["data", "stringData", "binaryData"].contains(inner.parts[0])
-            guard !found.isEmpty, !isText, AppliedForm.isSame(key, in: old, new) else { return found }
+            // The API server applies no defaults to the contents of a ConfigMap or Secret.
+            let isContent = ["data", "stringData", "binaryData"].contains(inner.parts[0])
+            guard !found.isEmpty, !isContent, AppliedForm.isSame(key, in: old, new) else { return found }
             for index in found.indices { found[index].isEquivalent = true }
             return isOverDump ? [] : found
         }
@@ -76,6 +81,7 @@ extension ObjectPair {
         return path.parts[0] == "data" || fields.contains { path.parts.starts(with: ["spec", $0]) }
     }
 
+    /// Mappings are compared by key, lists of named items by name, and all other values as a whole.
     private func differences(from old: YAMLNode?, to new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
         let present = [old, new].compactMap(\.self)
         if present.isEmpty || present.count == 2 && present[0].hasSameContent(as: present[1]) { return [] }
@@ -87,17 +93,18 @@ extension ObjectPair {
         let oldNames = Set(before.map(\.name))
         let newNames = Set(after.map(\.name))
         let isReordered = before.map(\.name).filter(newNames.contains) != after.map(\.name).filter(oldNames.contains)
-        // A renamed container is compared with itself.
+        // If one container has a new name at the same position, it is renamed, not deleted and added.
         if path.parts.last == "containers", before.count == after.count, oldNames.subtracting(newNames).count == 1,
             let index = before.firstIndex(where: { !newNames.contains($0.name) }), !oldNames.contains(after[index].name)
         {
             before[index].name = after[index].name
         }
-        let items = [before, after].map { Dictionary(uniqueKeysWithValues: $0.map { ($0.name, $0.node) }) }
-        let inner = newNames.union(items[0].keys).sorted().flatMap {
-            differences(from: items[0][$0], to: items[1][$0], at: path.appending(item: $0))
+        let oldItems = Dictionary(uniqueKeysWithValues: before.map { ($0.name, $0.node) })
+        let newItems = Dictionary(uniqueKeysWithValues: after.map { ($0.name, $0.node) })
+        let inItems = newNames.union(oldItems.keys).sorted().flatMap { name in
+            differences(from: oldItems[name], to: newItems[name], at: path.appending(item: name))
         }
-        return (isReordered ? [whole] : []) + inner
+        return isReordered ? [whole] + inItems : inItems
     }
 
     /// Nil unless the value is absent, or a list whose items have distinct names.
@@ -121,7 +128,11 @@ extension YAMLNode {
     func list(_ path: String) -> [YAMLNode] { at(path)?.elements ?? [] }
 
     /// Every scalar, in order.
-    var texts: [String] { text.map { [$0] } ?? (entries?.map(\.value) ?? elements ?? []).flatMap(\.texts) }
+    var texts: [String] {
+        if let text { return [text] }
+        if let entries { return entries.flatMap(\.value.texts) }
+        return (elements ?? []).flatMap(\.texts)
+    }
 
     /// A quantity such as `4Gi`.
     var amount: Double? { text.flatMap { try? ResourceQuantity(parsing: $0) }.map { Double($0.thousandths) / 1000 } }

@@ -5,7 +5,8 @@ import PodAnalysis
 import SavedText
 import SystemModel
 
-/// The rules whose class depends on the values.
+/// Classifies the changed fields whose effect depends on their values. The table in `FieldRule` says which of these
+/// functions judges which field.
 extension VersionPair {
     /// Parts of the labels and annotations on which a controller or a webhook acts.
     private static let activeLabels: [String] = [
@@ -27,12 +28,15 @@ extension VersionPair {
             ? .notUnderstood("it lets Kubernetes delete the servers' data") : .harmless("it deletes no data")
     }
 
+    /// An object such as a Namespace or a claim is added or deleted as a whole.
     func judgeExistence(_ field: FieldDifference) -> FieldClass {
         let key = field.object.key
-        guard field.new == nil, key.isState, !old.uses(key) || new.uses(key) else { return .simulated }
-        // Another claim template is judged by itself.
-        let templates = [old, new].map { $0.deployment.roster.sets.map(\.volumeClaimTemplates) }
-        if key.kind != "Namespace", templates[0] != templates[1] { return .simulated }
+        let podsStopUsingIt = old.uses(key) && !new.uses(key)
+        guard field.new == nil, key.isState, !podsStopUsingIt else { return .simulated }
+        // If the claim templates change, the rule for the templates judges the volumes.
+        let oldTemplates = old.deployment.roster.sets.map(\.volumeClaimTemplates)
+        let newTemplates = new.deployment.roster.sets.map(\.volumeClaimTemplates)
+        if key.kind != "Namespace", oldTemplates != newTemplates { return .simulated }
         return .notUnderstood("a deployment that prunes objects deletes it, and with it the servers' data")
     }
 
@@ -92,7 +96,8 @@ extension VersionPair {
         else { return .simulated }
         let isOnDisks = !new.deployment.dataOnNFS && new.deployment.files.allSatisfy { $0.dataset != .worker }
         let changesOwner = new.pods.contains { $0["initContainers"]?.mentions("chown") == true }
-        return changesOwner || isOnDisks && !setting("fsGroup", new).contains(nil)
+        let kubeletGrantsAccess = isOnDisks && !setting("fsGroup", new).contains(nil)
+        return changesOwner || kubeletGrantsAccess
             ? .simulated : .notUnderstood("another user may be unable to write the existing files")
     }
 
@@ -108,7 +113,8 @@ extension VersionPair {
 
     // MARK: Scripts and variables
 
-    /// The readers trace scripts. That does not cover one that they don't understand, or new commands that remove data.
+    /// Scripts are traced when a model is read, so a changed one usually counts as simulated. The exceptions are a
+    /// script that could not be traced, and new commands that may remove data.
     func judgeScript(_ field: FieldDifference) -> FieldClass {
         func lines(_ node: YAMLNode?) -> [Substring] {
             (node?.texts ?? []).joined(separator: " ").split(whereSeparator: \.isNewline).map {
@@ -119,33 +125,34 @@ extension VersionPair {
             let isSimple = !line.contains { ">|;&`(".contains($0) }
             return line.hasPrefix("#") || isSimple && (line.hasPrefix("sleep ") || line.hasPrefix("echo "))
         }
-        let actions = [field.old, field.new].map { lines($0).filter { !onlyWaitsOrLogs($0) } }
-        guard actions[0] != actions[1] else { return .simulated }
-        let added = Set(actions[1]).subtracting(actions[0]).filter {
-            !$0.contains("rename-command")
-        }
+        let oldActions = lines(field.old).filter { !onlyWaitsOrLogs($0) }
+        let newActions = lines(field.new).filter { !onlyWaitsOrLogs($0) }
+        guard oldActions != newActions else { return .simulated }
+        // A line such as `rename-command FLUSHALL ""` names a command without running it.
+        let added = Set(newActions).subtracting(oldActions).filter { !$0.contains("rename-command") }
         let words: [Substring] = added.joined(separator: " ").lowercased().split {
             $0.isWhitespace || ";&|()".contains($0)
         }
         if let command = ["rm", "mv", "dd", "truncate", "-delete", "flushall", "flushdb"].first(where: words.contains) {
             return .notUnderstood("a new line has \(command), which may remove the servers' data")
         }
-        let prefixes: [String]
-        if let container = field.container, !isOfServer(field) {
-            prefixes = ["sidecar/\(container)", "init/\(container)"]
-        } else if field.path.keys.contains("lifecycle") {
-            prefixes = ["hook/"]
-        } else if field.path.keys.contains(where: { $0.hasSuffix("Probe") }) {
-            prefixes = field.path.keys.contains("exec") ? ["probe/"] : []
-        } else {
-            prefixes = field.container == nil ? ["script/", "hook/", "probe/"] : ["script/"]
+        // Look for a part of this script that is untraced in both versions. A new one is reported separately.
+        let prefixes = unreadIDPrefixes(of: field)
+        let oldClauses = old.loaded.model.evidence.unread.map(\.clause)
+        let untraced = new.loaded.model.evidence.unread.first {
+            prefixes.contains(where: $0.id.hasPrefix) && oldClauses.contains($0.clause)
         }
-        // An item that only the new version has is reported by itself.
-        let known = old.loaded.model.evidence.unread.map(\.clause)
-        let item = new.loaded.model.evidence.unread.first {
-            prefixes.contains(where: $0.id.hasPrefix) && known.contains($0.clause)
-        }
-        return item.map { .notUnderstood($0.clause) } ?? .simulated
+        return untraced.map { .notUnderstood($0.clause) } ?? .simulated
+    }
+
+    /// How the IDs of the `UnreadItem`s begin that can come from this field.
+    private func unreadIDPrefixes(of field: FieldDifference) -> [String] {
+        let keys = field.path.keys
+        if let container = field.container, !isOfServer(field) { return ["sidecar/\(container)", "init/\(container)"] }
+        if keys.contains("lifecycle") { return ["hook/"] }
+        if keys.contains(where: { $0.hasSuffix("Probe") }) { return keys.contains("exec") ? ["probe/"] : [] }
+        // A script outside the containers is in a ConfigMap, and any of the three may run it.
+        return field.container == nil ? ["script/", "hook/", "probe/"] : ["script/"]
     }
 
     /// The variables of Bitnami's images that the readers follow, or that only tune threads and the first start.
@@ -192,7 +199,8 @@ extension VersionPair {
         if generated.isSuperset(of: [before, after]) {
             return .harmless("the chart generates it, and is assumed to keep it in an upgrade")
         }
-        guard new.references.contains(where: { $0.object == field.object.key && $0.key ?? key == key }) else {
+        let references = new.references.filter { $0.object == field.object.key }
+        guard references.contains(where: { $0.key == nil || $0.key == key }) else {
             return .harmless("the servers don't use this key")
         }
         return [".crt", ".key", ".pem"].contains(where: key.hasSuffix) ? .tlsChange : .passwordChange

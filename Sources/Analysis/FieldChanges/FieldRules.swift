@@ -127,11 +127,11 @@ struct FieldRule: Sendable {
             """, .simulated),
     ]
 
-    /// The class of a difference, and the part of its path that one `vouch` line covers.
+    /// The class of a difference, and the part of its path by which a policy file can declare it harmless.
     static func classify(_ field: FieldDifference, in versions: VersionPair) -> (
         fieldClass: FieldClass, subject: FieldPath
     ) {
-        // For these two, `AppliedForm` takes any value for the default.
+        // `AppliedForm` treats any value of these two fields as the default, so `isEquivalent` proves nothing.
         if field.isEquivalent, !["imagePullPolicy", "serviceAccount"].contains(field.path.parts.last) {
             return (.harmless("it has no effect of its own"), field.path)
         }
@@ -140,15 +140,16 @@ struct FieldRule: Sendable {
         }
         let (scope, depth) = scope(of: field, in: versions)
         let keys = field.path.parts.isEmpty ? ["-"] : Array(field.path.keys.dropFirst(depth))
-        for rule in table where rule.scopes.contains(scope) || rule.scopes == ["*"] && depth == 0 {
-            for pattern in rule.patterns
-            where keys.starts(with: pattern, by: { key, wanted in key == wanted || wanted == "*" }) {
-                let namesEntry = ["metadata", "labels", "annotations", "data", "stringData"].contains(pattern.last)
-                return (
-                    rule.judge(versions, field),
-                    namesEntry ? field.path : field.path.prefix(keys: depth + pattern.count)
-                )
-            }
+        let rules = table.lazy.filter { $0.scopes.contains(scope) || ($0.scopes == ["*"] && depth == 0) }
+        func matches(_ pattern: [String]) -> Bool {
+            keys.starts(with: pattern) { key, wanted in key == wanted || wanted == "*" }
+        }
+        for rule in rules {
+            guard let pattern = rule.patterns.first(where: matches) else { continue }
+            // Each label, annotation and file is a subject of its own.
+            let namesEntry = ["metadata", "labels", "annotations", "data", "stringData"].contains(pattern.last)
+            let subject = namesEntry ? field.path : field.path.prefix(keys: depth + pattern.count)
+            return (rule.judge(versions, field), subject)
         }
         return (.notUnderstood("its effect is not modelled"), field.path.prefix(keys: max(2, depth + 1)))
     }

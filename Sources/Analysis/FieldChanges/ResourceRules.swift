@@ -3,7 +3,8 @@ import ModelFile
 import SavedText
 import SystemModel
 
-/// Resources and buffers. The simulator schedules pods on known workers, and enforces the server's memory limit.
+/// Classifies changed requests, limits and buffer sizes. The simulator schedules pods on known workers and enforces
+/// the server's memory limit, so these rules only add the risks that it can't see.
 extension VersionPair {
     private static let mebibyte: Double = 1_048_576
     /// Without Node objects, workers are assumed to have room for any request up to these.
@@ -38,19 +39,23 @@ extension VersionPair {
         return node?.amount != nil
     }
 
-    /// The harm that a changed directive does to some workloads. With a known one, the limits of `capacity` decide.
+    /// The harm that a changed directive could do under an unknown workload. Nil if the workload is known, because
+    /// the capacity model then checks the limits.
     func riskUnderLoad(of directive: String) -> String? {
         guard new.loaded.model.workload?.isSizeKnown != true else { return nil }
         let before = old.loaded.acceptedSizingDirectives
         let after = new.loaded.acceptedSizingDirectives
-        let evictable: [Int] = [before, after].map { sizes in
-            ["noeviction", "volatile", "allkeys"].firstIndex(where: sizes.maxMemoryPolicy.hasPrefix) ?? 0
+        // A policy with a higher rank may evict more keys.
+        func evictionRank(_ policy: String) -> Int {
+            ["noeviction", "volatile", "allkeys"].firstIndex(where: policy.hasPrefix) ?? 0
         }
+        let evictsLess = evictionRank(after.maxMemoryPolicy) < evictionRank(before.maxMemoryPolicy)
+        // 0 means no limit.
         func isStricter(_ limit: Double, than earlier: Double) -> Bool {
             limit > 0 && (limit < earlier || earlier == 0)
         }
         switch directive {
-        case "maxmemory-policy" where evictable[1] < evictable[0] && min(before.maxMemory, after.maxMemory) > 0:
+        case "maxmemory-policy" where evictsLess && min(before.maxMemory, after.maxMemory) > 0:
             return "a full server refuses writes where it evicts keys today"
         case "maxmemory" where before.maxMemory > 0 && after.maxMemory == 0:
             return "without it, a server that is full today grows until it is OOM-killed"
@@ -70,7 +75,8 @@ extension VersionPair {
                 advice: "write the unit Mi or Gi; a plain number is bytes, and m is a thousandth of a byte")
         }
         if bytes < 10 * Self.mebibyte { return .notUnderstood("a container may need more, even to start") }
-        guard name != "memory", new.deployment.files.contains(where: { $0.dataset < .worker }) else { return nil }
+        let keepsDataInPod = new.deployment.files.contains { $0.dataset < .worker }
+        guard name == "ephemeral-storage", keepsDataInPod else { return nil }
         return .notUnderstood("the kubelet evicts a pod whose files exceed it")
     }
 }

@@ -41,7 +41,7 @@ final class ServerObjects {
         }
         let namespace = deployment.roster.namespace
         let kept = loaded.editable.listed.filter { !deleted.contains(where: $0.key.matches) }
-        for object in kept + written where object.key.namespace ?? namespace == namespace {
+        for object in kept + written where object.key.namespace == nil || object.key.namespace == namespace {
             all[ObjectKey(object.key.kind, nil, object.key.name)] = object
         }
         references = (resource?["spec"].map { [$0] } ?? pods).flatMap(Self.references)
@@ -115,6 +115,7 @@ final class ServerObjects {
 
     // MARK: References
 
+    /// The kind of object that each field names.
     private static let referringFields: [String: String] = [
         "configMap": "ConfigMap", "configMapRef": "ConfigMap", "configMapKeyRef": "ConfigMap",
         "additionalRedisConfig": "ConfigMap", "secret": "Secret", "secretRef": "Secret", "secretKeyRef": "Secret",

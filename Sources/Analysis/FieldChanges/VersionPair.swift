@@ -15,23 +15,24 @@ final class VersionPair {
         self.old = old
         self.new = new
         var keys = old.related.union(new.related)
-        // kustomize gives a ConfigMap or a Secret a new name with each change.
-        for (one, other) in zip(old.references.map(\.object), new.references.map(\.object)) {
-            guard one.kind == other.kind, ["ConfigMap", "Secret"].contains(one.kind), !new.uses(one), !old.uses(other),
-                keys.isSuperset(of: [one, other])
+        // kustomize renames a ConfigMap or a Secret with each change. Pair these by the position of their references.
+        for (oldKey, newKey) in zip(old.references.map(\.object), new.references.map(\.object)) {
+            guard oldKey.kind == newKey.kind, ["ConfigMap", "Secret"].contains(oldKey.kind), !new.uses(oldKey), !old.uses(newKey),
+                keys.isSuperset(of: [oldKey, newKey])
             else { continue }
-            objects.append(ObjectPair(key: other, old: old.all[one]?.node, new: new.all[other]?.node))
-            keys.subtract([one, other])
+            objects.append(ObjectPair(key: newKey, old: old.all[oldKey]?.node, new: new.all[newKey]?.node))
+            keys.subtract([oldKey, newKey])
         }
         objects += keys.map { ObjectPair(key: $0, old: old.all[$0]?.node, new: new.all[$0]?.node) }
-        // A dump lacks most other kinds, so the manifests may well have had them before.
+        // A dump of a cluster usually has only these kinds. An object of another kind may exist without being in it,
+        // so it does not count as added.
         let dumped = ["StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "NetworkPolicy"]
         if isOverDump { objects.removeAll { $0.old == nil && !dumped.contains($0.key.kind) } }
         objects.sort { $0.key.reference < $1.key.reference }
         for secret in objects where secret.key.kind == "Secret" { findGeneratedValues(in: secret, renderings) }
     }
 
-    /// The old manifests are not given.
+    /// Whether new manifests are compared with a dump of the running cluster, because the old ones are not given.
     var isOverDump: Bool { old.isFromDump && !new.isFromDump }
 
     var keepsLogins: Bool {
@@ -39,6 +40,7 @@ final class VersionPair {
         return after.logins.keeps(before.logins, generated: generated, oldIsDump: isOverDump)
     }
 
+    /// Whether the field belongs to the container that runs the server.
     func isOfServer(_ field: FieldDifference) -> Bool {
         (old.workloads + new.workloads).contains { $0.container == field.path.item(of: "containers") }
     }
@@ -56,8 +58,8 @@ final class VersionPair {
         }
     }
 
-    /// Saved renderings can't be repeated. The known charts draw 10 or 16 letters and digits, so two of their
-    /// passwords hardly ever have the same character in more than a few places.
+    /// Guesses whether two passwords are random, if the chart can't be rendered again. The known charts draw 10 or
+    /// 16 letters of both cases and digits, so two of their passwords hardly ever agree in four or more positions.
     private func looksGenerated(_ one: String, _ other: String) -> Bool {
         guard case .chart(let chart) = new.loaded.owner, chart.known != nil,
             one.count == other.count, [10, 16].contains(one.count), zip(one, other).count(where: ==) < 4

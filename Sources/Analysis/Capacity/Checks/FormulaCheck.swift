@@ -37,14 +37,13 @@ package struct FormulaCheck: Sendable {
     private static func nearest(to version: ServerVersion, among all: [[MeasuredCase]]) -> [MeasuredCase]? {
         let layout = StorageLayout(version)
         func newest(_ isNear: (ServerVersion) -> Bool) -> [MeasuredCase]? {
-            let known = all.compactMap { cases in cases.first.map { (cases, $0.server.version) } }
-            return known.filter { $0.1.product == version.product && isNear($0.1) }
-                .max { $0.1.isOlder(than: $1.1) }?.0
+            let servers = all.compactMap { cases in cases.first.map { (cases: cases, version: $0.server.version) } }
+            return servers.filter { $0.version.product == version.product && isNear($0.version) }
+                .max { $0.version.isOlder(than: $1.version) }?.cases
         }
-        return newest { ($0.major, $0.minor) == (version.major, version.minor) } ?? newest {
-            StorageLayout($0) == layout
-        }
-            ?? newest { $0.isOlder(than: version) }
+        if let sameRelease = newest({ $0.major == version.major && $0.minor == version.minor }) { return sameRelease }
+        if let sameLayout = newest({ StorageLayout($0) == layout }) { return sameLayout }
+        return newest { $0.isOlder(than: version) }
     }
 
     /// Everything that was measured, by server.
@@ -80,7 +79,9 @@ package enum Measurement: Sendable {
         return FormulaCheck(name: name, setting: setting, unit: unit, measured: measured, formula: formula)
     }
 
-    private func prediction(_ allocator: Allocator, _ layout: StorageLayout) -> (String, String, String, Double) {
+    private typealias Prediction = (name: String, setting: String, unit: String, formula: Double)
+
+    private func prediction(_ allocator: Allocator, _ layout: StorageLayout) -> Prediction {
         switch self {
         case .memory(let kind, let elements, let size, _, _, let expiring):
             let text = kind == .string ? "" : " of \(elements) elements"
@@ -172,6 +173,7 @@ package struct MeasuredVersion: Sendable {
 
     package var layout: StorageLayout { StorageLayout(version) }
 
+    /// Attributes measurements and their measured values to this server.
     func did(_ cases: [(Measurement, Double)]) -> [MeasuredCase] { cases.map { MeasuredCase($0, $1, on: self) } }
 }
 

@@ -5,48 +5,49 @@
 struct CPUQuota {
     static let period: Int64 = 100_000_000
     /// The smallest quota that the kubelet sets, ns per period.
-    private static let least = 1e6
+    private static let minQuota = 1e6
 
     /// The CPU time per period, ns; nil if the threads can't use it up.
     private let quota: Int64?
     /// Whether a child process runs continuously next to the server.
     private let hasChild: Bool
     /// The period that the server last ran in, and for how long in it.
-    private var number: Int64 = 0
-    private var used: Int64 = 0
+    private var periodNumber: Int64 = 0
+    private var usedInPeriod: Int64 = 0
     /// When it last stopped running.
-    private var ended: Int64 = 0
+    private var lastStop: Int64 = 0
 
     /// - Parameter cores: the container's limit; nil for none.
     init(cores: Double?, hasChild: Bool) {
         self.hasChild = hasChild
         quota = cores.flatMap { cores in
-            cores < (hasChild ? 2 : 1) ? Int64(max(cores * Double(Self.period), Self.least)) : nil
+            cores < (hasChild ? 2 : 1) ? Int64(max(cores * Double(Self.period), Self.minQuota)) : nil
         }
     }
 
     /// The time at which the server's thread finishes `length` ns of work that starts at `time`.
     mutating func run(_ length: Int64, at time: Int64) -> Int64 {
         guard let quota else { return time + length }
-        var now = max(time, ended)
-        var left = length
-        while left > 0 {
-            if now / Self.period != number {
-                number = now / Self.period
-                used = 0
+        var now = max(time, lastStop)
+        var workLeft = length
+        while workLeft > 0 {
+            if now / Self.period != periodNumber {
+                periodNumber = now / Self.period
+                usedInPeriod = 0
             }
-            let next = (number + 1) * Self.period
-            let remaining = quota - used - (hasChild ? now - number * Self.period : 0)
-            let turn = min(left, next - now, hasChild ? remaining / 2 : remaining)
-            guard turn > 0 else {
-                now = next
+            let nextPeriod = (periodNumber + 1) * Self.period
+            // A child has run since the period began, and takes half of the remaining quota.
+            let remaining = quota - usedInPeriod - (hasChild ? now - periodNumber * Self.period : 0)
+            let slice = min(workLeft, nextPeriod - now, hasChild ? remaining / 2 : remaining)
+            guard slice > 0 else {
+                now = nextPeriod
                 continue
             }
-            used += turn
-            left -= turn
-            now += turn
+            usedInPeriod += slice
+            workLeft -= slice
+            now += slice
         }
-        ended = now
+        lastStop = now
         return now
     }
 }

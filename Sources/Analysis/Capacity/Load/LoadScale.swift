@@ -1,6 +1,7 @@
 import Glibc
 
 /// A logarithmic scale of loads to try, from `highest` / 2048 to `highest`. Neighbouring loads differ by under 1 %.
+/// A step is the index of a load. It is "met" if the cluster meets its targets under that load.
 struct LoadScale {
     let highest: Double
 

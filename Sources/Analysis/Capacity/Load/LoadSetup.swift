@@ -78,13 +78,15 @@ package struct LoadSetup: Sendable {
     /// Each slow command with its part of the time that requests wait for the thread, the largest first. The wait grows
     /// with the square of a command's time (Pollaczek-Khinchine).
     package var causesOfWait: [(command: Demand.SlowCommand, fraction: Double)] {
-        let trip = requestTime + pipelining * max(readTime, writeTime)
-        let weights = slowCommands.map { $0.share * $0.time * $0.time }
-        let total = weights.reduce(trip * trip / pipelining, +)
-        return zip(slowCommands, weights).filter { $1 > 0 }.map { ($0, $1 / total) }.sorted { $0.1 > $1.1 }
+        let tripTime = requestTime + pipelining * max(readTime, writeTime)
+        func weight(of command: Demand.SlowCommand) -> Double { command.share * command.time * command.time }
+        let total = slowCommands.map(weight).reduce(tripTime * tripTime / pipelining, +)
+        return slowCommands.filter { weight(of: $0) > 0 }
+            .map { (command: $0, fraction: weight(of: $0) / total) }
+            .sorted { $0.fraction > $1.fraction }
     }
 
-    /// serverCron and the cluster bus.
+    /// The fraction of the thread's time that serverCron and the cluster bus take.
     package var housekeeping: Double {
         (hz * environment.process.tickCost.mean + packetsPerSecond * environment.process.packetCost.mean) / 1e9
     }

@@ -45,7 +45,8 @@ struct LoadSimulation {
     /// Upper bound for a request group or a tick, ns. It keeps extreme settings within 64 bits.
     private static let longestWork = 1e12
     private static let second: Int64 = 1_000_000_000
-    private static let unit = Distribution.exponential(mean: 1e9)
+    /// The time between Poisson arrivals, ns. A sample is divided by the actual rate.
+    private static let gapAtOnePerSecond = Distribution.exponential(mean: 1e9)
 
     private let setup: LoadSetup
     private let horizon: Int64
@@ -86,6 +87,7 @@ struct LoadSimulation {
     mutating func run() -> LoadOutcome {
         var events = EventList<Event>(minimumCapacity: 64)
         for index in servers.indices { start(index, &events) }
+        // The children start 7 ms apart, so that their flushes don't coincide.
         for child in 0..<setup.rewriting { events.schedule(.chunk(Int32(child)), at: Int64(child) * 7_000_000) }
         while let event = events.next(notAfter: horizon) {
             switch event {
@@ -126,7 +128,7 @@ struct LoadSimulation {
             servers[index].nextArrival = .max
             return false
         }
-        servers[index].nextArrival = time + Int64(Double(Self.unit.sample(&servers[index].arrivals)) / rate)
+        servers[index].nextArrival = time + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].arrivals)) / rate)
         return true
     }
 
@@ -135,14 +137,14 @@ struct LoadSimulation {
     private mutating func loop(_ index: Int, _ events: inout EventList<Event>) {
         var begin = events.now
         tick(index, until: &begin)
-        let share = servers[index].writes / (servers[index].reads + servers[index].writes)
+        let writeFraction = servers[index].writes / (servers[index].reads + servers[index].writes)
         let perTrip = setup.requestTime * 1e9
         var end = begin
         var writes = 0.0
         arrivals.removeAll(keepingCapacity: true)
         while servers[index].nextArrival <= begin, servers[index].nextArrival <= horizon {
             arrivals.append(servers[index].nextArrival)
-            let written = writesPerPipeline(index, share)
+            let written = writesPerPipeline(index, writeFraction)
             writes += written
             let commands = written * setup.writeTime + (setup.pipelining - written) * setup.readTime + slowTime(index)
             end = servers[index].processor.run(Int64(min(perTrip + commands * 1e9, Self.longestWork)), at: end)
@@ -164,9 +166,9 @@ struct LoadSimulation {
     }
 
     /// The number of writes in a group of commands: exact on average, and an integer if the group size is.
-    private mutating func writesPerPipeline(_ index: Int, _ share: Double) -> Double {
-        if setup.pipelining < 2 { return servers[index].work.chance(share) ? setup.pipelining : 0 }
-        let mean = setup.pipelining * share
+    private mutating func writesPerPipeline(_ index: Int, _ writeFraction: Double) -> Double {
+        if setup.pipelining < 2 { return servers[index].work.chance(writeFraction) ? setup.pipelining : 0 }
+        let mean = setup.pipelining * writeFraction
         let whole = mean.rounded(.down)
         return whole + (servers[index].work.chance(mean - whole) ? 1 : 0)
     }
@@ -194,14 +196,15 @@ struct LoadSimulation {
 
     // MARK: The AOF
 
+    /// Appends an iteration's writes to the AOF, and delays `end` by the time for which that blocks the loop.
     private mutating func append(_ index: Int, _ writes: Double, at end: inout Int64) {
         switch setup.appendFsync {
         case .no: return
         case .always:
             let bytes = writes * setup.bytesPerWrite
-            let stable = flush(index, bytes, at: end)
-            if index == 0 { outcome.longestFreeze = max(outcome.longestFreeze, stable - end) }
-            end = stable
+            let durableAt = flush(index, bytes, at: end)
+            if index == 0 { outcome.longestFreeze = max(outcome.longestFreeze, durableAt - end) }
+            end = durableAt
         case .everysec: everySecond(index, at: &end)
         }
     }
@@ -242,7 +245,7 @@ struct LoadSimulation {
     /// The first write in a second that begins at or after `time`; at the earliest when the last fsync has ended.
     private mutating func nextWrite(of index: Int, after time: Int64) -> Int64 {
         let next = max((servers[index].fsyncSecond + 1) * Self.second - servers[index].phase, time)
-        return next + Int64(Double(Self.unit.sample(&servers[index].storage)) / max(servers[index].writes, 1e-6))
+        return next + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].storage)) / max(servers[index].writes, 1e-6))
     }
 
     private mutating func chunk(_ child: Int32, _ events: inout EventList<Event>) {

@@ -43,7 +43,7 @@ package struct LoadStudy {
     ]
 
     package func answers(factor: Double = 1) -> Answers? {
-        guard let outcomes = replicate({ outcome(factor: factor, runNumber: $0) }) else { return nil }
+        guard let outcomes = resultsOfRuns({ outcome(factor: factor, runNumber: $0) }) else { return nil }
         let requests = outcomes.reduce(0) { $0 + $1.latency.count }
         guard requests > 0, let failed = Summary(outcomes.map(\.failedShare)),
             let commits = Summary(outcomes.map(\.commitsPerSecond)), let busy = Summary(outcomes.map(\.storageBusy))
@@ -67,12 +67,13 @@ package struct LoadStudy {
     /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
     /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
     package func largestFactor() -> Estimate? {
-        let one = setup.utilisation(factor: 1) - setup.housekeeping
-        guard one > 0 else { return nil }
-        let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / one)
+        let requestUtilisation = setup.utilisation(factor: 1) - setup.housekeeping
+        guard requestUtilisation > 0 else { return nil }
+        // The search ends 20 % above the load that saturates the thread.
+        let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / requestUtilisation)
         // Runs differ little, so each search starts from the previous result.
         var found: Int?
-        return replicate { runNumber in
+        return resultsOfRuns { runNumber in
             found = loads.last(near: found) { meets(outcome(factor: $0, runNumber: runNumber)) }
             return found.map(loads.between) ?? 0
         }
@@ -80,7 +81,7 @@ package struct LoadStudy {
     }
 
     /// The result of each run; nil if the study is stopped.
-    private func replicate<Result>(_ run: (Int) -> Result) -> [Result]? {
+    private func resultsOfRuns<Result>(_ run: (Int) -> Result) -> [Result]? {
         var results: [Result] = []
         for runNumber in 0..<runCount {
             if shouldStop() { return nil }
@@ -101,7 +102,8 @@ package struct LoadStudy {
         return simulation.run()
     }
 
-    /// Long enough to see the storage's bad seconds, short enough for 100,000 groups of requests per second.
+    /// The simulated time of a run. It aims at 400,000 round trips, but lasts 20 to 120 s so that it includes slow
+    /// fsyncs. To bound the cost, it never has more than 2.5 million round trips.
     private func seconds(_ factor: Double) -> Double {
         let trips = max(factor * (setup.servers[0].reads + setup.servers[0].writes) / setup.pipelining, 1)
         return min(max(400_000 / trips, 20), 120, 2_500_000 / trips)

@@ -15,6 +15,8 @@ package struct CopyOnWrite: Sendable {
     static let idle = 560_000.0
     /// Pages touched by a write to one element of a larger value.
     private static let pagesOfElement = 2.0
+    /// A hash table's bytes per key: an 8-byte bucket, in a table that is three quarters full.
+    private static let tableBytesPerKey: Double = 8 / 0.75
 
     /// Allocations of one size class.
     private struct Pool {
@@ -33,7 +35,7 @@ package struct CopyOnWrite: Sendable {
         let names = demand.keySize.points
         if case .inObject = layout.names {
             // Overwriting a value allocates a new object, so the table's pointer to it changes.
-            pools.append(Pool(allocation: nil, bytesPerKey: 8 / 0.75, touches: 1))
+            pools.append(Pool(allocation: nil, bytesPerKey: Self.tableBytesPerKey, touches: 1))
         } else {
             let entry = layout.names == .inEntry ? layout.entry + Allocator.text(demand.keySize.mean) : layout.entry
             add(allocator.usable(entry), perKey: 1, touched: 1)
@@ -53,12 +55,14 @@ package struct CopyOnWrite: Sendable {
                 addString(length, name: name, share: value.share / Double(points.count), memory.keys)
             }
         }
-        defer { addMeasurements(of: demand) }
-        guard demand.expiring > 0 else { return }
-        // An expiry is removed and inserted again: an entry, and two buckets of a table that is three quarters full.
-        if layout.keyspace == .entries { add(allocator.usable(24), perKey: demand.expiring, touched: demand.expiring) }
-        pools.append(
-            Pool(allocation: nil, bytesPerKey: 8 / 0.75 * demand.expiring, touches: 2 * demand.expiring))
+        if demand.expiring > 0 { addExpiries(ofFraction: demand.expiring, layout, allocator) }
+        addMeasurements(of: demand)
+    }
+
+    /// A write removes the key's expiry and inserts it again, which touches a 24-byte entry and two buckets.
+    private mutating func addExpiries(ofFraction expiring: Double, _ layout: StorageLayout, _ allocator: Allocator) {
+        if layout.keyspace == .entries { add(allocator.usable(24), perKey: expiring, touched: expiring) }
+        pools.append(Pool(allocation: nil, bytesPerKey: Self.tableBytesPerKey * expiring, touches: 2 * expiring))
     }
 
     /// Adds the measured memory that the values don't explain. A measured write that is several times as long as that
@@ -77,19 +81,20 @@ package struct CopyOnWrite: Sendable {
     private mutating func addString(_ length: Double, name: Double, share: Double, _ memory: KeyMemory) {
         let allocator = memory.allocator
         if case .inObject = memory.layout.names {
-            let all = memory.string(length, name: name, expires: false)
-            let apart = memory.name(name, expires: false)
-            let isApart = all == apart + allocator.string(length)
-            add(isApart ? apart : all, perKey: share, touched: share)
-            if isApart { add(allocator.string(length), perKey: share, touched: share) }
-        } else if length <= 44 {
-            add(allocator.usable(KeyMemory.object + 3 + length + 1), perKey: share, touched: share)
+            let totalBytes = memory.string(length, name: name, expires: false)
+            let objectBytes = memory.name(name, expires: false)
+            let hasSeparateValue = totalBytes == objectBytes + allocator.string(length)
+            add(hasSeparateValue ? objectBytes : totalBytes, perKey: share, touched: share)
+            if hasSeparateValue { add(allocator.string(length), perKey: share, touched: share) }
+        } else if length <= KeyMemory.longestEmbeddedString {
+            add(allocator.usable(KeyMemory.object + KeyMemory.embeddedHeader + length + 1), perKey: share, touched: share)
         } else {
             add(allocator.usable(KeyMemory.object), perKey: share, touched: share)
             add(allocator.string(length), perKey: share, touched: share)
         }
     }
 
+    /// Adds `count` allocations of this size for each key, of which a write changes `touched`.
     private mutating func add(_ allocation: Double, perKey count: Double, touched: Double) {
         let touches = touched * Self.pages(of: allocation)
         if let index = pools.firstIndex(where: { $0.allocation == allocation }) {

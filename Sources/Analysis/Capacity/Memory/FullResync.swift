@@ -41,18 +41,19 @@ package struct FullResync: Sendable {
         directives: SizingDirectives
     ) {
         let conf = model.conf
-        func limit(_ bytes: Double) -> Double { bytes > 0 ? bytes : .infinity }
-        let hard = limit(directives.replicaBufferHard)
-        let own = directives.fullSyncBuffer > 0 ? directives.fullSyncBuffer : hard
-        bufferOnReplica = conf.disklessSync && conf.usesRDBChannel ? own : 0
+        func zeroAsUnlimited(_ bytes: Double) -> Double { bytes > 0 ? bytes : .infinity }
+        let hard = zeroAsUnlimited(directives.replicaBufferHard)
+        let replicaLimit = directives.fullSyncBuffer > 0 ? directives.fullSyncBuffer : hard
+        bufferOnReplica = conf.disklessSync && conf.usesRDBChannel ? replicaLimit : 0
         // Since 7.0 the hard limit is at least the backlog (networking.c, checkClientOutputBufferLimits).
         let sharesBacklog = model.engine.version.major >= 7
         bufferOnMaster = min(
             max(hard, sharesBacklog ? Double(conf.replicationBacklogBytes) : 0),
-            limit(directives.replicaBufferSoft) + stream * directives.replicaBufferSoftSeconds)
+            zeroAsUnlimited(directives.replicaBufferSoft) + stream * directives.replicaBufferSoftSeconds)
         keepsOldDataset = conf.disklessLoad == .swapDatabase
         replicaForks = conf.appendOnly || !directives.savePoints.isEmpty
 
+        // The durations of the phases, in seconds. Phases that overlap take as long as the slowest of them.
         let storing = model.isOnNFS ? snapshot / demand.hardware.storageBandwidth : 0
         let saving = snapshot / demand.server.snapshotRate
         let loading = snapshot / demand.server.loadRate
@@ -61,8 +62,8 @@ package struct FullResync: Sendable {
         // A stream that is sent in parallel shares the link with the snapshot, until the replica's buffer is full.
         // TCP leaves the snapshot at least half of the link.
         let link = demand.hardware.workerBandwidth
-        let share = max(link - stream, link / 2)
-        let transfer = min(snapshot / share, (snapshot + bufferOnReplica) / link)
+        let snapshotBandwidth = max(link - stream, link / 2)
+        let transfer = min(snapshot / snapshotBandwidth, (snapshot + bufferOnReplica) / link)
         let sending = max(transfer, loadsFromSocket ? loading : storing)
         loadingSeconds = loadsFromSocket ? 0 : loading
         childSeconds = saving

@@ -7,8 +7,12 @@ struct KeyMemory {
 
     /// `robj`: type, encoding, LRU clock, reference count, and a pointer to the value.
     static let object = 16.0
+    /// A string up to this length shares one allocation with its object (OBJ_ENCODING_EMBSTR_SIZE_LIMIT).
+    static let longestEmbeddedString = 44.0
+    /// The header of such a string (`sdshdr8`).
+    static let embeddedHeader = 3.0
     /// Bytes of an expiry time.
-    private static let time = 8.0
+    private static let expiryBytes = 8.0
     /// Keys with names of at least this length always reserve space for an expiry time (object.c,
     /// KEY_SIZE_TO_INCLUDE_EXPIRE_THRESHOLD).
     private static let longName = 128.0
@@ -20,28 +24,27 @@ struct KeyMemory {
         // Includes the dictionary entry, so `TableMemory` is given no entry size.
         case .inEntry: return allocator.usable(layout.entry + Allocator.text(length)) + allocator.usable(Self.object)
         case .inObject:
-            let time = expires || length >= Self.longName ? Self.time : 0
-            return allocator.usable(Self.object + time + 1 + Allocator.text(length))
+            let expiryBytes = expires || length >= Self.longName ? Self.expiryBytes : 0
+            return allocator.usable(Self.object + expiryBytes + 1 + Allocator.text(length))
         }
     }
 
     /// Bytes of a key name and its string value, including the object header.
     func string(_ length: Double, name: Double, expires: Bool) -> Double {
         // The embedded size: header, content and null terminator.
-        let value = 3 + length + 1
+        let value = Self.embeddedHeader + length + 1
         guard case .inObject(let room, let overPointer) = layout.names else {
-            // Up to 44 bytes share one allocation with the object (OBJ_ENCODING_EMBSTR_SIZE_LIMIT).
-            let rest = self.name(name, expires: expires) - allocator.usable(Self.object)
-            return length <= 44
-                ? rest + allocator.usable(Self.object + value)
-                : rest + allocator.usable(Self.object) + allocator.string(length)
+            let nameBytes = self.name(name, expires: expires) - allocator.usable(Self.object)
+            if length <= Self.longestEmbeddedString { return nameBytes + allocator.usable(Self.object + value) }
+            return nameBytes + allocator.usable(Self.object) + allocator.string(length)
         }
+        // The object holds one length byte and the name. With `overPointer`, the value replaces its 8-byte pointer.
         let object = (overPointer ? Self.object - 8 : Self.object) + 1 + Allocator.text(name)
-        let time = expires ? Self.time : 0
-        guard length < 256, object + value + time <= room else {
+        let expiryBytes = expires ? Self.expiryBytes : 0
+        guard length < 256, object + value + expiryBytes <= room else {
             return self.name(name, expires: expires) + allocator.string(length)
         }
-        return allocator.usable(object + (overPointer ? max(8, value) : value) + time)
+        return allocator.usable(object + (overPointer ? max(8, value) : value) + expiryBytes)
     }
 
     /// The size of the radix tree that maps slots to key names before 7.0 (rax.c). A node has a 4-byte header, plus
@@ -49,17 +52,22 @@ struct KeyMemory {
     /// to be a common prefix followed by a number.
     static func tree(of keys: Double, in slots: Double, allocator: Allocator) -> Double {
         guard keys > 0, slots > 0 else { return 0 }
-        let mean = keys / slots
-        // A name needs its leaf, the digits before it, and its branch. A node shared by several names, which splits on
-        // ten digits, is itself a branch.
-        let name = allocator.usable(4) + allocator.usable(16) + 9
-        var common = 0.0
-        var nodes = 1.0
-        while mean / nodes > 0.01 {
-            let each = mean / nodes
-            common += nodes * (1 - (1 + each) * Glibc.exp(-each))
-            nodes *= 10
+        let keysPerSlot = keys / slots
+        // The character and the pointer by which a parent refers to a node.
+        let link = 9.0
+        // Each name has a leaf, and a node for its last digits.
+        let bytesPerName = allocator.usable(4) + allocator.usable(16) + link
+        // Each digit multiplies the possible prefixes by ten. A prefix needs a node if at least two names share it,
+        // and the number of names with a prefix is Poisson distributed.
+        var sharedNodes = 0.0
+        var prefixes = 1.0
+        while keysPerSlot / prefixes > 0.01 {
+            let namesPerPrefix = keysPerSlot / prefixes
+            sharedNodes += prefixes * (1 - (1 + namesPerPrefix) * Glibc.exp(-namesPerPrefix))
+            prefixes *= 10
         }
-        return keys * name + slots * (common * (8 + 9) + (1 - Glibc.exp(-mean)) * (9 + 16))
+        let usedSlotFraction = 1 - Glibc.exp(-keysPerSlot)
+        let bytesPerSlot = sharedNodes * (8 + link) + usedSlotFraction * (link + 16)
+        return keys * bytesPerName + slots * bytesPerSlot
     }
 }

@@ -24,7 +24,7 @@ package struct KeyCosts: Sendable {
     package let value: Double
     package let name: Double
     /// Extra bytes of a key that expires, excluding the expiry table.
-    private let time: Double
+    private let expiryBytes: Double
     /// The fraction of keys that expire.
     package let expiring: Double
     /// The total bytes per key as measured on a live cluster. If set, it replaces the formulas.
@@ -43,9 +43,10 @@ package struct KeyCosts: Sendable {
             let all = demand.values.reduce(0) { $0 + $1.share * memory.bytes($1, names: names, expires: expires) }
             return (name, all)
         }
-        let lasting = mean(expires: false)
-        (name, value) = (lasting.name, lasting.all - lasting.name)
-        time = demand.expiring > 0 ? mean(expires: true).all - lasting.all : 0
+        let withoutTTL = mean(expires: false)
+        name = withoutTTL.name
+        value = withoutTTL.all - withoutTTL.name
+        expiryBytes = demand.expiring > 0 ? mean(expires: true).all - withoutTTL.all : 0
         expiring = demand.expiring
         measured = demand.server.bytesPerKey
         table = TableMemory(layout.keyspace, allocator, entry: layout.names == .inEntry ? nil : layout.entry)
@@ -54,22 +55,23 @@ package struct KeyCosts: Sendable {
 
     /// The memory of `keys` keys in a server that owns `slots` slots.
     package func keyspace(of keys: Double, in slots: Double) -> KeyspaceMemory {
-        let doubling = layout.slot == nil ? table.nextDoubling(of: keys) : 0
+        let hasOneTable = layout.slot == nil
+        let doubling = hasOneTable ? table.nextDoubling(of: keys) : 0
         let expiring = keys * expiring
         // The previous table is half of the current one, which is half of the next.
-        let previous = layout.slot == nil ? (doubling + expiries.nextDoubling(of: expiring)) / 4 : 0
+        let previous = hasOneTable ? (doubling + expiries.nextDoubling(of: expiring)) / 4 : 0
         if let measured {
             return KeyspaceMemory(
                 values: keys * measured, keys: 0, tables: 0, expiries: 0, nextDoubling: doubling,
                 previousTables: previous)
         }
         func tables(_ table: TableMemory, _ keys: Double) -> Double {
-            layout.slot == nil ? table.bytes(of: keys) : table.bytes(of: keys, in: slots)
+            hasOneTable ? table.bytes(of: keys) : table.bytes(of: keys, in: slots)
         }
         let tree = layout.hasSlotTree ? KeyMemory.tree(of: keys, in: slots, allocator: allocator) : 0
         return KeyspaceMemory(
             values: keys * value, keys: keys * name, tables: tables(table, keys) + tree,
-            expiries: expiring * time + tables(expiries, expiring), nextDoubling: doubling,
+            expiries: expiring * expiryBytes + tables(expiries, expiring), nextDoubling: doubling,
             previousTables: previous)
     }
 }

@@ -128,15 +128,16 @@ package struct ServerMemory: Sendable {
         return MemoryStack(state: state, parts: parts)
     }
 
-    /// The amounts of the stream at which a full resync fails under a memory limit.
+    /// How many bytes of the replication stream may accumulate before each phase of a full resync exceeds a limit.
+    /// The value is -1 for a phase that exceeds the memory limit even without writes.
     func streamLimits(memoryLimit: Double?) -> ShardLoad.StreamLimits {
         var limits = ShardLoad.StreamLimits()
         limits.outputBuffer = resync.bufferCapacity
         guard let memoryLimit else { return limits }
-        let room = memoryLimit - Self.sum(steady)
+        let freeBytes = memoryLimit - Self.sum(steady)
         func limit(_ parts: (Double) -> Parts) -> Double {
-            guard Self.sum(parts(0)) <= room else { return -1 }
-            return Bisection.first(in: 1...1e15, within: 1.001) { Self.sum(parts($0)) > room } ?? .infinity
+            guard Self.sum(parts(0)) <= freeBytes else { return -1 }
+            return Bisection.first(in: 1...1e15, within: 1.001) { Self.sum(parts($0)) > freeBytes } ?? .infinity
         }
         limits.masterWithChild = limit(sendingWithChild)
         limits.master = limit(sending)

@@ -17,6 +17,7 @@ package struct TableMemory: Sendable {
     /// The number of elements per bucket at which a table doubles.
     private var perBucket: Double { kind == .buckets ? 7 : 1 }
     private var minBuckets: Double { kind == .buckets ? 1 : 4 }
+    private var bucketBytes: Double { kind == .buckets ? 64 : 8 }
 
     /// Bytes of a table with `count` elements.
     package func bytes(of count: Double) -> Double {
@@ -27,30 +28,32 @@ package struct TableMemory: Sendable {
     /// Extra bytes while such a table doubles and the old and the new one coexist.
     package func nextDoubling(of count: Double) -> Double {
         let buckets = max(minBuckets, exp2(log2(max(count, 1) / perBucket).rounded(.up)))
-        return allocator.usable((kind == .buckets ? 64 : 8) * 2 * buckets)
+        return allocator.usable(bucketBytes * 2 * buckets)
     }
 
     private func bytes(of count: Double, buckets: Double) -> Double {
+        let array = allocator.usable(bucketBytes * buckets)
         switch kind {
-        case .entries: allocator.usable(8 * buckets) + count * entry
+        case .entries: return array + count * entry
         case .keys:
-            // Elements beyond the first of each bucket.
-            allocator.usable(8 * buckets)
-                + allocator.usable(16) * (count - buckets * (1 - pow(1 - 1 / buckets, count)))
-        case .buckets: allocator.usable(64 * buckets) + 64 * buckets * Self.overflowBuckets(count, buckets)
+            // Only the elements beyond the first of each bucket need an entry, which has two pointers.
+            let usedBuckets = buckets * (1 - pow(1 - 1 / buckets, count))
+            return array + allocator.usable(16) * (count - usedBuckets)
+        case .buckets: return array + bucketBytes * buckets * Self.overflowBuckets(count, buckets)
         }
     }
 
     /// Overflow buckets per bucket: the eighth element adds one, and so does every sixth after it.
     private static func overflowBuckets(_ count: Double, _ buckets: Double) -> Double {
         guard buckets > 1 else { return 0 }
-        var share = pow(1 - 1 / buckets, count)
+        // The binomial probability that a bucket has exactly `elements` elements. Beyond 60 it is negligible.
+        var probability = pow(1 - 1 / buckets, count)
         var sum = 0.0
         var elements = 0.0
         while elements < min(count, 60) {
-            share *= (count - elements) / (elements + 1) / (buckets - 1)
+            probability *= (count - elements) / (elements + 1) / (buckets - 1)
             elements += 1
-            if elements > 7 { sum += share * ((elements - 7) / 6).rounded(.up) }
+            if elements > 7 { sum += probability * ((elements - 7) / 6).rounded(.up) }
         }
         return sum
     }
@@ -63,28 +66,29 @@ package struct TableMemory: Sendable {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
         guard mean.isFinite else { return .infinity }
+        // Go through the table sizes, and weight each by the fraction of slots that fit it but not the one before.
         var sum = 0.0
         var buckets = minBuckets
-        var smaller = 0.0
-        var below = exp(-mean)
+        var previousCapacity = 0.0
+        var fitSmallerTable = exp(-mean)
         while true {
             let capacity = buckets * perBucket
-            let upTo = Self.share(upTo: capacity, mean: mean)
-            if upTo - below > 1e-9 {
+            let fitThisTable = Self.slotFraction(upTo: capacity, mean: mean)
+            if fitThisTable - fitSmallerTable > 1e-9 {
                 // The expected key count from slots whose tables have this size.
                 let count =
-                    mean * (Self.share(upTo: capacity - 1, mean: mean) - Self.share(upTo: smaller - 1, mean: mean))
-                sum += (upTo - below) * bytes(of: count / (upTo - below), buckets: buckets)
+                    mean * (Self.slotFraction(upTo: capacity - 1, mean: mean) - Self.slotFraction(upTo: previousCapacity - 1, mean: mean))
+                sum += (fitThisTable - fitSmallerTable) * bytes(of: count / (fitThisTable - fitSmallerTable), buckets: buckets)
             }
-            if upTo > 1 - 1e-9 { return sum * slots }
+            if fitThisTable > 1 - 1e-9 { return sum * slots }
             buckets = buckets * 2
-            smaller = capacity
-            below = upTo
+            previousCapacity = capacity
+            fitSmallerTable = fitThisTable
         }
     }
 
     /// The fraction of slots with at most `count` keys, given `mean` keys per slot (the Poisson CDF).
-    private static func share(upTo count: Double, mean: Double) -> Double {
+    private static func slotFraction(fitThisTable count: Double, mean: Double) -> Double {
         guard count >= 0 else { return 0 }
         // Above this mean the normal approximation is accurate enough.
         if mean > 60 { return 0.5 * erfc((mean - count - 0.5) / (2 * mean).squareRoot()) }

@@ -41,12 +41,19 @@ package struct ValueMemory: Sendable {
         }
     }
 
-    /// Bytes of a value that stays packed as long as its elements are short and few enough.
+    /// Mean bytes of a value that is a listpack as long as its elements are short and few enough.
+    ///
+    /// - Parameters:
+    ///   - entries: the most elements of a listpack.
+    ///   - fits: the probability that one element is short enough.
+    ///   - element: the bytes of one element in a listpack.
+    ///   - unpacked: the bytes of the whole value in its other encoding.
     private func packed(
-        _ value: Demand.ValueClass, entries: Double, fits: Double, element: Double, else spread: Double
+        _ value: Demand.ValueClass, entries: Double, fits: Double, element: Double, else unpacked: Double
     ) -> Double {
-        let share = value.elements <= entries ? pow(fits, value.elements) : 0
-        return share * allocator.usable(layout.frame + value.elements * element) + (1 - share) * spread
+        let packedFraction = value.elements <= entries ? pow(fits, value.elements) : 0
+        let listpack = allocator.usable(layout.frame + value.elements * element)
+        return packedFraction * listpack + (1 - packedFraction) * unpacked
     }
 
     private func hash(_ value: Demand.ValueClass) -> Double {
@@ -71,29 +78,30 @@ package struct ValueMemory: Sendable {
     }
 
     private func set(_ value: Demand.ValueClass) -> Double {
-        let spread = table(
+        let unpacked = table(
             layout.sets, layout.dictionary, value.elements, element: value.size.mean(of: allocator.string))
-        guard layout.packsAll else { return spread }
+        guard layout.packsAll else { return unpacked }
         return packed(
             value, entries: directives.setListpackEntries,
             fits: share(of: value.size, within: directives.setListpackValue),
-            element: value.size.mean(of: Self.listpackEntry), else: spread)
+            element: value.size.mean(of: Self.listpackEntry), else: unpacked)
     }
 
     private func sortedSet(_ value: Demand.ValueClass) -> Double {
         // The skip list (server.h): its head has 32 levels, and a node has 4/3 levels of 16 bytes on average.
         let fixed = layout.elementHeaderBytes == nil ? 24.0 : 16.0
         var element = 0.0
-        var share = 0.75
+        var levelProbability = 0.75
         for level in 1...8 {
             let node = fixed + 16 * Double(level)
-            element +=
-                share
-                * (layout.elementHeaderBytes.map { mark in
-                    value.size.mean { allocator.usable(node + mark + Allocator.text($0)) }
+            let allocated =
+                if let header = layout.elementHeaderBytes {
+                    value.size.mean { allocator.usable(node + header + Allocator.text($0)) }
+                } else {
+                    allocator.usable(node)
                 }
-                    ?? allocator.usable(node))
-            share *= 0.25
+            element += levelProbability * allocated
+            levelProbability *= 0.25
         }
         if layout.elementHeaderBytes == nil { element += value.size.mean(of: allocator.string) }
         let head = allocator.usable(fixed + 16 * 32) + allocator.usable(32) + allocator.usable(16)

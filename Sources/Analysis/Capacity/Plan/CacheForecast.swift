@@ -20,6 +20,7 @@ package struct CacheForecast: Sendable {
             return nil
         }
         let master = model.busiestMaster(amounts)
+        // Slightly more keys than fit, so that the largest shard is certainly full.
         let full = amounts.holding(keys: capacity / fraction * 1.001)
         guard let peak = model.uses(full).map(\.largest).max(by: { $0.resident < $1.resident }),
             master.lastingKeys < capacity
@@ -28,12 +29,21 @@ package struct CacheForecast: Sendable {
         isFull = master.wantedKeys >= capacity
         peakWhenFull = peak
         violationWhenFull = (model.limits(full, .server) + model.limits(full, .storage)).worstViolation
+        lifetime = Self.lifetime(at: amounts, evictableKeys: capacity - master.lastingKeys, shardFraction: fraction)
+    }
 
-        let expiring = amounts.wantedKeys - amounts.keys.value * (1 - amounts.expiring)
+    private static func lifetime(at amounts: Demand, evictableKeys: Double, shardFraction: Double) -> Double? {
         let timeToLive = amounts.expiring > 0 ? amounts.lifetime : nil
-        let newKeys = amounts.newKeys.value > 0 ? amounts.newKeys.value : timeToLive.map { expiring / $0 } ?? 0
-        lifetime =
-            newKeys > 0 ? min(timeToLive ?? .infinity, (capacity - master.lastingKeys) / (newKeys * fraction)) : nil
+        var newKeysPerSecond = 0.0
+        if amounts.newKeys.value > 0 {
+            newKeysPerSecond = amounts.newKeys.value
+        } else if let timeToLive {
+            // In a steady state, keys are created as fast as they expire.
+            let expiringKeys = amounts.wantedKeys - amounts.keys.value * (1 - amounts.expiring)
+            newKeysPerSecond = expiringKeys / timeToLive
+        }
+        guard newKeysPerSecond > 0 else { return nil }
+        return min(timeToLive ?? .infinity, evictableKeys / (newKeysPerSecond * shardFraction))
     }
 }
 

@@ -2,7 +2,8 @@ import DiscreteEvent
 import RedisCluster
 package import SystemModel
 
-/// All limits that formulas can compute for a given workload. Each name reports the worst case of its kind.
+/// All limits that formulas can compute for a given workload. Each limit, such as `memory.limit`, is reported once:
+/// for the server or worker that is closest to it.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }
 
@@ -12,15 +13,16 @@ extension CapacityModel {
     }
 
     package func limits(_ amounts: Demand, _ group: LimitGroup) -> [LimitUse] {
-        let now = uses(amounts)
+        let serverUses = uses(amounts)
         return switch group {
-        case .server: memoryLimits(now)
-        case .worker: workerLimits(amounts, now)
-        case .workerLost: workerLostLimits(amounts, now)
-        case .storage: fileLimits(now) + diskLimits(now) + storageLimits(now)
+        case .server: serverLimits(serverUses)
+        case .worker: workerLimits(amounts, serverUses)
+        case .workerLost: workerLostLimits(amounts, serverUses)
+        case .storage: fileLimits(serverUses) + diskLimits(serverUses) + storageLimits(serverUses)
         }
     }
 
+    /// The fullest of these limits as a list of one, or an empty list.
     private func worst(_ limits: [LimitUse]) -> [LimitUse] {
         // On a tie the first wins, so the result depends only on the order of servers.
         guard let first = limits.first else { return [] }
@@ -29,7 +31,7 @@ extension CapacityModel {
 
     // MARK: One server
 
-    private func memoryLimits(_ uses: [ServerUse]) -> [LimitUse] {
+    private func serverLimits(_ uses: [ServerUse]) -> [LimitUse] {
         var limits: [LimitUse] = []
         if let limit = site.memoryLimit {
             limits += worst(
@@ -106,12 +108,12 @@ extension CapacityModel {
 
     // MARK: Workers
 
-    private func workerLimits(_ amounts: Demand, _ now: [ServerUse]) -> [LimitUse] {
+    private func workerLimits(_ amounts: Demand, _ serverUses: [ServerUse]) -> [LimitUse] {
         var memory: [LimitUse] = []
         var cores: [LimitUse] = []
-        var wire: [LimitUse] = []
+        var network: [LimitUse] = []
         let servers = site.isBare ? "processes" : "pods"
-        for (worker, load) in zip(site.workers, situations(amounts, now, without: [])) where load.pods > 0 {
+        for (worker, load) in zip(site.workers, situations(amounts, serverUses, without: [])) where load.pods > 0 {
             memory += memoryLimit(
                 "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak",
                 isFatal: load.steady > worker.memoryBytes ?? .infinity)
@@ -124,26 +126,26 @@ extension CapacityModel {
                         use: load.threads + min(1, limit / 2),
                         capacity: limit))
             }
-            wire.append(networkLimit("network.worker", "network of \(worker.name)", load))
+            network.append(networkLimit("network.worker", "network of \(worker.name)", load))
         }
-        return worst(memory) + worst(cores) + worst(wire)
+        return worst(memory) + worst(cores) + worst(network)
     }
 
-    private func workerLostLimits(_ amounts: Demand, _ now: [ServerUse]) -> [LimitUse] {
+    private func workerLostLimits(_ amounts: Demand, _ serverUses: [ServerUse]) -> [LimitUse] {
         var memory: [LimitUse] = []
-        var wire: [LimitUse] = []
-        for lost in usedWorkers(now) {
+        var network: [LimitUse] = []
+        for lost in usedWorkers(serverUses) {
             let name = site.workers[lost].name
-            for (index, load) in situations(amounts, now, without: [lost]).enumerated() where index != lost {
+            for (index, load) in situations(amounts, serverUses, without: [lost]).enumerated() where index != lost {
                 let worker = site.workers[index]
                 let ofMemory = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
                 let ofNetwork = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
                 memory += memoryLimit("memory.workerLost", worker, load.largestWithAll, ofMemory.subject)
                     .map { $0.applying(after: ofMemory) }
-                wire.append(networkLimit("network.workerLost", ofNetwork.subject, load).applying(after: ofNetwork))
+                network.append(networkLimit("network.workerLost", ofNetwork.subject, load).applying(after: ofNetwork))
             }
         }
-        return worst(memory) + worst(wire)
+        return worst(memory) + worst(network)
     }
 
     private func memoryLimit(

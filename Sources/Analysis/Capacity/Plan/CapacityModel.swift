@@ -3,6 +3,9 @@ import Statistics
 package import SystemModel
 
 /// The resources that a cluster needs for a workload, computed by formulas. `LoadStudy` covers what needs simulation.
+///
+/// `demand` is today's workload. A parameter `amounts` is that workload with other numbers of keys and requests, for
+/// example after a year of growth.
 package struct CapacityModel: Sendable {
     package private(set) var model: SystemModel
     package private(set) var directives: SizingDirectives
@@ -106,21 +109,20 @@ package struct CapacityModel: Sendable {
 
     /// Every server's resource use at the given workload, without the workers that are lost.
     package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
-
         let servers = site.servers(without: lost)
         var replicas = [Int](repeating: 0, count: shards.count)
         for server in servers where !server.isMaster { replicas[server.shard] += 1 }
         // Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
-        var known: [ServerKind: ServerUse] = [:]
+        var usesByKind: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
                 shard: shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
-            if var same = known[kind] {
+            if var same = usesByKind[kind] {
                 same.server = server
                 return same
             }
             let found = use(server, kind, amounts)
-            known[kind] = found
+            usesByKind[kind] = found
             return found
         }
     }
@@ -142,12 +144,12 @@ package struct CapacityModel: Sendable {
     }
 
     private func use(_ server: ClusterSite.Server, _ kind: ServerKind, _ amounts: Demand) -> ServerUse {
-        let wanted = amounts.wantedKeys * kind.shard.memory
-        let lasting = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
-        let keys = max(lasting, min(wanted, keysOfFullCache ?? .infinity))
+        let keysWithoutEviction = amounts.wantedKeys * kind.shard.memory
+        let unevictableKeys = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
+        let keys = max(unevictableKeys, min(keysWithoutEviction, keysOfFullCache ?? .infinity))
         let writes = amounts.writes.value * kind.shard.writes
         let reads = reads(amounts.reads.value * kind.shard.reads, server, replicas: kind.replicas)
-        let stream = writes * bytes.stream + expiriesPerSecond(keys: wanted, writes: writes) * bytes.expiry
+        let stream = writes * bytes.stream + expiriesPerSecond(keys: keysWithoutEviction, writes: writes) * bytes.expiry
         let snapshot = keys > 0 ? keys * snapshotPerKey * kind.shard.snapshot / kind.shard.memory : 0
         let childSeconds = snapshot / speeds.server.snapshotRate
         let files = FileUse(
@@ -169,7 +171,7 @@ package struct CapacityModel: Sendable {
             network.replicationIn = stream
         }
         return ServerUse(
-            server: server, keys: keys, wantedKeys: wanted, lastingKeys: lasting, reads: reads, writes: writes,
+            server: server, keys: keys, wantedKeys: keysWithoutEviction, lastingKeys: unevictableKeys, reads: reads, writes: writes,
             memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
             thread: thread(server, reads: reads, writes: writes, connections: amounts.connections.value),
@@ -234,6 +236,7 @@ package struct CapacityModel: Sendable {
 
     package var writeTime: Double { demand.server.commandTime + bytes.write * demand.server.byteTime }
 
+    /// The utilisation of a server's main thread.
     private func thread(
         _ server: ClusterSite.Server, reads: Double, writes: Double, connections: Double
     ) -> Double {
@@ -252,12 +255,11 @@ package struct CapacityModel: Sendable {
         guard let busiest else { return nil }
         let hasReplicas = servers.contains { !$0.isMaster }
         let ordered = [busiest] + servers.filter { $0 != busiest }
+        let masterReadFraction = hasReplicas ? 1 - demand.replicaReads : 1
         let loads = ordered.map { server in
-            LoadSetup.Server(
-                reads: server.isMaster
-                    ? amounts.reads.value * shards[server.shard].reads * (hasReplicas ? 1 - demand.replicaReads : 1)
-                    : 0,
-                writes: amounts.writes.value * shards[server.shard].writes, host: server.worker ?? 0)
+            let shard = shards[server.shard]
+            let reads = server.isMaster ? amounts.reads.value * shard.reads * masterReadFraction : 0
+            return LoadSetup.Server(reads: reads, writes: amounts.writes.value * shard.writes, host: server.worker ?? 0)
         }
         return loadSetup(loads, connections: amounts.connections.value, rewriting: rewriting)
     }

@@ -4,6 +4,7 @@ package import SystemModel
 /// The complete sizing result for a system, from which the report is built.
 package struct CapacityPlan: Sendable {
     package let model: CapacityModel
+    /// Each server's use under today's workload.
     package let now: [ServerUse]
     package let workers: [WorkerUse]
     /// All limits, nearest first; ties keep their declared order.

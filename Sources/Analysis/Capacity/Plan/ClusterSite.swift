@@ -47,6 +47,7 @@ package struct ClusterSite: Sendable {
     /// The fraction of the slots of each shard.
     package let shardShares: [Double]
 
+    /// - Parameter placesPods: false leaves the pods without workers, which saves the time to schedule them.
     package init(_ model: SystemModel, placesPods: Bool = true) {
         self.placesPods = placesPods
         let shape = model.shape
@@ -120,24 +121,24 @@ package struct ClusterSite: Sendable {
         of pod: Int, on worker: Int, _ nodes: [KubernetesNode], _ deployment: KubernetesDeployment
     ) -> Set<Int> {
         let ordinal = deployment.roster.seats[pod].ordinal
-        let ties = deployment.roster.set(of: pod).claims(ordinal: ordinal).compactMap { claim in
-            tie(of: claim, on: nodes[worker], deployment.objects)
+        let affinities = deployment.roster.set(of: pod).claims(ordinal: ordinal).compactMap { claim in
+            volumeAffinity(of: claim, on: nodes[worker], deployment.objects)
         }
         return Set(
             nodes.indices.filter { index in
-                index != worker && ties.allSatisfy { terms in terms.contains { $0.matches(nodes[index]) } }
+                index != worker && affinities.allSatisfy { terms in terms.contains { $0.matches(nodes[index]) } }
             })
     }
 
     /// The nodes that can mount a claim's volume: the bound one, or the one it gets if its pod runs on `node`. Nil
     /// means all nodes.
-    private static func tie(
+    private static func volumeAffinity(
         of claim: PersistentVolumeClaim, on node: KubernetesNode, _ objects: ClusterObjects
     ) -> [NodeSelectorTerm]? {
-        let own = objects.persistentVolumes.first {
+        let bound = objects.persistentVolumes.first {
             $0.claim?.name == claim.name && $0.claim?.namespace == claim.namespace
         }
-        if let volume = own ?? VolumeBinder.candidates(for: claim, in: objects, on: node).first {
+        if let volume = bound ?? VolumeBinder.candidates(for: claim, in: objects, on: node).first {
             return volume.nodeAffinity
         }
         return VolumeBinder.storageClass(of: claim, in: objects)?.reach.affinity(to: node)

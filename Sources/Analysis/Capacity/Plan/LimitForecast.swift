@@ -16,7 +16,7 @@ package struct LimitForecast: Sendable {
     package var headroom: Double { factor - 1 }
     package var isExceeded: Bool { factor < 1 }
 
-    private static let longest = 600.0
+    private static let maxMonths = 600.0
     private static let largestFactor = 1e6
     private static let precision = 1 + 1e-9
 
@@ -55,6 +55,7 @@ package struct LimitForecast: Sendable {
 
     /// The first month in which a condition holds; 0 if it does today, even if a shrinking workload ends it later.
     package static func firstMonth(where holds: (Double) -> Bool) -> Double? {
-        Bisection.first(in: 1...(longest + 1), within: precision) { holds($0 - 1) }.map { $0 - 1 }
+        // The bisection is geometric and can't start at 0, so the months are shifted by one.
+        Bisection.first(in: 1...(maxMonths + 1), within: precision) { holds($0 - 1) }.map { $0 - 1 }
     }
 }

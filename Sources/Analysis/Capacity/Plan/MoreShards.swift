@@ -9,12 +9,16 @@ package struct MoreShards: Sendable {
     /// The fraction by which the sum of all memory limits is lower.
     package let saving: Double
 
-    /// Less does not pay for the additional pods.
+    /// A smaller saving does not pay for the additional pods.
     private static let minSaving = 0.15
+    /// Servers with a memory limit below 2 GiB are not worth splitting.
+    private static let minMemoryLimit = 0x1p31
 
     /// The fewest shards, up to four times as many, that save enough; nil if none do.
+    ///
+    /// - Parameter limit: the memory limit that each server needs with `count` shards, in bytes.
     init?(_ model: CapacityModel, than count: ShardCount, each limit: Double) {
-        guard limit >= 0x1p31 else { return nil }
+        guard limit >= Self.minMemoryLimit else { return nil }
         for multiple in 2...4 {
             let smaller = ServerSizes(model, for: count.amounts.scaled(by: 1 / Double(multiple))).memoryLimit
             let saving = 1 - Double(multiple) * smaller / limit

@@ -22,6 +22,7 @@ package struct UsageTrend: Sendable {
         guard model.demand.grows else { return [] }
         let span = sizing.months > 0 ? sizing.months * 1.25 : 12
         let times = (0...steps).map { span * Double($0) / Double(steps) }
+        // For each time, three readings: at the stated growth, at the slower and at the faster one.
         let readings = times.map { time in
             [1, growthRange.lowerBound, growthRange.upperBound].map { rate in
                 reading(of: model, at: model.demand.after(months: time * rate))
@@ -101,5 +102,6 @@ package struct LossLoad: Sendable {
         shardsLost = model.site.shardsLost(without: lost)
     }
 
+    /// The memory utilisation of the fullest worker. A worker of unknown size counts with its used bytes.
     private var utilisation: Double { workers.map { $0.load.largestWithAll / ($0.worker.room ?? 1) }.max() ?? 0 }
 }

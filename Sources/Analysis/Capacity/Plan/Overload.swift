@@ -12,10 +12,13 @@ package struct Overload: Sendable, Equatable {
     /// Nil if the workload fits, or if the model has none.
     package init?(_ model: SystemModel) {
         guard let workload = model.workload else { return nil }
-        let limits =
-            workload.isSizeKnown
-            ? CapacityModel(model)?.limits(workload.demand)
-            : WorkloadModel(model).flatMap { $0.fullest.map($0.limitsOfAssumedDataset) }
+        let limits: [LimitUse]?
+        if workload.isSizeKnown {
+            limits = CapacityModel(model)?.limits(workload.demand)
+        } else {
+            guard let workloadModel = WorkloadModel(model), let fullest = workloadModel.fullest else { return nil }
+            limits = workloadModel.limitsOfAssumedDataset(at: fullest)
+        }
         guard let worst = limits?.worstViolation else { return nil }
         limit = worst
         isAssumed = !workload.isSizeKnown

@@ -39,20 +39,23 @@ package struct PodFit: Sendable, Equatable {
         var roster = deployment.roster
         // No more pods fit than the nodes admit, whatever the scheduler says. The spare room of assumed workers is
         // unknown.
-        let isKnown = objects.nodes.contains { !$0.isAssumed }
-        let admitted = isKnown ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
+        let hasKnownWorkers = objects.nodes.contains { !$0.isAssumed }
+        let podCapacity = hasKnownWorkers ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
         let present = roster.count
-        for number in present..<max(present, min(most, admitted + 1)) { roster.grow(like: number % present) }
-        let asTheyAre = count(roster, present: present, objects, deployment.version, seed)
-        guard asTheyAre.reason != nil, roster.sets.contains(where: { !$0.volumeClaimTemplates.isEmpty }) else {
-            return PodFit(lost: lost, pods: asTheyAre, podsWithVolumes: asTheyAre)
+        // Add copies of the cluster's pods until there is one more than can fit.
+        for number in present..<max(present, min(most, podCapacity + 1)) { roster.grow(like: number % present) }
+        let withExistingVolumes = count(roster, present: present, objects, deployment.version, seed)
+        guard withExistingVolumes.reason != nil, roster.sets.contains(where: { !$0.volumeClaimTemplates.isEmpty }) else {
+            return PodFit(lost: lost, pods: withExistingVolumes, podsWithVolumes: withExistingVolumes)
         }
+        // Pods without claims are scheduled as if every one had a volume.
         roster.changeSets { $0.volumeClaimTemplates = [] }
         let withVolumes = count(roster, present: present, objects, deployment.version, seed)
-        return PodFit(lost: lost, pods: asTheyAre, podsWithVolumes: withVolumes)
+        return PodFit(lost: lost, pods: withExistingVolumes, podsWithVolumes: withVolumes)
     }
 
-    /// Equal pods that compete only for the nodes' resources fill every node, in whichever order.
+    /// Whether the count can depend on how the scheduler breaks ties. It can't if equal pods compete only for the
+    /// nodes' resources, because they then fill every node in any order.
     private static func dependsOnTies(_ roster: PodRoster, _ objects: ClusterObjects) -> Bool {
         let spec = roster.sets[0].template.spec
         let hasLocalVolumes =
@@ -79,8 +82,8 @@ package struct PodFit: Sendable, Equatable {
         var reason: String?
         for draw in study.run(trials: dependsOnTies(roster, objects) ? trials : 1, seed: seed) {
             // Added pods of other sets don't make up for one of the cluster's own that stays pending.
-            let own = draw.assignment.prefix(present).count { $0.node != nil }
-            counts.append(own < present ? own : draw.assignment.count { $0.node != nil })
+            let scheduledOriginals = draw.assignment.prefix(present).count { $0.node != nil }
+            counts.append(scheduledOriginals < present ? scheduledOriginals : draw.assignment.count { $0.node != nil })
             for case .pending(let why) in draw.assignment where reason == nil { reason = why }
         }
         return Count(least: counts.min() ?? 0, most: counts.max() ?? 0, reason: reason)

@@ -8,10 +8,10 @@ struct PodMoves {
     private let placement: [String?]
     private let nodes: [KubernetesNode]
     /// Caches by set and worker, and by set: all pods of a set have the same constraints.
-    private var known: [Lost: Set<Int>] = [:]
-    private var apart: [Int: Bool] = [:]
+    private var cachedTargets: [SetOnWorker: Set<Int>] = [:]
+    private var cachedKeepsApart: [Int: Bool] = [:]
 
-    private struct Lost: Hashable {
+    private struct SetOnWorker: Hashable {
         var set: Int
         var worker: Int
     }
@@ -27,24 +27,24 @@ struct PodMoves {
 
     /// The workers that can take a pod after its own is lost, assuming that no other pod has to move.
     mutating func targets(of pod: Int, from worker: Int) -> Set<Int> {
-        let lost = Lost(set: deployment.roster.seats[pod].set, worker: worker)
-        if let targets = known[lost] { return targets }
+        let lost = SetOnWorker(set: deployment.roster.seats[pod].set, worker: worker)
+        if let targets = cachedTargets[lost] { return targets }
         let name = nodes[worker].name
-        let stay = placement.enumerated().filter { $0.element != name }
-        let found = feasibleNodes(of: pod, beside: stay.map { ($0.offset, $0.element) }, without: name)
+        let remaining = placement.enumerated().filter { $0.element != name }
+        let found = feasibleNodes(of: pod, beside: remaining.map { ($0.offset, $0.element) }, without: name)
         let targets = Set(nodes.indices.filter { found.contains(nodes[$0].name) })
-        known[lost] = targets
+        cachedTargets[lost] = targets
         return targets
     }
 
     /// Whether a worker that has only one pod of this kind rejects a second one.
     mutating func keepsApart(_ pod: Int) -> Bool {
         let set = deployment.roster.seats[pod].set
-        if let known = apart[set] { return known }
+        if let known = cachedKeepsApart[set] { return known }
         let alone = feasibleNodes(of: pod, beside: [], without: nil)
         let isApart =
             alone.first.map { !feasibleNodes(of: pod, beside: [(pod, $0)], without: nil).contains($0) } ?? false
-        apart[set] = isApart
+        cachedKeepsApart[set] = isApart
         return isApart
     }
 

@@ -26,7 +26,9 @@ package struct ServerSizes: Sendable, Equatable {
     package static let memoryMargin = 1.05
     private static let volumeMargin = 1.1
     /// Probes, hooks and the container runtime count against the limit too.
-    private static let smallestLimit = 64 * 0x1p20
+    private static let smallestLimit = 64 * mebibyte
+    private static let mebibyte: Double = 0x1p20
+    private static let gibibyte: Double = 0x1p30
 
     /// The margin on time: forks and full resyncs may take this many times as long as forecast. The default speeds are
     /// those of a normal core, and are less certain than measured ones.
@@ -56,24 +58,26 @@ package struct ServerSizes: Sendable, Equatable {
             replicaBuffer = nil
         }
         let uses = configured.uses(amounts)
-        let full = configured.uses(padded)
-        let used = full.largest(\.memory.used)
-        let roomy = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
-        // A cache would fill a larger one too.
-        maxMemory = configured.evictsEnough(full) ? min(roomy, model.directives.maxMemory) : roomy
+        let paddedUses = configured.uses(padded)
+        let used = paddedUses.largest(\.memory.used)
+        let neededMaxMemory = Self.rounded(used + paddedUses.largest(\.memory.keyspace.previousTables), steps: 64)
+        // A cache fills any `maxmemory`, so its own is never raised.
+        maxMemory = configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
-        let slowPeak = full.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
+        let slowPeak = paddedUses.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
         memoryLimit = max(
             Self.smallestLimit, Self.rounded(slowPeak + (maxMemory - used) * model.demand.server.fragmentation))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
         let files = uses.largest(\.files.peak)
-        volume = files > 0 && files.isFinite ? (files * Self.volumeMargin / 0x1p30).rounded(.up) * 0x1p30 : nil
-        cores = max(0.1, (uses.largest(\.thread) * 10).rounded(.up) / 10)
+        let volumeGibibytes = (files * Self.volumeMargin / Self.gibibyte).rounded(.up)
+        volume = files > 0 && files.isFinite ? volumeGibibytes * Self.gibibyte : nil
+        let tenthsOfCore = (uses.largest(\.thread) * 10).rounded(.up)
+        cores = max(0.1, tenthsOfCore / 10)
     }
 
     /// Rounds up to whole MiB, with this many steps between two powers of two.
     package static func rounded(_ bytes: Double, steps: Double = 32) -> Double {
-        let step = max(0x1p20, exp2(floor(log2(max(bytes, 1)))) / steps)
+        let step = max(mebibyte, exp2(floor(log2(max(bytes, 1)))) / steps)
         return (max(bytes, 1) / step).rounded(.up) * step
     }
 }

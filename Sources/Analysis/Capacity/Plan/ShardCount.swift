@@ -4,7 +4,7 @@ import SystemModel
 struct ShardCount {
     let today: Int
     let needed: Int
-    /// The workload at which each of today's shards carries the load that each of the needed shards will.
+    /// The workload times `today / needed`. With it, the model of today's cluster gives the load of a future shard.
     let amounts: Demand
     /// The names of the limits that more shards lift.
     let limitNames: [String]
@@ -19,17 +19,22 @@ struct ShardCount {
         let thread = uses.largest(\.thread)
         // High latency on a mostly idle thread comes from the storage, and more shards don't help.
         let isQueueing = thread > SizeBounds.thread && reached.contains { $0.limit.name == "expectation.latency" }
-        limitNames = (model.site.coreShare >= 1 ? ["cpu.thread"] : []) + (isQueueing ? ["expectation.latency"] : [])
+        var names: [String] = []
+        if model.site.coreShare >= 1 { names.append("cpu.thread") }
+        if isQueueing { names.append("expectation.latency") }
+        limitNames = names
         // Servers may stay as large as the user has already made them.
-        let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
+        let maxBytes = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
+        // The factor by which the busiest or largest server exceeds its bound.
+        func excess(of uses: [ServerUse]) -> Double {
+            max(uses.largest(\.thread) / SizeBounds.thread, uses.largest(\.largest.resident) / maxBytes)
+        }
         var shards = today
         var amounts = demand
-        if thread > 1 || isQueueing || uses.largest(\.largest.resident) > largest {
-            // A server's base needs don't shrink with its share, so one step may not be enough.
-            while case let excess = max(
-                uses.largest(\.thread) / SizeBounds.thread, uses.largest(\.largest.resident) / largest), excess > 1
-            {
-                let wanted = (Double(shards) * excess).rounded(.up)
+        if thread > 1 || isQueueing || uses.largest(\.largest.resident) > maxBytes {
+            // A server's base needs don't shrink with its shard, so one step may not be enough.
+            while excess(of: uses) > 1 {
+                let wanted = (Double(shards) * excess(of: uses)).rounded(.up)
                 guard wanted <= Double(Self.maxShards), shards < Self.maxShards else { return nil }
                 shards = max(shards + 1, Int(wanted))
                 amounts = demand.scaled(by: Double(today) / Double(shards))

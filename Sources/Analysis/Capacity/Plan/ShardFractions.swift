@@ -15,6 +15,7 @@ extension ShardFractions {
     ///
     /// - Parameter slots: each master's fraction of the slots.
     static func all(of demand: Demand, in model: SystemModel, slots: [Double]) -> [ShardFractions] {
+        // Each master's index into `demand.shards`; nil for a master without slots.
         let ranks = slots.indices.map(model.initialState.part(ofMaster:))
         let isMeasured = ranks.compactMap(\.self).sorted() == Array(demand.shards.indices)
         func fractions(_ amount: (Demand.Shard) -> Double, orBusiestBy factor: Double) -> [Double] {

@@ -1,9 +1,11 @@
 import RedisCluster
 import SystemModel
 
-/// Builds the rows of a `Sizing`.
+/// Builds the rows of a `Sizing`: for each resource, today's size and the size that lasts for `months`. The servers'
+/// rows must be added first, because those of the workers depend on them.
 struct SizeTable {
     private(set) var sizes: [Sizing.Size] = []
+    /// The recommended sizes of one server, with their margins.
     let wanted: ServerSizes
     private let shards: ShardCount
     private let limits: [LimitForecast]
@@ -30,9 +32,12 @@ struct SizeTable {
         uses = resized.uses(shards.amounts)
     }
 
-    var servers: Int { (shards.needed * uses.count + shards.today - 1) / shards.today }
+    /// The number of servers with the needed shards.
+    var servers: Int { Self.divideRoundingUp(shards.needed * uses.count, by: shards.today) }
 
-    /// Today's size is enough if it holds the use, even without a margin.
+    private static func divideRoundingUp(_ count: Int, by divisor: Int) -> Int { (count + divisor - 1) / divisor }
+
+    /// Adds a row. Today's size is enough if it holds the use, even without a margin.
     ///
     /// - Parameters:
     ///   - use: the use in the resized cluster.
@@ -41,9 +46,10 @@ struct SizeTable {
     private mutating func add(
         _ resource: Sizing.Resource, today: Double?, use: Double, wanted: Double, limits names: [String] = []
     ) {
-        let needed = today.map { use <= $0 ? min($0, wanted) : wanted } ?? wanted
-        let own = limits.filter { names.contains($0.limit.name) }
-        let fills = own.contains { $0.isReached(within: months) }
+        var needed = wanted
+        if let today, use <= today { needed = min(today, wanted) }
+        let resourceLimits = limits.filter { names.contains($0.limit.name) }
+        let fills = resourceLimits.contains { $0.isReached(within: months) }
         let isShort = needed > today ?? .infinity
         let cause: Sizing.Cause? =
             switch (fills, isShort) {
@@ -53,7 +59,7 @@ struct SizeTable {
             }
         sizes.append(
             Sizing.Size(
-                resource: resource, today: today, needed: needed, limits: own, cause: cause,
+                resource: resource, today: today, needed: needed, limits: resourceLimits, cause: cause,
                 lacksMargin: needed < wanted))
     }
 
@@ -72,6 +78,7 @@ struct SizeTable {
         if !site.isBare {
             let request = min(wanted.memoryRequest, limit)
             add(.memoryRequest, today: site.memoryRequest, use: peak, wanted: request, limits: ["memory.request"])
+            // The request depends on the limit, but is listed before it.
             sizes.swapAt(0, 1)
         }
         add(
@@ -89,9 +96,9 @@ struct SizeTable {
     private mutating func addReplicationSizes() {
         guard let backlog = wanted.backlog, let buffer = wanted.replicaBuffer else { return }
         // Neither is ever lowered: bursts of writes are larger than the average.
-        let kept = Double(model.model.conf.replicationBacklogBytes)
+        let currentBacklog = Double(model.model.conf.replicationBacklogBytes)
         let stream = uses.largest(\.memory.streamPerSecond) * ServerSizes.backlogSeconds
-        add(.backlog, today: kept, use: min(stream, backlog), wanted: max(backlog, kept))
+        add(.backlog, today: currentBacklog, use: min(stream, backlog), wanted: max(backlog, currentBacklog))
         guard let limit = model.limits(shards.amounts, .server).first(where: { $0.name == "resync.buffer" }) else {
             return
         }
@@ -108,8 +115,8 @@ struct SizeTable {
     private mutating func addProcessorSizes() {
         let site = model.site
         let thread = uses.largest(\.thread)
-        let roomy = (thread / SizeBounds.thread * 10).rounded(.up) / 10
-        let limit = site.coreLimit.map { thread <= $0 ? $0 : roomy }
+        let coresWithMargin = (thread / SizeBounds.thread * 10).rounded(.up) / 10
+        let limit = site.coreLimit.map { thread <= $0 ? $0 : coresWithMargin }
         add(.cpuRequest, today: site.coreRequest, use: thread, wanted: min(wanted.cores, limit ?? .infinity))
         // A limit is never lowered: a child process that writes a snapshot uses what the server leaves.
         guard let today = site.coreLimit, let limit else { return }
@@ -124,51 +131,60 @@ struct SizeTable {
 
     // MARK: Workers
 
+    private typealias Usage = (use: Double, capacity: Double)
+    private static let mebibyte: Double = 0x1p20
+    private static let gibibyte: Double = 0x1p30
+
     /// Workers grow with their servers, and new shards get new workers. Returns the most servers on one worker.
     mutating func addWorkerSizes() -> Int {
         let site = model.site
         let today = max(1, model.usedWorkers(uses).count)
         let memory = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
         let cores = needed(.cpuRequest) ?? 0
-        let proportional = (today * shards.needed + shards.today - 1) / shards.today
+        let proportional = Self.divideRoundingUp(today * shards.needed, by: shards.today)
         var workers = proportional
-        var crowd = resized.maxServersPerWorker(shards.amounts)
-        let largest = max(
-            Double(SizeBounds.workerGibibytes) * 0x1p30, site.workers.compactMap(\.memoryBytes).max() ?? 0)
-        while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Double(SizeBounds.workerCores) {
+        var serversPerWorker = resized.maxServersPerWorker(shards.amounts)
+        let maxBytes = max(
+            Double(SizeBounds.workerGibibytes) * Self.gibibyte, site.workers.compactMap(\.memoryBytes).max() ?? 0)
+        func exceedsLargestWorker(_ servers: Int) -> Bool {
+            Double(servers) * memory > maxBytes || Double(servers) * cores > Double(SizeBounds.workerCores)
+        }
+        while serversPerWorker > 1, exceedsLargestWorker(serversPerWorker) {
             workers += 1
-            crowd = (servers + workers - 2) / (workers - 1)
+            // The servers must still fit after one worker is lost.
+            serversPerWorker = Self.divideRoundingUp(servers, by: workers - 1)
         }
         add(.workers, today: Double(today), use: Double(workers), wanted: Double(workers))
         let found = [CapacityModel.LimitGroup.worker, .workerLost, .storage].flatMap {
             resized.limits(shards.amounts, $0)
         }
-        func addRow(_ resource: Sizing.Resource, _ names: [String], wanted: Double, requested: [(Double, Double)] = [])
-        {
-            let pairs = found.filter { names.contains($0.name) }.map { ($0.use, $0.capacity) } + requested
-            let tightest = pairs.max { $0.0 / $0.1 < $1.0 / $1.1 }
-            // Today's loads say nothing about a cluster that is spread differently.
-            let use = workers == proportional ? tightest?.0 ?? wanted : wanted
-            add(resource, today: tightest?.1, use: use, wanted: max(wanted, use.rounded(.up)), limits: names)
+        func addRow(_ resource: Sizing.Resource, _ names: [String], wanted: Double, requested: [Usage] = []) {
+            let used: [Usage] = found.filter { names.contains($0.name) }.map { ($0.use, $0.capacity) }
+            let tightest = (used + requested).max { $0.use / $0.capacity < $1.use / $1.capacity }
+            var use = wanted
+            // Today's loads apply only if the servers are spread as they are today.
+            if workers == proportional, let tightest { use = tightest.use }
+            add(resource, today: tightest?.capacity, use: use, wanted: max(wanted, use.rounded(.up)), limits: names)
         }
-        let step = memory * Double(crowd) < 0x1p30 ? 0x1p20 : 0x1p30
+        let step = memory * Double(serversPerWorker) < Self.gibibyte ? Self.mebibyte : Self.gibibyte
         addRow(
             .workerMemory, ["memory.worker", "memory.workerLost"],
-            wanted: (Double(crowd) * memory / step).rounded(.up) * step, requested: requestedMemory)
+            wanted: (Double(serversPerWorker) * memory / step).rounded(.up) * step, requested: requestedMemory)
         // One more core is for a child process that writes a snapshot.
-        addRow(.workerCores, ["cpu.worker"], wanted: (Double(crowd) * cores).rounded(.up) + 1)
+        addRow(.workerCores, ["cpu.worker"], wanted: (Double(serversPerWorker) * cores).rounded(.up) + 1)
         if site.isBare, !site.onNFS, let volume = wanted.volume {
-            addRow(.workerDisk, ["storage.disk"], wanted: Double(crowd) * volume)
+            addRow(.workerDisk, ["storage.disk"], wanted: Double(serversPerWorker) * volume)
         }
-        return crowd
+        return serversPerWorker
     }
 
-    /// For each worker, the larger requests of its pods and its room for them. Pods that don't fit stay Pending.
-    private var requestedMemory: [(Double, Double)] {
+    /// If the memory request rises: each worker's total requests, and the memory that it has for them.
+    private var requestedMemory: [Usage] {
         guard let request = needed(.memoryRequest), request > model.site.memoryRequest ?? 0 else { return [] }
         return model.site.workers.enumerated().compactMap { index, worker in
             let pods = model.site.servers.count { $0.worker == index }
-            return worker.room.flatMap { pods > 0 ? (Double(pods) * request, $0) : nil }
+            guard pods > 0, let capacity = worker.room else { return nil }
+            return (use: Double(pods) * request, capacity: capacity)
         }
     }
 }

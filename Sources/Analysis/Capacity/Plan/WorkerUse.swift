@@ -37,20 +37,20 @@ extension CapacityModel {
     /// The load of each worker for a workload, by worker.
     ///
     /// - Parameters:
-    ///   - now: every server's use with all workers present.
+    ///   - normalUses: every server's use with all workers present.
     ///   - lost: the workers that are gone. Their own entries mean nothing.
-    func situations(_ amounts: Demand, _ now: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse.Situation]
+    func situations(_ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse.Situation]
     {
-        var here = [[ServerUse]](repeating: [], count: site.workers.count)
-        for use in lost.isEmpty ? now : uses(amounts, without: lost) {
-            if let worker = use.server.worker { here[worker].append(use) }
+        var usesByWorker = [[ServerUse]](repeating: [], count: site.workers.count)
+        for use in lost.isEmpty ? normalUses : uses(amounts, without: lost) {
+            if let worker = use.server.worker { usesByWorker[worker].append(use) }
         }
-        let homeless = now.filter { $0.server.worker.map(lost.contains) == true }
+        let displaced = normalUses.filter { $0.server.worker.map(lost.contains) == true }
         let shardsLost = lost.isEmpty ? 0 : site.shardsLost(without: lost)
-        return here.enumerated().map { index, servers in
+        return usesByWorker.enumerated().map { index, servers in
             let largest = servers.reduce(0) { $0 + $1.largest.resident }
             let toStorage = site.onNFS ? servers.reduce(0) { $0 + $1.files.written } : 0
-            let arrivals = arriving(homeless, at: index, without: lost)
+            let arrivals = arriving(displaced, at: index, without: lost)
             return CapacityPlan.WorkerUse.Situation(
                 lost: lost.min().map { site.workers[$0].name }, pods: servers.count,
                 masters: servers.count(where: \.server.isMaster), podsWithAll: servers.count + arrivals.count,
@@ -64,35 +64,33 @@ extension CapacityModel {
 
     /// The lost pods that are recreated on `worker`. Pods spread evenly over the workers that can take
     /// them. Unschedulable pods stay Pending and use no memory.
-    private func arriving(_ homeless: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
-        let movable = homeless.filter { $0.server.fallbackWorkers.contains(worker) }
-        let workerCount = max(
-            1,
-            movable.map { $0.server.fallbackWorkers.count - lost.count(where: $0.server.fallbackWorkers.contains) }
-                .min() ?? 1)
-        let fair = (movable.count + workerCount - 1) / workerCount
-        let share = movable.contains(where: \.server.isApart) ? min(1, fair) : fair
-        return movable.prefix(share)
+    private func arriving(_ displaced: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
+        let movable = displaced.filter { $0.server.fallbackWorkers.contains(worker) }
+        let targetCounts = movable.map(\.server.fallbackWorkers).map { $0.count - lost.count(where: $0.contains) }
+        let workerCount = max(1, targetCounts.min() ?? 1)
+        let podsPerWorker = (movable.count + workerCount - 1) / workerCount
+        let allowsOnlyOne = movable.contains(where: \.server.isApart)
+        return movable.prefix(allowsOnlyOne ? min(1, podsPerWorker) : podsPerWorker)
     }
 
     /// The most servers that one worker runs, also after the loss of another.
     func maxServersPerWorker(_ amounts: Demand) -> Int {
-        let now = uses(amounts)
-        let losses = [Set<Int>()] + usedWorkers(now).map { [$0] }
-        return max(1, losses.flatMap { situations(amounts, now, without: $0).map(\.podsWithAll) }.max() ?? 1)
+        let normalUses = uses(amounts)
+        let losses = [Set<Int>()] + usedWorkers(normalUses).map { [$0] }
+        return max(1, losses.flatMap { situations(amounts, normalUses, without: $0).map(\.podsWithAll) }.max() ?? 1)
     }
 
     /// Workers that have a server.
-    func usedWorkers(_ now: [ServerUse]) -> [Int] {
+    func usedWorkers(_ normalUses: [ServerUse]) -> [Int] {
         var isUsed = [Bool](repeating: false, count: site.workers.count)
-        for use in now { if let worker = use.server.worker { isUsed[worker] = true } }
+        for use in normalUses { if let worker = use.server.worker { isUsed[worker] = true } }
         return isUsed.indices.filter { isUsed[$0] }
     }
 
     /// The use of every worker, with all present and after the loss of each other one.
-    func workers(_ now: [ServerUse]) -> [CapacityPlan.WorkerUse] {
-        let lost: [Int?] = [nil] + usedWorkers(now)
-        let all = lost.map { (lost: $0, workers: situations(demand, now, without: $0.map { [$0] } ?? [])) }
+    func workers(_ normalUses: [ServerUse]) -> [CapacityPlan.WorkerUse] {
+        let lost: [Int?] = [nil] + usedWorkers(normalUses)
+        let all = lost.map { (lost: $0, workers: situations(demand, normalUses, without: $0.map { [$0] } ?? [])) }
         return site.workers.indices.map { index in
             CapacityPlan.WorkerUse(
                 name: site.workers[index].name, memoryBytes: site.workers[index].memoryBytes,

@@ -46,11 +46,13 @@ package struct WorkloadModel: Sendable {
     /// - Parameter derived: the settings to replace; by default, those that the user has not stated.
     package func model(at amounts: Demand, deriving derived: Set<Workload.Setting>? = nil) -> SystemModel {
         let derived = derived ?? workload.derived
-        var (model, amounts) = (capacity.model, simulated(amounts))
+        var model = capacity.model
+        var amounts = simulated(amounts)
         if derived.contains(.load) { model.environment.load = amounts.writes.value / masters }
 
         amounts.writes.value = model.environment.load * masters
         let master = capacity.busiestMaster(amounts)
+        // Every simulated shard is like the busiest one, so the times are those of a cluster with only that shard.
         var busiest = capacity.speeds.holding(keys: master.keys)
         busiest.writes = amounts.writes
         if master.keys > 0 { busiest.server.snapshotPerKey = master.files.snapshot / master.keys }
@@ -77,10 +79,10 @@ package struct WorkloadModel: Sendable {
         var limits = ShardLoad.StreamLimits()
         for shard in hardest {
             let memory = capacity.master(of: shard, amounts).memory
-            let own = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
+            let shardLimits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
             let scale = max(1, busiest.memory.resyncBuffer) / max(1, memory.resyncBuffer)
             for limit in [\ShardLoad.StreamLimits.outputBuffer, \.masterWithChild, \.master, \.replica] {
-                limits[keyPath: limit] = min(limits[keyPath: limit], own[keyPath: limit] * scale)
+                limits[keyPath: limit] = min(limits[keyPath: limit], shardLimits[keyPath: limit] * scale)
             }
         }
         return limits
@@ -112,7 +114,7 @@ package struct WorkloadModel: Sendable {
     /// its `maxmemory`, so only its volume counts.
     package func limitsOfAssumedDataset(at amounts: Demand) -> [LimitUse] {
         guard !isSizedByMemoryLimit else { return [] }
-        let names = ["memory.limit"] + (evicts ? ["storage.volume"] : [])
+        let names = evicts ? ["memory.limit", "storage.volume"] : ["memory.limit"]
         return (capacity.limits(amounts, .server) + capacity.limits(amounts, .storage)).filter {
             names.contains($0.name)
         }
@@ -142,7 +144,8 @@ package struct WorkloadModel: Sendable {
         return capacity.filled(amounts, until: isOverMaxmemory) ?? amounts
     }
 
-    /// `CapacityModel` limits each shard of a cache by itself, but lets other servers outgrow `maxmemory` to size them.
+    /// The workload to simulate, which never exceeds `maxmemory`. `CapacityModel` already caps the keys of servers
+    /// that evict, so only those of other servers need to be capped here.
     private func simulated(_ amounts: Demand) -> Demand {
         capacity.evictsEnough([capacity.busiestMaster(amounts)]) ? amounts : stored(amounts)
     }

@@ -56,15 +56,16 @@ struct OverloadedWorker {
         let weight = Double(version.cpuShares(ofRequest: pod.requests(version).cpuMilli))
         let ofBurstable = burstable.weight > 0 ? version.cpuShares(ofRequest: burstable.requested) : 0
         let ofBestEffort = bestEffortWeight > 0 ? version.cpuShares(ofRequest: 0) : 0
-        let all = Double(guaranteedWeight + ofBurstable + ofBestEffort)
-        let part =
+        let totalWeight = Double(guaranteedWeight + ofBurstable + ofBestEffort)
+        let weightFraction =
             switch pod.qualityOfService {
-            case .guaranteed: weight / all
-            case .burstable: Double(ofBurstable) / all * weight / Double(burstable.weight)
-            case .bestEffort: Double(ofBestEffort) / all * weight / Double(bestEffortWeight)
+            case .guaranteed: weight / totalWeight
+            case .burstable: Double(ofBurstable) / totalWeight * weight / Double(burstable.weight)
+            case .bestEffort: Double(ofBestEffort) / totalWeight * weight / Double(bestEffortWeight)
             }
         let cores = Double(allocatableMilli) / 1000
-        return min(1, max(cores * (pods > 1 ? 1 - busy : 1), cores * part))
+        let idleFraction = pods > 1 ? 1 - busy : 1
+        return min(1, max(cores * idleFraction, cores * weightFraction))
     }
 }
 
@@ -74,24 +75,27 @@ extension KubernetesDeployment {
     /// - Parameter busy: the fraction of the workers' CPU that the other pods try to use, 0 ... 1.
     package func coreShare(besideBusy busy: Double) -> Double {
         guard busy > 0 else { return 1 }
-        guard let placement = defaultPlacement else {
-            let templates = roster.sets.map(\.template.spec)
-            let workers = workers(with: [])
-            let each = (roster.seats.count + workers.count - 1) / max(workers.count, 1)
-            return workers.values.flatMap { worker in
-                templates.map { pod in
-                    var worker = worker
-                    for _ in 0..<each { worker.add(pod) }
-                    worker.fill()
-                    return worker.share(of: pod, busy: busy)
-                }
-            }.min() ?? 1
-        }
+        guard let placement = defaultPlacement else { return coreShareIfSpreadEvenly(besideBusy: busy) }
         var workers = workers(with: placement)
         if !listsOthers { for name in workers.keys { workers[name]?.fill() } }
         return placement.enumerated().compactMap { pod, node in
             node.flatMap { workers[$0] }?.share(of: spec(of: pod), busy: busy)
         }.min() ?? 1
+    }
+
+    private func coreShareIfSpreadEvenly(besideBusy busy: Double) -> Double {
+        let templates = roster.sets.map(\.template.spec)
+        let workers = workers(with: [])
+        let podsPerWorker = (roster.seats.count + workers.count - 1) / max(workers.count, 1)
+        let shares = workers.values.flatMap { worker in
+            templates.map { pod in
+                var worker = worker
+                for _ in 0..<podsPerWorker { worker.add(pod) }
+                worker.fill()
+                return worker.share(of: pod, busy: busy)
+            }
+        }
+        return shares.min() ?? 1
     }
 
     /// Whether the files list any pods besides the cluster's own. They often cover only one namespace.

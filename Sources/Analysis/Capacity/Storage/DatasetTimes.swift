@@ -21,7 +21,9 @@ package struct DatasetTimes: Sendable, Equatable {
         cores: Double? = nil
     ) {
         let keys = demand.keys.value / Double(max(1, masters))
-        emptying = .constant(min(keys * freeing / min(1, max(cores ?? 1, 0.001)), Self.longest))
+        // A single thread gets at most one core, and at least one millicore.
+        let coreFraction = min(1, max(cores ?? 1, 0.001))
+        emptying = .constant(min(keys * freeing / coreFraction, Self.longest))
         let demand = demand.throttled(to: cores)
         let snapshot = keys * SnapshotBytes.perKey(demand)
         let files = FileUse(

@@ -37,20 +37,28 @@ package struct FileUse: Sendable, Equatable {
         let savePoints = directives.savePoints
         self.snapshot = snapshot
         growth = conf.appendOnly ? stream : 0
-        if conf.appendOnly {
-            largestAppendOnly =
-                directives.rewritePercentage == 0
-                ? .infinity : max(directives.rewriteMinimum, snapshot * (1 + directives.rewritePercentage / 100))
-        } else {
+        if !conf.appendOnly {
             largestAppendOnly = 0
+        } else if directives.rewritePercentage == 0 {
+            largestAppendOnly = .infinity
+        } else {
+            largestAppendOnly = max(directives.rewriteMinimum, snapshot * (1 + directives.rewritePercentage / 100))
         }
-        kept = savePoints.isEmpty && !receivesCopies ? 0 : snapshot
+        let hasSnapshotFile = !savePoints.isEmpty || receivesCopies
+        kept = hasSnapshotFile ? snapshot : 0
         rewritePeak = conf.appendOnly ? largestAppendOnly + snapshot + growth * childSeconds + kept : kept
-        snapshotPeak = savePoints.isEmpty && !receivesCopies ? largestAppendOnly : largestAppendOnly + kept + snapshot
-        let toRewrite = largestAppendOnly - snapshot
-        rewritesPerDay = growth > 0 && toRewrite.isFinite && toRewrite > 0 ? growth * 86_400 / toRewrite : 0
-        let period = savePoints.compactMap { $0.period(writes: writes) }.min().map { max($0, childSeconds) }
-        snapshotsPerDay = period.map { 86_400 / $0 } ?? 0
-        written = growth + (rewritesPerDay + snapshotsPerDay) * snapshot / 86_400
+        snapshotPeak = hasSnapshotFile ? largestAppendOnly + kept + snapshot : largestAppendOnly
+
+        let secondsPerDay = 86_400.0
+        let bytesBetweenRewrites = largestAppendOnly - snapshot
+        let isRewritten = growth > 0 && bytesBetweenRewrites.isFinite && bytesBetweenRewrites > 0
+        rewritesPerDay = isRewritten ? growth * secondsPerDay / bytesBetweenRewrites : 0
+        if let savePeriod = savePoints.compactMap({ $0.period(writes: writes) }).min() {
+            // A snapshot can't start before the previous one has ended.
+            snapshotsPerDay = secondsPerDay / max(savePeriod, childSeconds)
+        } else {
+            snapshotsPerDay = 0
+        }
+        written = growth + (rewritesPerDay + snapshotsPerDay) * snapshot / secondsPerDay
     }
 }

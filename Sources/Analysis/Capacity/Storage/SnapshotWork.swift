@@ -20,6 +20,7 @@ package struct SnapshotWork {
         // Newer servers allocate less for each key.
         let isOld = version.major < 8
         bytes = SnapshotBytes.perKey(demand)
+        // Each time is the sum of the costs per key, per byte and per separately stored element.
         secondsToSave = (isOld ? 1.3e-6 : 0.6e-6) + 12e-9 * bytes + 0.1e-6 * elements
         secondsToLoad = (isOld ? 2.3e-6 : 1.2e-6) + 3.4e-9 * bytes + 0.8e-6 * elements
         nanosecondsToFreeElements = (isOld ? 210 : 70) * elements

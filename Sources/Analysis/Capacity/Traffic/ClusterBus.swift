@@ -30,11 +30,11 @@ package struct ClusterBus: Sendable, Equatable {
     /// Pings that a node sends per second.
     package var pingsPerSecond: Double {
         guard nodes > 1 else { return 0 }
-        let question = PingRateKey(nodes: nodes, maxPongAge: maxPongAge, gossipEntries: gossipEntries)
-        if let known = Self.known.withLock({ $0[question] }) { return known }
+        let key = PingRateKey(nodes: nodes, maxPongAge: maxPongAge, gossipEntries: gossipEntries)
+        if let cached = Self.cached.withLock({ $0[key] }) { return cached }
         var pings = PingRate(nodes: nodes, maxPongAge: maxPongAge, gossipEntries: gossipEntries)
         let rate = pings.perSecond()
-        Self.known.withLock { $0[question] = rate }
+        Self.cached.withLock { $0[key] = rate }
         return rate
     }
 
@@ -45,7 +45,7 @@ package struct ClusterBus: Sendable, Equatable {
     }
 
     /// A cache: sizing asks for the same cluster's rate many times.
-    private static let known = Mutex<[PingRateKey: Double]>([:])
+    private static let cached = Mutex<[PingRateKey: Double]>([:])
 
     /// Bytes per second that a node sends, and receives: its pings and its answers to those of others.
     package var bytesPerSecond: Double { 2 * pingsPerSecond * messageBytes }

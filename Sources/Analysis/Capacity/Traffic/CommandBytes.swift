@@ -10,7 +10,9 @@ package struct CommandBytes: Sendable, Equatable {
     package let readReply: Double
     /// The DEL that follows when a key expires.
     package let expiry: Double
+    /// `+OK\r\n`
     package static let writeReply = 5.0
+
     package init(_ demand: Demand) {
         let key = demand.keySize.mean(of: Self.argument)
         let write = demand.values.reduce(0) { $0 + $1.share * Self.write($1, key: key) }

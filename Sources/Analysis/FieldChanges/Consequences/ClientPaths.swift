@@ -9,6 +9,7 @@ import SystemModel
 
 /// Whether clients still reach the servers in the ways that they do today.
 extension VersionPair {
+    /// The Services that lead to the servers today, and no longer do so for all clients after the change.
     var lostServices: [Consequence] {
         let services = objects.filter { $0.key.kind == "Service" }
         return services.compactMap { service in
@@ -23,6 +24,7 @@ extension VersionPair {
         }
     }
 
+    /// How the change affects the clients of one Service; nil if it does not.
     private func loss(of service: ObjectPair, among all: [ObjectPair]) -> FieldClass? {
         guard let before = service.old else { return nil }
         // The Service of a single pod goes with that pod.
@@ -32,10 +34,10 @@ extension VersionPair {
             return nil
         }
         guard let after = service.new else {
-            let hasOther = all.contains { $0.old != nil && $0.new.map(new.clientPorts)?.isEmpty == false }
-            let namesPods =
+            let anotherServiceRemains = all.contains { $0.old != nil && $0.new.map(new.clientPorts)?.isEmpty == false }
+            let givesPodsDNSNames =
                 before.isHeadless && new.deployment.roster.sets.contains { $0.serviceName == service.key.name }
-            guard namesPods || !hasOther else { return .notUnderstood("it is deleted, and clients may still use it") }
+            guard givesPodsDNSNames || !anotherServiceRemains else { return .notUnderstood("it is deleted, and clients may still use it") }
             return .harmful(
                 .unreachableServers, "it is deleted: clients that use its name can't connect",
                 advice: "keep it until no client uses it")
@@ -54,18 +56,15 @@ extension VersionPair {
         guard old.isSelected(byService: after) else {
             return .notUnderstood("it selects no server until the first pod has been replaced")
         }
-        let reach: [Int] = [before, after].map {
-            ["NodePort", "LoadBalancer"].firstIndex(of: $0.at("spec.type")?.text) ?? -1
-        }
-        let nodePorts: [Set<String>] = [before, after].map {
-            Set($0.list("spec.ports").compactMap { $0["nodePort"]?.text })
-        }
-        let movesNodePort = !nodePorts[0].isSubset(of: nodePorts[1]) && !nodePorts[1].isSubset(of: nodePorts[0])
-        return reach[1] < reach[0] || movesNodePort
-            ? .notUnderstood("clients outside Kubernetes may still use its old address") : nil
+        let oldPorts = before.nodePorts
+        let newPorts = after.nodePorts
+        let movesNodePort = !oldPorts.isSubset(of: newPorts) && !newPorts.isSubset(of: oldPorts)
+        guard after.exposure < before.exposure || movesNodePort else { return nil }
+        return .notUnderstood("clients outside Kubernetes may still use its old address")
     }
 
-    /// The readers check the servers' own links, but the input does not show the clients.
+    /// Set if NetworkPolicies no longer admit some peer to the client port. The input does not show the clients, so
+    /// this is only a doubt. The links between the servers are checked when the model is read.
     var narrowedIngress: Consequence? {
         guard let (policy, allowed) = new.allowedClients else { return nil }
         if let (_, before) = old.allowedClients,
@@ -95,11 +94,11 @@ extension ServerObjects {
     /// The ports at which a Service leads to the servers. A headless one only gives their addresses.
     fileprivate func clientPorts(of service: YAMLNode) -> Set<String> {
         guard isSelected(byService: service), service.at("spec.type")?.text != "ExternalName" else { return [] }
-        let leading = service.list("spec.ports").filter {
+        let portsToServers = service.list("spec.ports").filter {
             isClientPort(($0.at("targetPort") ?? $0["port"])?.text) && $0["protocol"]?.text ?? "TCP" == "TCP"
         }
-        let isForMetrics = leading.isEmpty && service.at("spec.ports")?.mentions("metrics") == true
-        return service.isHeadless && !isForMetrics ? ports : Set(leading.compactMap { $0["port"]?.text })
+        let isForMetrics = portsToServers.isEmpty && service.at("spec.ports")?.mentions("metrics") == true
+        return service.isHeadless && !isForMetrics ? ports : Set(portsToServers.compactMap { $0["port"]?.text })
     }
 
     /// The peers that NetworkPolicies admit to the clients' port, and one of those policies. Nil if all are admitted.
@@ -119,6 +118,20 @@ extension ServerObjects {
     }
 }
 
+/// How far outside Kubernetes a Service can be reached. Each type includes those before it.
+private enum ServiceExposure: Comparable { case clusterOnly, nodePort, loadBalancer }
+
+/// The fields of a Service.
 extension YAMLNode {
     var isHeadless: Bool { at("spec.clusterIP")?.text == "None" }
+
+    fileprivate var nodePorts: Set<String> { Set(list("spec.ports").compactMap { $0["nodePort"]?.text }) }
+
+    fileprivate var exposure: ServiceExposure {
+        switch at("spec.type")?.text {
+        case "LoadBalancer": .loadBalancer
+        case "NodePort": .nodePort
+        default: .clusterOnly
+        }
+    }
 }

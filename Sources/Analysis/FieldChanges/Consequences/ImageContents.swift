@@ -17,26 +17,29 @@ private struct ImageContents {
 
     init(_ container: Container) {
         let reference = container.image.prefix { $0 != "@" }
-        let last = (reference.split(separator: "/").last ?? "").split(separator: ":")
-        let tag = String(last.dropFirst().first ?? "")
-        let isBitnami = reference.contains("bitnami") || tag.contains("-debian-") && tag.contains("-r")
-        name = String(last.first ?? "")
+        let nameAndTag = (reference.split(separator: "/").last ?? "").split(separator: ":")
+        let tag = String(nameAndTag.dropFirst().first ?? "")
+        // A mirror may have another name, but keeps tags such as 7.2.4-debian-12-r9.
+        let hasBitnamiTag = tag.contains("-debian-") && tag.contains("-r")
+        let isBitnami = reference.contains("bitnami") || hasBitnamiTag
+        name = String(nameAndTag.first ?? "")
         self.tag = tag
         maker = if container.hasOfficialImage { .official } else if isBitnami { .bitnami } else { .unknown }
     }
 
     /// A program that these scripts run, and that the image is known to lack.
+    ///
+    /// - Parameter scripts: the container's command and arguments, followed by the texts of the scripts that they name.
     func missingProgram(in scripts: [String]) -> String? {
         let lines = scripts.flatMap { $0.split(whereSeparator: \.isNewline) }.filter {
             !$0.drop(while: \.isWhitespace).hasPrefix("#")
         }
         func uses(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
         if maker == .official, uses("/opt/bitnami/scripts/") { return "/opt/bitnami/scripts" }
-        let needsBash =
-            scripts.prefix(1).contains { $0.hasSuffix("bash") }
-            || scripts.first?.hasSuffix(".sh") == true && scripts.contains { $0.hasPrefix("#!/bin/bash") }
-        let lacksBash = maker == .official && tag.contains("alpine") || ["busybox", "alpine"].contains(name)
-        if lacksBash, needsBash { return "bash" }
+        let command = scripts.first ?? ""
+        let runsBashScript = command.hasSuffix(".sh") && scripts.contains { $0.hasPrefix("#!/bin/bash") }
+        let lacksBash = (maker == .official && tag.contains("alpine")) || ["busybox", "alpine"].contains(name)
+        if lacksBash, command.hasSuffix("bash") || runsBashScript { return "bash" }
         let products = ["redis", "valkey", "redis-cluster", "valkey-cluster", "redis-sentinel", "valkey-sentinel"]
         if maker == .bitnami, products.contains(name),
             let other = products.first(where: { $0 != name && uses("/opt/bitnami/scripts/\($0)/") })
@@ -85,8 +88,8 @@ extension VersionPair {
                 }
             }
         }
-        let known = obstacles(old).map(\.reason)
-        return obstacles(new).filter { !known.contains($0.reason) }.map { obstacle in
+        let oldReasons = obstacles(old).map(\.reason)
+        return obstacles(new).filter { !oldReasons.contains($0.reason) }.map { obstacle in
             let harm = FieldClass.harmful(
                 .missingProgram, "\(obstacle.reason): no new pod starts", advice: "correct the image or the command")
             return Consequence(new.owner(of: obstacle.set), harm) { field in
@@ -96,6 +99,7 @@ extension VersionPair {
         }
     }
 
+    /// The new server images that lack a program which the command needs, or whose contents are unknown.
     var unsuitableImages: [Consequence] {
         zip(new.workloads, new.deployment.containers).compactMap { workload, container in
             guard let index = old.workloads.firstIndex(where: { $0.name == workload.name }),
@@ -116,7 +120,8 @@ extension VersionPair {
                     advice: "use the image that the command was written for")
                 return Consequence(object, harm, causedBy: isCause)
             }
-            // The readers know how an official image starts, but redis-operator relies on the scripts of its own.
+            // Rehearse knows how an official image starts. But redis-operator (kind RedisCluster) relies on scripts
+            // that only its own image has.
             let becomesOfficial = image.maker == .official && oldImage.maker != .official
             let isKnown =
                 becomesOfficial

@@ -8,20 +8,21 @@ import SystemModel
 struct MixedVersions {
     private struct Release {
         let product: ServerVersion.Product
-        /// 7.2.5 is 70205. A tag without a patch number names the latest one.
+        /// Two digits for each part: 7.2.5 is 70205. A tag without a patch number means the latest, so 7.2 is 70299.
         let number: Int
         let name: String
 
         init(_ model: SystemModel) {
             let image = ImageVersion(of: model.versionName)
             let version = model.engine.version
-            // The last number of Redis Stack is not that of its server.
-            let parts = (image.written ?? "").split(separator: ".").compactMap { Int($0) }.prefix(
-                model.versionName.contains("redis-stack") ? 2 : 3)
-            let known: [Int] = parts.count > 1 ? Array(parts) : [version.major, version.minor]
+            // The patch number of Redis Stack is not that of its server.
+            let meaningfulParts = model.versionName.contains("redis-stack") ? 2 : 3
+            let tagParts = (image.written ?? "").split(separator: ".").compactMap { Int($0) }.prefix(meaningfulParts)
+            let parts: [Int] = tagParts.count > 1 ? Array(tagParts) : [version.major, version.minor]
+            let patch = parts.count > 2 ? parts[2] : 99
             product = image.product ?? version.product
-            number = (known + [99]).prefix(3).reduce(0) { (sum: Int, part: Int) in 100 * sum + min(part, 99) }
-            name = "\(product.displayName) \(known.map(String.init).joined(separator: "."))"
+            number = [parts[0], parts[1], patch].reduce(0) { (sum: Int, part: Int) in 100 * sum + min(part, 99) }
+            name = "\(product.displayName) \(parts.map(String.init).joined(separator: "."))"
         }
 
         func isRedis(_ ranges: ClosedRange<Int>...) -> Bool { product == .redis && ranges.contains { $0 ~= number } }

@@ -7,26 +7,31 @@ import SystemModel
 
 /// Whether the new pods find their files, their objects and their passwords.
 extension VersionPair {
-    /// Claims are found by the namespace and the name of their StatefulSet.
+    /// Set if the servers get another name or namespace. A StatefulSet finds its claims by both, so the new pods
+    /// would start without the data.
     var move: Consequence? {
-        let namespaces = [old, new].map(\.deployment.roster.namespace)
-        let isRenamed = Set(old.deployment.roster.sets.map(\.resource)).isDisjoint(
-            with: new.deployment.roster.sets.map(\.resource))
-        guard isRenamed || namespaces[0] != namespaces[1] else { return nil }
-        let isCause: (FieldDifference) -> Bool = {
-            $0.path.parts == ["metadata", "namespace"] || $0.path.parts.isEmpty && $0.object.key.isWorkload
+        let oldRoster = old.deployment.roster
+        let newRoster = new.deployment.roster
+        let isRenamed = Set(oldRoster.sets.map(\.resource)).isDisjoint(with: newRoster.sets.map(\.resource))
+        guard isRenamed || oldRoster.namespace != newRoster.namespace else { return nil }
+        let isCause: (FieldDifference) -> Bool = { field in
+            let addsOrDeletesWorkload = field.path.parts.isEmpty && field.object.key.isWorkload
+            return addsOrDeletesWorkload || field.path.parts == ["metadata", "namespace"]
         }
-        guard isRenamed || [old, new].allSatisfy({ $0.all[$0.owners[0]]?.key.namespace != nil }) else {
+        func statesNamespace(_ version: ServerObjects) -> Bool { version.all[version.owners[0]]?.key.namespace != nil }
+        guard isRenamed || (statesNamespace(old) && statesNamespace(new)) else {
             let doubt = "only one version states a namespace, and in another one the servers would start empty"
             return Consequence(old.owners[0], id: "namespace", .notUnderstood(doubt), causedBy: isCause)
         }
-        let target = isRenamed ? new.owners[0].reference : "one in namespace \(PrintableText.line(of: namespaces[1]))"
+        let namespace = PrintableText.line(of: newRoster.namespace)
+        let target = isRenamed ? new.owners[0].reference : "one in namespace \(namespace)"
         let harm = FieldClass.harmful(
             .movedCluster, "it is replaced by \(target): those pods are a new cluster, without the keys",
             advice: "keep the name and the namespace, or copy the keys into the new cluster first")
         return Consequence(old.owners[0], harm, causedBy: isCause)
     }
 
+    /// The workloads whose servers look for nodes.conf or their data in another place after a restart.
     var movedFiles: [Consequence] {
         zip(old.deployment.roster.sets, old.deployment.files).compactMap { set, before in
             guard let index = new.deployment.roster.sets.firstIndex(where: { $0.name == set.name }) else { return nil }
@@ -48,13 +53,15 @@ extension VersionPair {
                 guard let mount = field.path.item(of: "volumeMounts") else {
                     return ["claimName", "hostPath"].contains(where: field.path.keys.contains)
                 }
-                return [before, after].contains {
-                    ($0.directory.hasPrefix("/") ? $0.directory : "/data").hasPrefix(mount)
+                return [before, after].contains { files in
+                    let directory = files.directory.hasPrefix("/") ? files.directory : "/data"
+                    return directory.hasPrefix(mount)
                 }
             }
         }
     }
 
+    /// The ConfigMaps, Secrets and other objects that the new pods require, and that are or may be missing.
     var missingObjects: [Consequence] {
         func provided(_ side: ServerObjects) -> Set<ObjectKey> {
             Set(side.all.values.compactMap(ServerObjects.secret)).union(side.all.keys)
@@ -68,8 +75,8 @@ extension VersionPair {
         var reported: Set<ObjectKey> = []
         return new.references.filter { !$0.isOptional }.compactMap { reference in
             let object = reference.object
-            let isNew = !old.references.contains {
-                $0.object == object && !$0.isOptional && reference.key ?? $0.key == $0.key
+            let isNew = !old.references.contains { earlier in
+                earlier.object == object && !earlier.isOptional && (reference.key == nil || reference.key == earlier.key)
             }
             let subject = reference.key.map { "its key \(YAMLNode.shortened($0))" } ?? "it"
             let result: FieldClass
@@ -88,8 +95,10 @@ extension VersionPair {
                 return nil
             }
             guard reported.insert(object).inserted else { return nil }
-            return Consequence(object, result) {
-                $0.new == nil ? $0.object.key == object : $0.new?.text == reference.key ?? object.name
+            return Consequence(object, result) { field in
+                // The cause is a deletion from the object, or a new value that names the key or the object.
+                guard let value = field.new else { return field.object.key == object }
+                return value.text == (reference.key ?? object.name)
             }
         }
     }
@@ -102,15 +111,14 @@ extension VersionPair {
         }
     }
 
-    /// Both operators can only enlarge a claim.
+    /// The changes of storage that redis-operator and valkey-operator don't carry out. They can only enlarge a claim.
     var operatorStorage: [Consequence] {
-        objects.filter { ["RedisCluster", "ValkeyCluster"].contains($0.key.kind) }.flatMap(\.differences).compactMap {
-            field in
+        let resources = objects.filter { ["RedisCluster", "ValkeyCluster"].contains($0.key.kind) }
+        let storageKeys = ["persistence", "volumeClaimTemplate", "nodeConfVolume", "nodeConfVolumeClaimTemplate"]
+        return resources.flatMap(\.differences).compactMap { field in
             let keys = field.path.keys
-            guard !field.isEquivalent, keys.last != "reclaimPolicy", !keys.contains("metadata"),
-                ["persistence", "volumeClaimTemplate", "nodeConfVolume", "nodeConfVolumeClaimTemplate"].contains(
-                    where: keys.contains)
-            else { return nil }
+            guard storageKeys.contains(where: keys.contains), !field.isEquivalent else { return nil }
+            guard keys.last != "reclaimPolicy", !keys.contains("metadata") else { return nil }
             if let before = field.old?.amount, let after = field.new?.amount, after >= before { return nil }
             let harm = FieldClass.harmful(
                 .operatorStorage,

@@ -132,7 +132,9 @@ enum ObjectSchema {
     }
 
     static func violations(in object: YAMLNode, kind: String) -> [Violation] {
-        types[kind]?["kind"] == nil ? [] : violations(in: object, type: kind, at: FieldPath())
+        // Only the types of whole objects have the field `kind`. Other kinds of object are not checked.
+        guard types[kind]?["kind"] != nil else { return [] }
+        return violations(in: object, type: kind, at: FieldPath())
     }
 
     private static func violations(in node: YAMLNode, type: String, at path: FieldPath) -> [Violation] {
@@ -146,8 +148,8 @@ enum ObjectSchema {
         }
         if type.contains("|") {
             let choices = type.split(separator: "|").map(String.init)
-            return (choices + [""]).contains(node.text ?? "-")
-                ? [] : [Violation(path, "must be \(choices.joined(separator: " or "))")]
+            if let text = node.text, text.isEmpty || choices.contains(text) { return [] }
+            return [Violation(path, "must be \(choices.joined(separator: " or "))")]
         }
         guard let fields = types[type] else {
             guard let format = ValueFormat(rawValue: type) else {
@@ -178,6 +180,7 @@ enum ObjectSchema {
 /// A reason for the API server to reject an object. It never quotes a value.
 struct Violation: Hashable {
     let path: FieldPath
+    /// The rest of the message after the path, such as "is required".
     let predicate: String
     /// False if a newer Kubernetes may accept it.
     let isCertain: Bool

@@ -4,13 +4,13 @@ import ModelFile
 import SavedText
 
 extension ObjectPair {
-    /// The reasons for the API server to reject the new version, or the pods that it creates. A fault that the old
-    /// version has too shows that the files pass through another tool first.
+    /// The reasons for the API server to reject the new version, or the pods that it creates. A violation that the
+    /// old version has too is ignored: that version was deployed, so another tool must correct the files first.
     var rejections: [Consequence] {
         guard let new, old != nil || !new.isFromCluster else { return [] }
-        let known = Set(old.map { ObjectSchema.violations(in: $0, kind: key.kind) } ?? [])
-        var violations = ObjectSchema.violations(in: new, kind: key.kind).filter { !known.contains($0) }
-        if old?.at("apiVersion") != nil, new["apiVersion"]?.text ?? "" == "" {
+        let oldViolations = Set(old.map { ObjectSchema.violations(in: $0, kind: key.kind) } ?? [])
+        var violations = ObjectSchema.violations(in: new, kind: key.kind).filter { !oldViolations.contains($0) }
+        if old?.at("apiVersion") != nil, (new["apiVersion"]?.text ?? "").isEmpty {
             violations.append(Violation("apiVersion", "is required"))
         }
         violations += frozenFields.map { Violation($0, "can't be changed") }
@@ -47,8 +47,10 @@ extension ObjectPair {
         func changedInSpec(_ fields: [String]) -> [String] {
             fields.filter { !AppliedForm.isSame($0, in: old["spec"], new["spec"]) }.map { "spec.\($0)" }
         }
-        func differs(_ field: String, otherwise usual: String) -> [String] {
-            old[field]?.text ?? usual == new[field]?.text ?? usual ? [] : [field]
+        func differs(_ field: String, otherwise defaultValue: String) -> [String] {
+            let before = old[field]?.text ?? defaultValue
+            let after = new[field]?.text ?? defaultValue
+            return before == after ? [] : [field]
         }
         switch key.kind {
         case "Deployment": return changedInSpec(["selector"])
@@ -60,7 +62,8 @@ extension ObjectPair {
             // An update without a clusterIP keeps the old one, even None.
             let isExternal = ["NodePort", "LoadBalancer"].contains(new.at("spec.type")?.text)
             let statesAddress = new.at("spec.clusterIP")?.text?.isEmpty == false
-            return statesAddress || old.isHeadless && isExternal ? changedInSpec(["clusterIP"]) : []
+            guard statesAddress || (old.isHeadless && isExternal) else { return [] }
+            return changedInSpec(["clusterIP"])
         case "StorageClass":
             return changed(["provisioner", "parameters"]) + differs("reclaimPolicy", otherwise: "Delete")
                 + differs("volumeBindingMode", otherwise: "Immediate")
@@ -69,9 +72,11 @@ extension ObjectPair {
             return changedInSpec(["nfs", "hostPath", "local", "csi", "volumeMode"])
         case "PersistentVolumeClaim" where !isOverDump:
             let size = "spec.resources.requests.storage"
-            let amounts: [Double] = [old, new].map { $0.at(size)?.amount ?? 0 }
-            return changedInSpec(["accessModes", "storageClassName", "selector", "volumeMode"])
-                + (amounts[1] < amounts[0] ? [size] : [])
+            let oldBytes = old.at(size)?.amount ?? 0
+            let newBytes = new.at(size)?.amount ?? 0
+            var fields = changedInSpec(["accessModes", "storageClassName", "selector", "volumeMode"])
+            if newBytes < oldBytes { fields.append(size) }
+            return fields
         default: return []
         }
     }
