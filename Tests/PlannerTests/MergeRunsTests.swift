@@ -10,7 +10,7 @@ struct MergeRunsTests {
         let effects = (0..<16).map { run -> RolloutEffects in
             let failure: String? = run < strays ? "a replica is away" : nil
             var effects = RolloutEffects(cost: RolloutCost(seconds: 1, downtime: 0, losesKeys: false, failure: failure))
-            effects.leavesServerOutOfService = run < strays
+            if run < strays { effects.stall = .pod(name: "redis-3", .outOfService) }
             return effects
         }
         return MergeRuns(effects)
@@ -21,5 +21,6 @@ struct MergeRunsTests {
         var merge = runs(strays: withChange)
         _ = merge.excuseStrays(usual: runs(strays: without))
         #expect(merge.runs.contains { $0.cost.failure != nil } == fails)
+        #expect(merge.runs.contains { $0.stall != nil } == fails)
     }
 }

@@ -31,6 +31,9 @@ struct MergeRuns {
     }
 
     private mutating func forgetStrays() {
-        for run in strays { runs[run].cost.failure = nil }
+        for run in strays {
+            runs[run].cost.failure = nil
+            runs[run].stall = nil
+        }
     }
 }

@@ -203,7 +203,7 @@ package struct MergeStudy {
         case .lostKeys: min(one.lostShards, change.shards) == min(other.lostShards, change.shards)
         case .emptiedReplicas: one.emptiedReplicas == other.emptiedReplicas
         case .unownedSlots: one.unownedSlots == other.unownedSlots
-        case .neverFinishes: one.cost.failure == other.cost.failure
+        case .neverFinishes: one.stall == other.stall
         // This harm comes from the sizes, not from a simulation.
         case .doesNotFit: false
         }

@@ -6,9 +6,6 @@ package import SystemModel
 /// A change as Kubernetes or an operator rolls it out. Pods that the change does not restart by itself get a rolling
 /// restart, to show what their next one does.
 package struct MergeForecast: Sendable {
-    /// The end of the failure for a pod that is Ready, but neither a master nor in sync.
-    private static let outOfService: String = "does not get back in service"
-
     private let change: ClusterChange
     private let resizes: Bool
     private let patience: Double
@@ -44,15 +41,15 @@ package struct MergeForecast: Sendable {
         control.rollOut()
         if change.after.defect?.separatesServers == true { control.breakTemplate(.update) }
         let leaving = Set(resizes ? change.removedPods : [])
-        func obstacle(_ p: Int) -> String? {
+        func obstacle(_ p: Int) -> MergeStall.Obstacle? {
             let pod = control.pod(p)
-            if leaving.contains(names[p]) { return pod == nil ? nil : "is not deleted" }
-            guard let pod, pod.worker != nil else { return pod == nil ? "is not created" : "stays Pending" }
-            if p >= existing { return pod.isRunning ? nil : "does not start" }
-            if control.server(p) == nil { return "does not start" }
-            if !pod.isReady { return "does not become Ready" }
-            if pod.isOutdated { return "is not replaced" }
-            return control.isInService(p) ? nil : Self.outOfService
+            if leaving.contains(names[p]) { return pod == nil ? nil : .notDeleted }
+            guard let pod, pod.worker != nil else { return pod == nil ? .notCreated : .pending }
+            if p >= existing { return pod.isRunning ? nil : .notStarted }
+            if control.server(p) == nil { return .notStarted }
+            if !pod.isReady { return .notReady }
+            if pod.isOutdated { return .notReplaced }
+            return control.isInService(p) ? nil : .outOfService
         }
         let awaited = working + (resizes ? Array(existing..<names.count) : [])
         var fewest = Int.max
@@ -71,10 +68,10 @@ package struct MergeForecast: Sendable {
             guard control.elapsedSeconds > lastAdvance + patience else { continue }
             // The other pods wait for the one that is not Ready.
             let stuck = open.first { control.pod($0)?.isReady == false } ?? open.first
-            let isOutOfService = stuck.flatMap(obstacle) == Self.outOfService
-            let failure = stuck.flatMap { p in obstacle(p).map { "\(names[p]) \($0)" } }
-            var effects = RolloutEffects(of: control, failure: failure ?? "some slots take no writes", clients: nil)
-            effects.leavesServerOutOfService = isOutOfService
+            var stall = MergeStall.slotsRefuseWrites
+            if let stuck, let reason = obstacle(stuck) { stall = .pod(name: names[stuck], reason) }
+            var effects = RolloutEffects(of: control, failure: stall.clause, clients: nil)
+            effects.stall = stall
             return effects
         }
     }

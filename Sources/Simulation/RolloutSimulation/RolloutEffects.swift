@@ -15,13 +15,16 @@ package struct RolloutEffects: Sendable {
     package var unownedSlots: Int = 0
     /// Some slots take no writes at the end.
     package var staysDown: Bool = false
-    /// The run has failed because a pod is Ready, but neither a master nor in sync.
-    package var leavesServerOutOfService: Bool = false
+    /// The cause of `cost.failure` in a merge. It is always nil for a plan.
+    package var stall: MergeStall?
     /// The part of the duration in which slots move, s.
     package var reshardingSeconds: Double = 0
     /// The servers of each shard at the end, the master first, and their workers. Only a plan has these.
     package var shards: [[String]] = []
     package var workers: [String: String] = [:]
+
+    /// The run has failed because a pod is Ready, but neither a master nor in sync.
+    package var leavesServerOutOfService: Bool { if case .pod(_, .outOfService) = stall { true } else { false } }
 
     package init(cost: RolloutCost) { self.cost = cost }
 
@@ -48,6 +51,7 @@ package struct RolloutEffects: Sendable {
         func median(_ value: (Self) -> Double) -> Double { runs.map(value).sorted()[runs.count / 2] }
         func worst<Value: Comparable>(_ value: (Self) -> Value) -> Value { runs.map(value).max() ?? value(first) }
         self = first
+        stall = runs.compactMap(\.stall).first
         cost = RolloutCost(
             seconds: median(\.cost.seconds).rounded(), downtime: (worst(\.cost.downtime) * 1000).rounded() / 1000,
             losesKeys: runs.contains(where: \.cost.losesKeys), failure: runs.compactMap(\.cost.failure).first)
