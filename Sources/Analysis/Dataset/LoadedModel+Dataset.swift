@@ -6,6 +6,7 @@ package import SystemModel
 extension LoadedModel {
     /// Derives the times, the writes and the sizes of a shard from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
+        // Saved INFO replies are turned into a workload first. The resulting model has no reports left.
         if !workloadReports.isEmpty, let demand {
             let measured = WorkloadMeasurement(workloadReports, of: model).replacing(demand)
             return replacingDemand(by: measured.advanced(to: today)).withDataset
@@ -27,8 +28,8 @@ extension LoadedModel {
         else { return nil }
         var changed = model
         changed.deployment = .kubernetes(rise.deployment)
-        changed.environment.process.work(
-            atShare: rise.deployment.coreShare(besideBusy: busy) / deployment.coreShare(besideBusy: busy))
+        let speedUp = rise.deployment.coreShare(besideBusy: busy) / deployment.coreShare(besideBusy: busy)
+        changed.environment.process.work(atShare: speedUp)
         return (demand == nil ? changed : changed.withWorkloadApplied, rise)
     }
 }

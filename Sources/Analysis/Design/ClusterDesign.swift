@@ -1,6 +1,6 @@
 package import Capacity
 
-/// One entry of the menu, with the sizes and the safeguards that follow from it.
+/// One candidate for a new cluster: a layout, with the sizes and the safeguards that follow from it.
 package struct ClusterDesign: Sendable, Equatable {
     package let layout: ClusterLayout
     package let sizes: ServerSizes
@@ -18,6 +18,7 @@ package struct ClusterDesign: Sendable, Equatable {
         zoneSafety = rules.safety(losing: .zone)
     }
 
+    /// Whether it needs the failback job, which moves the masters back to their planned places after failovers.
     package var hasFailback: Bool { workerSafety == .withFailback || zoneSafety == .withFailback }
     package var hasWorkerPerPod: Bool { layout.podsPerWorker == 1 }
 
@@ -31,10 +32,15 @@ package struct ClusterDesign: Sendable, Equatable {
         ]
     }
 
-    /// The ways in which one design can be safer than another. More is safer.
+    /// A score for each way in which one design can be safer than another, in the order of the clauses in `gains`.
+    /// More is safer.
     private var margins: [Int] {
-        func rank(_ safety: RoleRules.Safety) -> Int { [safety.isSurvived, safety == .always].count(where: \.self) }
-        return [rank(workerSafety), rank(zoneSafety), layout.replicas, hasWorkerPerPod && layout.replicas > 0 ? 1 : 0]
+        func rank(_ safety: RoleRules.Safety) -> Int {
+            guard safety.isSurvived else { return 0 }
+            return safety == .always ? 2 : 1
+        }
+        let pacesDrains = hasWorkerPerPod && layout.replicas > 0
+        return [rank(workerSafety), rank(zoneSafety), layout.replicas, pacesDrains ? 1 : 0]
     }
 
     var safetyRank: Int { margins.reduce(0, +) }

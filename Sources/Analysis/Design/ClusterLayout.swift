@@ -3,9 +3,11 @@ import Wording
 
 /// The numbers of shards, replicas, workers and zones, and the place and role of each server.
 ///
-/// Servers are in seats, which are ordered by zone and then by worker, the fullest first. The servers of a shard are
-/// `shards` seats apart, and each run of `replicas + 1` seats has one master. Real pods can be sorted in the same way,
-/// so they get the planned roles wherever the scheduler has put them.
+/// A seat is a server's position when all are sorted by zone and then by worker, the fullest first. The servers of a
+/// shard are `shards` seats apart, and each block of `replicas + 1` seats has one master. Real pods can be sorted in
+/// the same way, so they get the planned roles wherever the scheduler has put them.
+///
+/// For example, 3 shards with 1 replica each have the seats 0 and 3, 2 and 5, and 4 and 1, the master first.
 package struct ClusterLayout: Sendable, Hashable {
     package let shards: Int
     /// For each shard.
@@ -36,10 +38,11 @@ package struct ClusterLayout: Sendable, Hashable {
     /// The planned roles, with servers numbered by seat.
     package var situation: Situation {
         let copies = replicas + 1
-        // If both numbers have a common divisor, the first seats of the runs would repeat shards.
-        let divisor = (1...copies).last { shards.isMultiple(of: $0) && copies.isMultiple(of: $0) } ?? 1
-        let members = (0..<shards).map { run -> [Int] in
-            let master = run * copies + run * divisor / shards
+        // A block's master is its first seat. But if `shards` and `copies` have a common divisor, that would give
+        // some shard two masters, so later blocks shift theirs by one seat whenever the shards would repeat.
+        let greatestDivisor = (1...copies).last { shards.isMultiple(of: $0) && copies.isMultiple(of: $0) } ?? 1
+        let members = (0..<shards).map { block -> [Int] in
+            let master = block * copies + block * greatestDivisor / shards
             return [master] + stride(from: master % shards, to: servers, by: shards).filter { $0 != master }
         }
         return Situation(workers: seats.map(Self.name(ofWorker:)), shards: members)

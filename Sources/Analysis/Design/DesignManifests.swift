@@ -28,10 +28,11 @@ package struct DesignManifests {
     ///   - design: nil gives six pods without sizes.
     ///   - directives: they replace those of the same name.
     package func text(of design: ClusterDesign?, directives: [(name: String, value: String)]) -> String {
-        let usual = [("cluster-enabled", "yes"), ("dir", "/data"), ("appendonly", "yes"), ("save", "\"\"")]
-        let lines = (usual.filter { line in !directives.contains { $0.name == line.0 } } + directives).map {
-            "\($0.0) \($0.1)"
-        }
+        let defaults: [(name: String, value: String)] = [
+            ("cluster-enabled", "yes"), ("dir", "/data"), ("appendonly", "yes"), ("save", "\"\""),
+        ]
+        let keptDefaults = defaults.filter { line in !directives.contains { $0.name == line.name } }
+        let lines = (keptDefaults + directives).map { "\($0.name) \($0.value)" }
         let service: Fragment = [
             "clusterIP": "None", "selector": labels, "ports": [["name": "redis", "port": 6379]],
         ]
@@ -119,7 +120,7 @@ extension ClusterDesign {
     /// The lines of redis.conf that follow from the design.
     ///
     /// - Parameters:
-    ///   - sample: the cluster that the menu was sized for. Its backlog and buffer limit count as minimums.
+    ///   - sample: the cluster that the designs were sized for. Its backlog and buffer limit count as minimums.
     package func directives(like sample: SystemModel, _ sizing: SizingDirectives) -> [(name: String, value: String)] {
         let lines = [("cluster-node-timeout", "\(nodeTimeout)"), ("maxmemory", Self.size(sizes.maxMemory))]
         guard let backlog = sizes.backlog, let buffer = sizes.replicaBuffer else { return lines }

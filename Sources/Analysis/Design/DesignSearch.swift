@@ -1,4 +1,4 @@
-/// Runs the gate on a design. Each function returns nil if the design passes.
+/// Simulates a design and checks it against the user's conditions (the gate). Each function returns nil if it passes.
 package protocol DesignEvaluator {
     /// A quick test with the search's seed.
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall?
@@ -6,7 +6,7 @@ package protocol DesignEvaluator {
     mutating func prove(_ design: ClusterDesign) throws -> Shortfall?
 }
 
-/// Finds the cheapest design of a menu that meets a goal: by arithmetic, then by the rules of quorum, and then by
+/// Finds the cheapest design that meets a goal: by arithmetic, then by the rules of quorum, and then by
 /// simulating the designs that are left, the cheapest first.
 ///
 /// Arithmetic drops servers that are too large, and node timeouts that are not below a limit. The rules drop layouts in
@@ -23,7 +23,7 @@ package struct DesignSearch {
     /// The designs that the rules allow, but that were left out to save time.
     package private(set) var skipped = 0
 
-    private let menu: DesignSpace
+    private let space: DesignSpace
     private let goal: Goal
     private var timeouts: [Int64] = []
     /// The sum of the servers of all screened designs.
@@ -41,23 +41,23 @@ package struct DesignSearch {
     private static let maxWork = 100
     private static let maxSaferDesigns = 2
 
-    package init(_ menu: DesignSpace, goal: Goal) {
-        self.menu = menu
+    package init(_ space: DesignSpace, goal: Goal) {
+        self.space = space
         self.goal = goal
-        rejections = menu.tooSmall
+        rejections = space.tooSmall
     }
 
     /// If the evaluator throws, the search keeps what it has found so far.
     package mutating func run(judge: inout some DesignEvaluator) throws {
-        timeouts = menu.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
-        let tooLong = menu.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
-        obstacle = timeouts.isEmpty ? tooLong : menu.tooSmall.last
+        timeouts = space.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
+        let tooLong = space.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
+        obstacle = timeouts.isEmpty ? tooLong : space.tooSmall.last
         guard !timeouts.isEmpty else { return }
-        try findCheapest(in: menu.designs, &judge)
+        try findCheapest(in: space.designs, &judge)
         guard let cheapest else { return }
         obstacle = nil
         rejections += [tooLong, goal.rejectionWithoutFailback(of: cheapest)].compactMap(\.self)
-        let candidates = menu.designs.drop { $0.layout != cheapest.layout }.filter {
+        let candidates = space.designs.drop { $0.layout != cheapest.layout }.filter {
             $0.layout.shards == cheapest.layout.shards && !$0.gains(over: cheapest).isEmpty
                 && goal.rejection(of: $0) == nil
         }
@@ -72,15 +72,16 @@ package struct DesignSearch {
         let fewestShards = allowed.map(\.layout.shards).min()
         // The cheapest of the safest.
         let safest = (allowed.isEmpty ? designs : allowed).max { $0.safetyRank < $1.safetyRank }
-        var isReachable: Bool?
+        // Nil until `maxWork` is exceeded, when the safest design is screened to see whether any can pass.
+        var safestPasses: Bool?
         for design in designs where cheapest == nil {
             var rejection = goal.rejection(of: design)
             if rejection == nil {
-                if work > Self.maxWork, isReachable == nil, let safest {
+                if work > Self.maxWork, safestPasses == nil, let safest {
                     obstacle = try screenWithShortestTimeout(safest, &judge)
-                    isReachable = obstacle == nil
+                    safestPasses = obstacle == nil
                 }
-                if let isReachable, !isReachable || design.layout.shards != fewestShards {
+                if let safestPasses, !safestPasses || design.layout.shards != fewestShards {
                     skipped += 1
                     continue
                 }
@@ -99,7 +100,10 @@ package struct DesignSearch {
         if goal.rejection(of: design) == nil {
             let miss = Miss(
                 replicas: design.layout.replicas, condition: rejection.condition, isUndecided: rejection.isUndecided)
-            if let first = firstMisses[miss] { return rejections[first].similar += 1 }
+            if let first = firstMisses[miss] {
+                rejections[first].similar += 1
+                return
+            }
             firstMisses[miss] = rejections.count
         }
         rejections.append(rejection)
@@ -108,25 +112,26 @@ package struct DesignSearch {
     /// Tries the node timeouts, the longest first. Returns nil if one passes.
     private mutating func simulate(_ design: ClusterDesign, _ judge: inout some DesignEvaluator) throws -> Rejection? {
         var design = design
-        var last: (timeout: Int64, shortfall: Shortfall)?
+        var lastFailure: (timeout: Int64, shortfall: Shortfall)?
         for timeout in timeouts {
             design.nodeTimeout = timeout
             work += design.layout.servers
             guard let shortfall = try judge.screen(design) ?? judge.prove(design) else {
                 cheapest = design
-                if let last {
-                    rejections.append(Rejection(Rejection.subject(nodeTimeout: last.timeout), last.shortfall))
+                if let lastFailure {
+                    rejections.append(Rejection(Rejection.subject(nodeTimeout: lastFailure.timeout), lastFailure.shortfall))
                 }
                 return nil
             }
-            let isFirstOfYear = shortfall.cause == .slowYear && last?.shortfall.cause != .slowYear
-            last = (timeout, shortfall)
+            // If the yearly downtime is too high, check once whether even the shortest timeout is enough.
+            let isFirstOfYear = shortfall.cause == .slowYear && lastFailure?.shortfall.cause != .slowYear
+            lastFailure = (timeout, shortfall)
             if shortfall.cause == .other { break }
             if isFirstOfYear, timeout != timeouts.last, let rejection = try screenWithShortestTimeout(design, &judge) {
                 return rejection
             }
         }
-        return last.map { Rejection(design.layout.summary, $0.shortfall) }
+        return lastFailure.map { Rejection(design.layout.summary, $0.shortfall) }
     }
 
     private mutating func screenWithShortestTimeout(

@@ -52,14 +52,17 @@ package struct DesignSpace {
     /// The fewest shards that hold the workload and the next two, because some counts can't keep a quorum.
     private mutating func shardCounts(_ fixed: Int?, sizes: (Int) -> ServerSizes) -> [Int] {
         let range = fixed.map { $0...$0 } ?? 3...Self.maxShards
-        let least = range.first { Self.excess(of: sizes($0)) == nil }
-        let most = (least ?? range.upperBound + 1) - 1
-        if range.contains(most), let reason = Self.excess(of: sizes(most)) {
-            tooSmall.append(Rejection("\(most) shards" + (most > range.lowerBound ? " or fewer" : ""), reason))
+        let fewestThatFit = range.first { Self.excess(of: sizes($0)) == nil }
+        let mostThatFail = fewestThatFit.map { $0 - 1 } ?? range.upperBound
+        if range.contains(mostThatFail), let reason = Self.excess(of: sizes(mostThatFail)) {
+            let orFewer = mostThatFail > range.lowerBound ? " or fewer" : ""
+            tooSmall.append(Rejection("\(mostThatFail) shards\(orFewer)", reason))
         }
-        return least.map { Array($0...min($0 + 2, range.upperBound)) } ?? []
+        guard let fewestThatFit else { return [] }
+        return Array(fewestThatFit...min(fewestThatFit + 2, range.upperBound))
     }
 
+    /// Why servers of these sizes are too large; nil if they are not.
     private static func excess(of sizes: ServerSizes) -> String? {
         if sizes.cores > SizeBounds.thread + 1e-9 {
             return "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"

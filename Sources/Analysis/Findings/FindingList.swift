@@ -46,8 +46,8 @@ enum FindingList {
     }
 
     /// Findings about where the scheduler may put pods. If the pods are already placed, only the first is reported.
-    static func ofPossiblePlacement(_ odds: PossiblePlacements) -> [[Finding]] {
-        [odds.pendingPod, odds.majorityOnOneWorker, odds.shardOnOneWorker, odds.ofFaultDomains]
+    static func ofPossiblePlacement(_ placements: PossiblePlacements) -> [[Finding]] {
+        [placements.pendingPod, placements.majorityOnOneWorker, placements.shardOnOneWorker, placements.ofFaultDomains]
     }
 
     /// Findings about zones, or about racks if the zones have none.
@@ -55,8 +55,8 @@ enum FindingList {
         [domains.shardInOneDomain, domains.majorityInOneDomain]
     }
 
-    static func ofPlacementRules(_ odds: PossiblePlacements) -> [[Finding]] {
-        [odds.placementsNotTried, odds.unknownTopologies, odds.ignoredSpread, odds.taintedDomain]
+    static func ofPlacementRules(_ placements: PossiblePlacements) -> [[Finding]] {
+        [placements.placementsNotTried, placements.unknownTopologies, placements.ignoredSpread, placements.taintedDomain]
     }
 
     static func ofVolumes(_ volumes: ClusterVolumes) -> [[Finding]] {

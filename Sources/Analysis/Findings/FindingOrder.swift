@@ -15,6 +15,7 @@ extension [Finding] {
     private var merged: [Finding] {
         var merged: [Finding] = []
         for finding in self where !merged.contains(finding) {
+            // An object is written as kind/name.
             let parts = finding.object.split(separator: "/", maxSplits: 1)
             let same = merged.firstIndex { other in
                 parts.count == 2 && !finding.isFatalWorker && other.object.hasPrefix(parts[0] + "/")

@@ -29,17 +29,18 @@ extension LoadedModel {
     }
 
     /// If the placement is known, other possible placements get at most one note.
-    private static func ofPlacement(_ odds: PossiblePlacements) -> [[Finding]] {
+    private static func ofPlacement(_ placements: PossiblePlacements) -> [[Finding]] {
         // It is unknown which server runs in which pod, and none of them serves.
-        if odds.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(odds) }
-        let possible = FindingList.ofPossiblePlacement(odds)
-        let rules = FindingList.ofPlacementRules(odds)
-        guard let present = odds.present else { return possible + rules }
-        return FindingList.ofPresentPlacement(present) + [possible.joined().prefix(1).map(\.ifRecreated)] + rules
+        if placements.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(placements) }
+        let possible = FindingList.ofPossiblePlacement(placements)
+        let rules = FindingList.ofPlacementRules(placements)
+        guard let present = placements.present else { return possible + rules }
+        let note: [Finding] = possible.joined().prefix(1).map(\.ifRecreated)
+        return FindingList.ofPresentPlacement(present) + [note] + rules
     }
 
-    /// Problems that the configuration has here and not in `plain`; their figures may differ. No placement is studied
-    /// for them.
+    /// The problems of this configuration that `plain` does not have. They are matched by their advice, because their
+    /// figures may differ. The placement of pods is not checked.
     package func newProblems(since plain: LoadedModel) -> [Finding] {
         let known = plain.problemsOfConfiguration.map(\.advice)
         return problemsOfConfiguration.filter { !known.contains($0.advice) }

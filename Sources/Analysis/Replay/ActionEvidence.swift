@@ -2,7 +2,7 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// Checks the noted actions against the recorder's polls of their targets.
+/// Checks the actions that a recording's notes describe, such as a kill, against the recorder's polls of their targets.
 ///
 /// A live host's kernel refuses connections to the port of a dead process; a frozen or cut-off process just does not
 /// answer. In Kubernetes a dead pod's address may be gone, so silence proves nothing.

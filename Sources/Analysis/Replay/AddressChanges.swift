@@ -7,11 +7,12 @@ import RedisCluster
 /// learns the new one, and each poll may run into its timeout. So the recorder's own polls say little about when the
 /// server was back.
 struct AddressChanges {
-    /// By subject, in the order in which they were known.
-    private var viewChanges: [[ObservedInterval]]
+    /// For each server, the intervals in which some other node first showed a new address for it.
+    private var changes: [[ObservedInterval]]
 
     init(_ recording: Recording, numbers: [NodeName: Int]) {
-        viewChanges = Array(repeating: [], count: numbers.count)
+        changes = Array(repeating: [], count: numbers.count)
+        // The last address that each observer showed for each subject.
         var last: [[String?]] = Array(
             repeating: Array(repeating: nil, count: numbers.count), count: numbers.count)
         for (name, interval, line) in recording.shownLines {
@@ -19,7 +20,7 @@ struct AddressChanges {
                 !line.address.ip.isEmpty
             else { continue }
             let address = "\(line.address.ip):\(line.address.port)"
-            if let known = last[observer][subject], known != address { viewChanges[subject].append(interval) }
+            if let known = last[observer][subject], known != address { changes[subject].append(interval) }
             last[observer][subject] = address
         }
     }
@@ -27,9 +28,9 @@ struct AddressChanges {
     /// When a server announced its new address after a silence that began at `start` and had ended by `end`; nil if no
     /// observer showed one. All nodes learn it almost at once, so each observer narrows the interval.
     func first(of subject: Int, from start: Int64, to end: Int64) -> ObservedInterval? {
-        let those = viewChanges[subject].filter { $0.before > start && $0.after < end }
-        guard let before = those.map(\.before).min() else { return nil }
-        let after = those.map(\.after).filter { $0 < before }.max() ?? start
+        let duringSilence = changes[subject].filter { $0.before > start && $0.after < end }
+        guard let before = duringSilence.map(\.before).min() else { return nil }
+        let after = duringSilence.map(\.after).filter { $0 < before }.max() ?? start
         return ObservedInterval(after: max(after, start), before: before)
     }
 }

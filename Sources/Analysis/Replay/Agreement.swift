@@ -1,6 +1,9 @@
 package import Statistics
 
-/// How far recordings and their predictions agree, over all of them.
+/// How far recordings of real failovers agree with their simulations, over all recordings.
+///
+/// A transition is one change in a server's view, such as a new PFAIL flag. Its rank is the fraction of the simulated
+/// runs in which it came earlier. If the model is right, the ranks are uniform on 0...1.
 ///
 /// The unit of evidence is a recording, because its observations of one fault are correlated. Stages have one value per
 /// recording and are tested directly. Proportions over transitions get intervals that account for the grouping.
@@ -12,6 +15,8 @@ package struct Agreement: Sendable {
 
     /// The nominal coverage of the central prediction bands.
     package static let bandCoverages = [0.5, 0.9, 0.99]
+    /// The Kolmogorov-Smirnov distance of n values is significant at the 1 % level above this / sqrt(n).
+    private static let criticalValue = 1.63
 
     /// How many observed transitions fall into the middle part of their prediction.
     package struct Band: Sendable, Equatable {
@@ -42,11 +47,11 @@ package struct Agreement: Sendable {
         package let occurrence: Double
         /// The number of recordings whose prediction is known well enough.
         package let compared: Int
+        /// The Kolmogorov-Smirnov distance of the ranks from the uniform distribution, and its limit at the 1 % level.
         package let distance: Double?
-        /// 1.63 / sqrt(n), the 1 % level.
         package let limit: Double?
         package let pValue: Double?
-        /// ns, by recording.
+        /// The median over the recordings of the observed less the predicted time, ns.
         package let error: Estimate?
         package let observedMedian: Double?
         package let predictedMedian: Double?
@@ -78,11 +83,15 @@ package struct Agreement: Sendable {
             let errors = group.compactMap(\.error).map(Double.init)
             return errors.isEmpty ? nil : errors.reduce(0, +) / Double(errors.count)
         }
-        let worth = ClusteredProportion(
-            groups.map { group in (group.compactMap(\.rank).count { $0 < 0.5 }, group.count) })?.effectiveTrials
+        // The ranks of one recording are correlated. How often they are on the same side of the median shows how many
+        // independent values they amount to.
+        let belowMedian = groups.map { group in
+            (successes: group.compactMap(\.rank).count { $0 < 0.5 }, trials: group.count)
+        }
+        let effectiveCount = ClusteredProportion(belowMedian)?.effectiveTrials ?? 1
         return KindAgreement(
             kind: kind, transitions: ranks.count, bands: bands(replays) { $0 == kind }, distance: distance,
-            limit: 1.63 / max(worth ?? 1, 1).squareRoot(), error: Summary(errors)?.quantileEstimate(0.5))
+            limit: criticalValue / max(effectiveCount, 1).squareRoot(), error: Summary(errors)?.quantileEstimate(0.5))
     }
 
     private static func stage(_ stage: Stage, _ replays: [RecordingReplay]) -> StageAgreement? {
@@ -93,6 +102,7 @@ package struct Agreement: Sendable {
         if reached == 0, expected < 0.05 * Double(findings.count) { return nil }
         let ranks = findings.compactMap(\.rank)
         let test = KolmogorovSmirnov(ranks) { $0 }
+        // Laplace's rule of succession, so that no probability is exactly 0 or 1.
         let shares = findings.map { finding in
             (finding.share * Double(finding.prediction.runCount) + 1) / Double(finding.prediction.runCount + 2)
         }
@@ -104,7 +114,7 @@ package struct Agreement: Sendable {
         return StageAgreement(
             stage: stage, reached: reached, expected: expected,
             occurrence: occurrenceProbability(reached, shares), compared: ranks.count, distance: test?.distance,
-            limit: ranks.isEmpty ? nil : 1.63 / Double(ranks.count).squareRoot(), pValue: test?.pValue,
+            limit: ranks.isEmpty ? nil : criticalValue / Double(ranks.count).squareRoot(), pValue: test?.pValue,
             error: Summary(findings.compactMap(\.error).map(Double.init))?.quantileEstimate(0.5),
             observedMedian: Summary(observed)?.quantile(0.5),
             predictedMedian: Summary(predicted)?.quantile(0.5))

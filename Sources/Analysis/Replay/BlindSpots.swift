@@ -3,29 +3,34 @@ import RedisCluster
 import Wording
 
 /// Periods in which the recorder could not see running nodes: it had lost its connection, was rejected, or never
-/// reached them. Runs are not observed in these periods either.
+/// reached them. Simulated runs are not observed in these periods either, so that the comparison is fair.
 package struct BlindSpots: Sendable {
-    /// By node.
+    /// By node. A bound of `.min` means from the start, and `.max` until the end.
     private let times: [[Range<Int64>]]
 
     private init(times: [[Range<Int64>]]) { self.times = times }
 
     package static let none = BlindSpots(times: [])
 
-    /// µs after the recording's start.
+    /// The resulting times are µs after the recording's start.
     init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime) {
-        var first = [Int64](repeating: .max, count: names.count)
-        let numbers = Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }
+        var firstAnswers = [Int64](repeating: .max, count: names.count)
+        let numbers = names.numbersByName
         for case .view(let seen) in recording.entries {
             guard let node = numbers[seen.observer] else { continue }
-            first[node] = min(first[node], seen.interval.before)
+            firstAnswers[node] = min(firstAnswers[node], seen.interval.before)
         }
         let beginning = FirstViews(recording).latest
         times = names.indices.map { node in
-            let before = first[node] > beginning ? [Int64.min..<first[node]] : []
-            return before
-                + uptime.silences.filter { $0.node == node && ($0.isRecorderFault || uptime.areAllSilent(during: $0)) }
-                .map { $0.begins.after..<max($0.ends?.before ?? .max, $0.begins.after) }
+            var spots: [Range<Int64>] = []
+            if firstAnswers[node] > beginning { spots.append(Int64.min..<firstAnswers[node]) }
+            for silence in uptime.silences where silence.node == node {
+                guard silence.isRecorderFault || uptime.areAllSilent(during: silence) else { continue }
+                let start = silence.begins.after
+                let end = silence.ends?.before ?? .max
+                spots.append(start..<max(end, start))
+            }
+            return spots
         }
     }
 
@@ -45,8 +50,8 @@ package struct BlindSpots: Sendable {
                 let from = spot.lowerBound == .min ? "" : " from \(seconds(spot.lowerBound)) s"
                 let to = spot.upperBound == .max ? " to the end" : " to \(seconds(spot.upperBound)) s"
                 // A node that never answered may have been down.
-                let isThere = spot.lowerBound == .min ? "" : ", though it was running"
-                return "the recorder got no answer from \(name.shortText)\(from)\(to)\(isThere)"
+                let runningClause = spot.lowerBound == .min ? "" : ", though it was running"
+                return "the recorder got no answer from \(name.shortText)\(from)\(to)\(runningClause)"
             }
         }
     }

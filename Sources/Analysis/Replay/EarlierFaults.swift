@@ -6,7 +6,8 @@ struct EarlierFaults {
     private(set) var obstacles: [String] = []
 
     init(_ recording: Recording, names: [NodeName]) {
-        let numbers = Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }
+        let numbers = names.numbersByName
+        // When each node first answered, and when another first flagged it as failing; `.max` for never.
         var answered = [Int64](repeating: .max, count: names.count)
         var suspected = answered
         let beginning = FirstViews(recording)
@@ -43,7 +44,9 @@ struct EarlierFaults {
         guard !leftOut.isEmpty else { return nil }
         let down = leftOut.filter(beginning.isDown)
         return recording.shownLines.first { observer, _, line in
-            leftOut.contains(line.id) && (!line.slots.isEmpty || observer == line.id && down.contains(observer))
+            guard leftOut.contains(line.id) else { return false }
+            let answersAgain = observer == line.id && down.contains(observer)
+            return answersAgain || !line.slots.isEmpty
         }?.line.id
     }
 }

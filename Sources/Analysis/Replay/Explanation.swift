@@ -6,7 +6,7 @@ import SystemModel
 package struct Explanation: Sendable {
     /// A clause that follows "it would fit better if".
     package let clause: String
-    /// By how much the misfit shrinks, 0...1.
+    /// The fraction by which it lowers the misfit, the mean distance between the recorded and the simulated times.
     package let gain: Double
 
     /// A smaller gain is not significant.
@@ -84,6 +84,7 @@ package struct Explanation: Sendable {
         }.sorted()
         if !ratios.isEmpty {
             let ratio = ratios[ratios.count / 2]
+            // Skip an implausible ratio, and one within 5 % of the model's timeout. Round the result to 100 ms.
             if ratio > 0.01, ratio < 100, (ratio - 1).magnitude > 0.05 {
                 candidates.append(max(1, Int64((Double(timeout) * ratio / 100).rounded()) * 100))
             }

@@ -20,10 +20,8 @@ struct FailureFlags {
         for entry in recording.entries {
             if case .silence = entry { continue }
             guard let node = entry.observer.flatMap({ numbers[$0] }) else { continue }
-            reportingPeriods[node] =
-                min(
-                    entry.time, reportingPeriods[node]?.lowerBound ?? .max)...max(
-                    entry.time, reportingPeriods[node]?.upperBound ?? .min)
+            let period = reportingPeriods[node] ?? entry.time...entry.time
+            reportingPeriods[node] = min(entry.time, period.lowerBound)...max(entry.time, period.upperBound)
         }
         for (observer, interval, line) in recording.shownLines where observer != line.id && line.flags.has(.failing) {
             if let subject = numbers[line.id] { times[subject].append(interval.before) }
@@ -39,8 +37,9 @@ struct FailureFlags {
     func isLong(_ silence: RecordedUptime.Silence, _ milliseconds: Milliseconds) -> Bool {
         let last = silence.ends?.after ?? end
         guard last.microsecondsLater(than: silence.begins.before) / 1000 > milliseconds else { return false }
-        return reportingPeriods.enumerated().contains { node, seen in
-            node != silence.node && seen.map { $0.contains(silence.begins.before) && $0.contains(last) } ?? false
+        return reportingPeriods.enumerated().contains { node, period in
+            guard node != silence.node, let period else { return false }
+            return period.contains(silence.begins.before) && period.contains(last)
         }
     }
 }

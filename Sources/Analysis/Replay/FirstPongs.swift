@@ -13,9 +13,8 @@ struct FirstPongs {
     init(_ recording: Recording, numbers: [NodeName: Int]) {
         pongs = Array(repeating: [], count: numbers.count)
         for case .view(let seen) in recording.entries {
-            let times = seen.view.nodes.filter { !$0.flags.has(.myself) }.map(\.pongReceived).filter {
-                $0 > 0 && $0 < Int64.max / 2000
-            }
+            let peers = seen.view.nodes.filter { !$0.flags.has(.myself) }
+            let times = peers.map(\.pongReceived).filter(\.isValidTimestamp)
             guard let node = numbers[seen.observer], let first = times.min() else { continue }
             let earliest = (first * 1000).microsecondsLater(than: recording.header.startedAt)
             pongs[node].append((seen.interval.before, earliest))

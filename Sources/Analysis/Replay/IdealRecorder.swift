@@ -22,13 +22,16 @@ struct IdealRecorder {
     ///
     /// - Parameter latest: a proven upper bound for the event's time, if there is one.
     func answer(to change: ObservedInterval, by latest: Int64? = nil) -> ObservedInterval {
-        let width = max(0, change.before.microsecondsLater(than: change.after))
-        let known = latest.map { $0.microsecondsLater(than: change.after) } ?? width
-        // A time from a clock that differs from the recorder's proves nothing.
-        let isProof = known > 0 && known < width
-        let questions = isProof ? (known - 1) / interval + 1 : Int64.max
-        let last = questions > width / interval ? width : questions * interval
+        // All of these are durations since `change.after`, the last poll that showed the old state.
+        let actualAnswer = max(0, change.before.microsecondsLater(than: change.after))
+        let earliestAnswer = min(actualAnswer, interval)
+        var latestAnswer = actualAnswer
+        // A bound outside the interval comes from a clock that differs from the recorder's, and proves nothing.
+        if let bound = latest?.microsecondsLater(than: change.after), bound > 0, bound < actualAnswer {
+            let pollsUntilBound = (bound - 1) / interval + 1
+            if pollsUntilBound <= actualAnswer / interval { latestAnswer = pollsUntilBound * interval }
+        }
         return ObservedInterval(
-            after: change.before - (width - min(width, interval)), before: change.before - (width - last))
+            after: change.before - (actualAnswer - earliestAnswer), before: change.before - (actualAnswer - latestAnswer))
     }
 }

@@ -41,11 +41,8 @@ package struct ImpliedScenario: Sendable {
         } else {
             steps = InferredActions(recording, names: names, uptime: uptime, model: model).steps
             let earlier = EarlierFaults(recording, names: names).obstacles
-            obstacles =
-                earlier
-                + UnnotedCommands(recording, names: names, uptime: uptime, nodeTimeout: model.conf.nodeTimeout)
-                .obstacles
-                + Self.unknownTimeout(source, steps)
+            let unnoted = UnnotedCommands(recording, names: names, uptime: uptime, nodeTimeout: model.conf.nodeTimeout)
+            obstacles = earlier + unnoted.obstacles + Self.unknownTimeout(source, steps)
         }
     }
 
@@ -61,9 +58,9 @@ package struct ImpliedScenario: Sendable {
     /// When the first step was done, µs after the recording's start.
     package var fault: ObservedInterval? { steps.first?.interval }
 
-    /// Widens a sighting that follows an inferred CLUSTER FAILOVER by the uncertainty of the command's time. The
-    /// simulation runs the command in the middle of its interval, and the error of that guess is no disagreement.
-    /// Sightings already allow for the uncertainty of the first step.
+    /// Widens the time of a view change that follows an inferred CLUSTER FAILOVER by the uncertainty of the command's
+    /// time. The simulation runs the command in the middle of its interval, and the error of that estimate must not
+    /// count as a disagreement. All times already allow for the uncertainty of the first step.
     func allowingForUnseenCommands(_ seen: Seen) -> Seen {
         guard isInferred, let origin = steps.first?.middle else { return seen }
         // Gossip spreads the promotion to every node within this time, ns.

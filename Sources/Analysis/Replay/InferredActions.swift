@@ -18,14 +18,16 @@ struct InferredActions {
         where !silence.isFullResync && !silence.isRecorderFault && !uptime.areAllSilent(during: silence) {
             // The step is done in the middle of its interval.
             let begins = silence.begins.middle
-            let away = silence.ends.map { end -> Int64 in
-                max(0, end.middle.microsecondsLater(than: begins) - (silence.died ? startUp : 0)) * 1000
+            let downtime = silence.ends.map { end -> Int64 in
+                // A killed server was restarted one start-up time before it answered again.
+                let starting = silence.died ? startUp : 0
+                return max(0, end.middle.microsecondsLater(than: begins) - starting) * 1000
             }
-            let whom = Target.process(silence.node)
+            let target = Target.process(silence.node)
             let action: Action =
                 silence.died
-                ? .kill(whom, restartAfter: away, newAddress: uptime.movesElsewhere(silence.node))
-                : .freeze(whom, duration: away)
+                ? .kill(target, restartAfter: downtime, newAddress: uptime.movesElsewhere(silence.node))
+                : .freeze(target, duration: downtime)
             steps.append(ImpliedScenario.Step(interval: silence.begins, action: action, targets: [silence.node]))
         }
         steps += manualFailovers(recording, names)
@@ -36,25 +38,26 @@ struct InferredActions {
     private func manualFailovers(_ recording: Recording, _ names: [NodeName]) -> [ImpliedScenario.Step] {
         var collector = ViewChangeCollector(names: names)
         var failed = Set<Int>()
-        var masters: [Int: Int] = [:]
-        var ordered: [ImpliedScenario.Step] = []
-        for (observer, interval, line) in recording.shownLines {
-            guard let o = collector.number(of: observer), let s = collector.number(of: line.id) else { continue }
-            let known = collector.seen.count
-            collector.take(line, by: o, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
-            for seen in collector.seen[known...] where seen.viewChange.kind == .promoted {
-                guard let master = masters[s], !failed.contains(master), !ordered.contains(where: { $0.targets == [s] })
+        var masterOf: [Int: Int] = [:]
+        var failovers: [ImpliedScenario.Step] = []
+        for (observerName, interval, line) in recording.shownLines {
+            guard let observer = collector.number(of: observerName), let subject = collector.number(of: line.id) else { continue }
+            let earlierChanges = collector.seen.count
+            // Only the kinds of change matter here, so their times are left at 0.
+            collector.take(line, by: observer, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
+            for seen in collector.seen[earlierChanges...] where seen.viewChange.kind == .promoted {
+                guard let master = masterOf[subject], !failed.contains(master), !failovers.contains(where: { $0.targets == [subject] })
                 else { continue }
                 let earliest = max(interval.after - min(InferredActions.takeover, max(0, interval.after)), 0)
-                ordered.append(
+                failovers.append(
                     ImpliedScenario.Step(
                         interval: ObservedInterval(after: earliest, before: interval.before),
-                        action: .failover(.process(s), .plain), targets: [s]))
+                        action: .failover(.process(subject), .plain), targets: [subject]))
             }
-            if line.flags.has(.fail) { failed.insert(s) }
-            if let master = line.master.flatMap({ collector.number(of: $0) }) { masters[s] = master }
+            if line.flags.has(.fail) { failed.insert(subject) }
+            if let master = line.master.flatMap({ collector.number(of: $0) }) { masterOf[subject] = master }
         }
-        return ordered
+        return failovers
     }
 }
 

@@ -10,7 +10,7 @@ struct InitialRoles {
     private(set) var attachments: [Int] = []
 
     /// The maximum number of nodes, well within the simulation's process numbers.
-    private static let largest = 2000
+    private static let maxNodes = 2000
 
     init(_ first: inout FirstViews) throws(ReplayError) {
         guard !first.views.isEmpty else {
@@ -62,11 +62,11 @@ struct InitialRoles {
         let lines = names.prefix(masters).map { first.line(of: $0) }
         let ranges = lines.map { $0?.slots ?? [] }
         let sorted = ranges.compactMap(\.first).sorted { $0.lowerBound < $1.lowerBound }
-        let isWhole =
+        let coversAllSlots =
             ranges.allSatisfy { $0.count == 1 } && sorted.first?.lowerBound == 0
             && sorted.last?.upperBound == SlotLayout.slotCount - 1
             && zip(sorted, sorted.dropFirst()).allSatisfy { $0.upperBound + 1 == $1.lowerBound }
-        if isWhole {
+        if coversAllSlots {
             initialState.slots = ranges.compactMap(\.first)
         } else {
             caveats.append("the masters don't each own a single slot range; equal ranges are used instead")

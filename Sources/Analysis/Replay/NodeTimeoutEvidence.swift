@@ -22,21 +22,24 @@ struct NodeTimeoutEvidence {
     /// In ms; nil if no node was flagged PFAIL.
     let timeout: Milliseconds?
 
-    private struct Case: Hashable {
+    private struct ObserverAndSubject: Hashable {
         var observer: NodeName
         var subject: NodeName
     }
 
+    /// The longest time from the timeout until the flag is set: one tick, with a margin, in ms.
+    private static let tickDelay: Int64 = 110
+
     init(_ recording: Recording) {
-        var known = Set<Case>()
+        var flaggedPairs = Set<ObserverAndSubject>()
+        // Each first PFAIL gives a lower and an upper bound for the timeout, in ms.
         var earliest: [Int64] = []
         var latest: [Int64] = []
         for case .change(let change) in recording.entries {
-            for line in change.lines
-            where line.flags.has(.pfail) && line.pingSent > 0 && line.pingSent < Int64.max / 2000 {
-                guard known.insert(Case(observer: change.observer, subject: line.id)).inserted else { continue }
+            for line in change.lines where line.flags.has(.pfail) && line.pingSent.isValidTimestamp {
+                guard flaggedPairs.insert(ObserverAndSubject(observer: change.observer, subject: line.id)).inserted else { continue }
                 let sent = (line.pingSent * 1000).microsecondsLater(than: recording.header.startedAt)
-                earliest.append(change.interval.after.microsecondsLater(than: sent) / 1000 - 110)
+                earliest.append(change.interval.after.microsecondsLater(than: sent) / 1000 - Self.tickDelay)
                 latest.append(change.interval.before.microsecondsLater(than: sent) / 1000)
             }
         }
@@ -44,13 +47,13 @@ struct NodeTimeoutEvidence {
             timeout = nil
             return
         }
-        // The narrowest range that tolerates a few late answers and small clock differences.
+        // Ignore the tightest fifth of the bounds on each side, which tolerates late answers and clock differences.
         let low = earliest.sorted()[(earliest.count - 1) * 4 / 5]
         let high = latest.sorted()[(latest.count - 1) / 5]
         timeout = Self.roundest(from: max(1, min(low, high)), to: max(1, low, high))
     }
 
-    /// People choose round numbers.
+    /// The roundest number in a range, because people configure round timeouts.
     static func roundest(from low: Int64, to high: Int64) -> Milliseconds {
         for unit in [5000, 1000, 500, 100, 50, 10] as [Int64] {
             let candidate = high / unit * unit

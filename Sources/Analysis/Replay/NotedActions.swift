@@ -2,7 +2,7 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// The actions that the recording's notes describe.
+/// Turns a recording's notes, such as "killed this server at this time", into the steps of a scenario.
 struct NotedActions {
     private(set) var steps: [ImpliedScenario.Step] = []
     private(set) var obstacles: [String] = []
@@ -11,10 +11,11 @@ struct NotedActions {
     private let notes: [Note]
     private let numbers: [NodeName: Int]
     private let uptime: RecordedUptime
+    /// The time from a server's start until its peers hear from it, µs.
     private let startUp: Int64
 
     init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime, model: SystemModel) {
-        numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
+        numbers = names.numbersByName
         self.uptime = uptime
         startUp = model.typicalReturn / 1000
         notes = recording.notes.filter { $0.action != nil }.enumerated()
@@ -33,15 +34,15 @@ struct NotedActions {
         switch note.recordedAction {
         case .kill:
             for target in targets {
-                let away = absence(of: target, from: note.at, note, later)
-                let moves = uptime.movesElsewhere(target)
-                add(.kill(.process(target), restartAfter: away, newAddress: moves), [target], note)
+                let downtime = absence(of: target, from: note.at, note, later)
+                let hasNewAddress = uptime.movesElsewhere(target)
+                add(.kill(.process(target), restartAfter: downtime, newAddress: hasNewAddress), [target], note)
             }
         case .terminate:
             for target in targets {
-                let away = absence(of: target, from: endAfterSignal(to: target, note), note, later)
-                let moves = uptime.movesElsewhere(target)
-                add(.terminate(.process(target), restartAfter: away, newAddress: moves), [target], note)
+                let downtime = absence(of: target, from: endAfterSignal(to: target, note), note, later)
+                let hasNewAddress = uptime.movesElsewhere(target)
+                add(.terminate(.process(target), restartAfter: downtime, newAddress: hasNewAddress), [target], note)
             }
         case .loseVolume:
             for target in targets {

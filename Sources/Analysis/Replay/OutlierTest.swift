@@ -23,30 +23,30 @@ struct OutlierTest {
         faultWidth: Int64
     ) {
         let scorer = OutlierScorer(predictions, victims: victims, resolution: resolution)
-        func share(_ own: Double, _ others: [Double]) -> Double {
-            Double(others.count { $0 >= own } + 1) / Double(others.count + 1)
+        func pValue(_ recorded: Double, _ simulated: [Double]) -> Double {
+            Double(simulated.count { $0 >= recorded } + 1) / Double(simulated.count + 1)
         }
         farthest = scorer.farthest(in: seen, faultWidth: faultWidth)
-        timing = share(farthest?.distance ?? 0, runs.map { scorer.farthest(in: $0)?.distance ?? 0 })
-        outlierSurprise = share(
+        timing = pValue(farthest?.distance ?? 0, runs.map { scorer.farthest(in: $0)?.distance ?? 0 })
+        outlierSurprise = pValue(
             Double(seen.count { predictions[$0.viewChange].isBeyond($0) }),
-            runs.map { run in Double(run.count { predictions[$0.viewChange].isAlone($0) }) })
-        let rarest = OutlierTest.rarest(seen, predictions, isReplication: false)
-        occurrence = share(rarest, runs.map { OutlierTest.rarest($0, predictions, isReplication: true) })
+            runs.map { run in Double(run.count { predictions[$0.viewChange].isBeyondOtherRuns($0) }) })
+        let rarest = OutlierTest.rarest(seen, predictions, isOneOfRuns: false)
+        occurrence = pValue(rarest, runs.map { OutlierTest.rarest($0, predictions, isOneOfRuns: true) })
     }
 
     /// The negative logarithm of the frequency of the least likely occurrence or absence. A run is excluded from its
     /// own frequencies.
-    private static func rarest(_ seen: [Seen], _ predictions: Predictions, isReplication: Bool) -> Double {
+    private static func rarest(_ seen: [Seen], _ predictions: Predictions, isOneOfRuns: Bool) -> Double {
         let present = Set(seen.map(\.viewChange))
-        let own = isReplication ? 1 : 0
-        let all = Double(predictions.runCount - own + 1)
+        let excludedRuns = isOneOfRuns ? 1 : 0
+        let all = Double(predictions.runCount - excludedRuns + 1)
         var rarest = 0.0
         for viewChange in present {
-            rarest = max(rarest, -log(Double(predictions[viewChange].times.count - own + 1) / all))
+            rarest = max(rarest, -log(Double(predictions[viewChange].times.count - excludedRuns + 1) / all))
         }
         for viewChange in predictions.viewChanges where !present.contains(viewChange) {
-            let others = predictions.runCount - predictions[viewChange].times.count - own
+            let others = predictions.runCount - predictions[viewChange].times.count - excludedRuns
             rarest = max(rarest, -log(Double(others + 1) / all))
         }
         return rarest
@@ -54,13 +54,13 @@ struct OutlierTest {
 }
 
 extension Prediction {
-    /// Whether a sighting of the recording is earlier or later than all of enough runs.
+    /// Whether a view change of the recording is earlier or later than all of enough runs.
     func isBeyond(_ seen: Seen) -> Bool {
         times.count >= OutlierTest.enough && isBeyond(after: seen.after, before: seen.before)
     }
 
     /// The same test for one run against all the others.
-    fileprivate func isAlone(_ seen: Seen) -> Bool {
+    fileprivate func isBeyondOtherRuns(_ seen: Seen) -> Bool {
         times.count > OutlierTest.enough
             && (count(atMost: seen.before) == 1 || count(atMost: seen.before - 1) == times.count - 1)
     }
@@ -69,7 +69,7 @@ extension Prediction {
 /// A time or a duration, with its prediction.
 package struct Outlier: Sendable {
     package let what: ObservedValue
-    /// ns; after the fault for a sighting.
+    /// ns; after the fault for a view change.
     package let after: Int64
     package let before: Int64
     package let prediction: Prediction
@@ -125,7 +125,7 @@ private struct OutlierScorer {
         }
     }
 
-    /// The largest distance of a sighting, or of a span between stages, from its median.
+    /// The largest distance of a view change, or of a span between stages, from its median.
     func farthest(in seen: [Seen], faultWidth: Int64 = 0) -> Outlier? {
         var farthest: Outlier?
         func take(
@@ -135,9 +135,9 @@ private struct OutlierScorer {
             if let farthest, farthest.distance >= distance { return }
             farthest = Outlier(what: what, after: after, before: before, prediction: prediction, distance: distance)
         }
-        for one in seen {
-            guard let scale = viewChanges[one.viewChange] else { continue }
-            take(.viewChange(one.viewChange), one.after, one.before, scale, predictions[one.viewChange])
+        for change in seen {
+            guard let scale = viewChanges[change.viewChange] else { continue }
+            take(.viewChange(change.viewChange), change.after, change.before, scale, predictions[change.viewChange])
         }
         for (index, span) in Span.all.enumerated() {
             guard let scale = spans[index],

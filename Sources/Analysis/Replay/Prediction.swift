@@ -1,4 +1,5 @@
-/// When something happened in the runs, ns after the fault.
+/// When an event, such as a promotion, happened in the simulated runs, ns after the fault. A recording knows an
+/// event's time only as an interval: later than `after`, and no later than `before`.
 package struct Prediction: Sendable, Equatable {
     /// The times from the runs in which it happened, ascending.
     package let times: [Int64]
@@ -89,7 +90,7 @@ package struct RankRange: Sendable, Equatable {
 
 /// All predictions of the runs for one recording.
 package struct Predictions: Sendable {
-    /// Every sighting of any run, in order.
+    /// Every view change of any run, in order.
     package let viewChanges: [ViewChange]
     package let runCount: Int
     private let byViewChange: [ViewChange: Prediction]

@@ -16,7 +16,9 @@ struct ProtocolOrder {
     private(set) var first: Violation?
     private let names: [NodeName]
     private let numbers: [NodeName: Int]
+    /// The nodes that are masters when the recording begins.
     private let masters: Set<Int>
+    /// Someone ran CLUSTER FAILOVER.
     private let isOrdered: Bool
     private let seesEveryFailure: Bool
     private let fault: ObservedInterval
@@ -28,6 +30,7 @@ struct ProtocolOrder {
     private var failures: [Int: Int64] = [:]
     /// The earliest time at which each node can have claimed to be a master.
     private var masterSince: [Int: Int64] = [:]
+    /// The last line of CLUSTER NODES that each observer showed for each subject.
     private var lines: [[ClusterView.Node?]]
     /// The node first shown as the owner of a slot range in an epoch.
     private var owners: [Claim: Int] = [:]
@@ -48,21 +51,23 @@ struct ProtocolOrder {
         seesEveryFailure = recording.header.interval <= 500_000
         self.isOrdered = isOrdered
         self.fault = fault
-        numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
+        numbers = names.numbersByName
         lines = Array(repeating: Array(repeating: nil, count: names.count), count: names.count)
         observers = Set(recording.entries.compactMap(\.observer).compactMap { [numbers] in numbers[$0] })
-        for case .silence(let silence) in recording.entries { numbers[silence.observer].map { _ = silent.insert($0) } }
-        let shown = recording.shownLines.compactMap { observer, interval, line -> ObservedLine? in
-            guard let o = numbers[observer], let s = numbers[line.id], !line.flags.has(.handshake) else { return nil }
-            return ObservedLine(observer: o, subject: s, interval: interval, line: line)
+        for case .silence(let silence) in recording.entries {
+            if let node = numbers[silence.observer] { silent.insert(node) }
+        }
+        let shown = recording.shownLines.compactMap { name, interval, line -> ObservedLine? in
+            guard let observer = numbers[name], let subject = numbers[line.id], !line.flags.has(.handshake) else { return nil }
+            return ObservedLine(observer: observer, subject: subject, interval: interval, line: line)
         }
         // A later poll may show an earlier event, so all causes are gathered before effects are checked.
-        for one in shown { gather(one) }
-        for one in shown where first == nil {
-            check(one)
-            lines[one.observer][one.subject] = one.line
-            if one.line.flags.has(.replica), let master = one.line.master.flatMap({ numbers[$0] }) {
-                followed[one.subject] = master
+        for observed in shown { gather(observed) }
+        for observed in shown where first == nil {
+            check(observed)
+            lines[observed.observer][observed.subject] = observed.line
+            if observed.line.flags.has(.replica), let master = observed.line.master.flatMap({ numbers[$0] }) {
+                followed[observed.subject] = master
             }
         }
     }
@@ -74,31 +79,31 @@ struct ProtocolOrder {
         let line: ClusterView.Node
     }
 
-    private mutating func gather(_ one: ObservedLine) {
-        let since = one.interval.after
-        if one.line.flags.has(.failing) {
-            let known = failureFlags[one.subject]?[one.observer]
-            failureFlags[one.subject, default: [:]][one.observer] = min(known ?? since, since)
+    private mutating func gather(_ observed: ObservedLine) {
+        let since = observed.interval.after
+        if observed.line.flags.has(.failing) {
+            let known = failureFlags[observed.subject]?[observed.observer]
+            failureFlags[observed.subject, default: [:]][observed.observer] = min(known ?? since, since)
         }
-        if one.line.flags.has(.fail) { failures[one.subject] = min(failures[one.subject] ?? since, since) }
-        if one.observer == one.subject, one.line.flags.has(.master) {
-            masterSince[one.subject] = min(masterSince[one.subject] ?? since, since)
+        if observed.line.flags.has(.fail) { failures[observed.subject] = min(failures[observed.subject] ?? since, since) }
+        if observed.observer == observed.subject, observed.line.flags.has(.master) {
+            masterSince[observed.subject] = min(masterSince[observed.subject] ?? since, since)
         }
     }
 
-    private mutating func check(_ one: ObservedLine) {
-        let line = one.line
-        let s = one.subject
-        let o = one.observer
-        let interval = one.interval
-        if let earlier = lines[o][s] {
-            checkEpoch(line, earlier, s, o, interval)
-            if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(s) { checkMajority(s, o, interval) }
-            if earlier.flags.has(.replica), line.flags.has(.master), !isStaleClaim(one, after: earlier) {
-                checkPromotion(s, o, interval)
+    private mutating func check(_ observed: ObservedLine) {
+        let line = observed.line
+        let subject = observed.subject
+        let observer = observed.observer
+        let interval = observed.interval
+        if let earlier = lines[observer][subject] {
+            checkEpoch(line, earlier, subject, observer, interval)
+            if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(subject) { checkMajority(subject, observer, interval) }
+            if earlier.flags.has(.replica), line.flags.has(.master), !isStaleClaim(observed, after: earlier) {
+                checkPromotion(subject, observer, interval)
             }
         }
-        checkOwners(line, s, o, interval)
+        checkOwners(line, subject, observer, interval)
     }
 
     private mutating func fail(_ interval: ObservedInterval, _ seen: String, expected: String) {
@@ -106,70 +111,72 @@ struct ProtocolOrder {
         first = Violation(time: time, seen: seen, expected: expected)
     }
 
-    private func text(_ node: Int) -> String { names[node].shortText }
+    private func shortName(_ node: Int) -> String { names[node].shortText }
 
     /// No observer may see a master's config epoch decrease.
     private mutating func checkEpoch(
-        _ line: ClusterView.Node, _ earlier: ClusterView.Node, _ s: Int, _ o: Int, _ interval: ObservedInterval
+        _ line: ClusterView.Node, _ earlier: ClusterView.Node, _ subject: Int, _ observer: Int, _ interval: ObservedInterval
     ) {
         guard line.flags.has(.master), earlier.flags.has(.master), line.configEpoch < earlier.configEpoch else {
             return
         }
         fail(
             interval,
-            "\(text(o)) shows the config epoch of \(text(s)) fall from \(earlier.configEpoch) to \(line.configEpoch)",
+            "\(shortName(observer)) shows the config epoch of \(shortName(subject)) "
+                + "fall from \(earlier.configEpoch) to \(line.configEpoch)",
             expected: "a master's config epoch only grows")
     }
 
     /// FAIL needs PFAIL from a majority of the masters that own slots. A master that was not polled may have flagged
     /// it.
-    private mutating func checkMajority(_ s: Int, _ o: Int, _ interval: ObservedInterval) {
+    private mutating func checkMajority(_ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
         let possible = masters.filter { master in
-            if master == s { return false }
+            if master == subject { return false }
             if !observers.contains(master) || silent.contains(master) { return true }
-            return failureFlags[s]?[master].map { $0 <= interval.before } ?? false
+            return failureFlags[subject]?[master].map { $0 <= interval.before } ?? false
         }
         let quorum = masters.count / 2 + 1
         guard possible.count < quorum else { return }
         fail(
             interval,
-            "\(text(o)) shows \(text(s)) as fail while \(possible.count) of \(masters.count) masters "
-                + "can have flagged it PFAIL",
+            "\(shortName(observer)) shows \(shortName(subject)) as fail "
+                + "while \(possible.count) of \(masters.count) masters can have flagged it PFAIL",
             expected: "a quorum of \(quorum) flags it PFAIL before any server marks it as fail")
     }
 
     /// A delayed packet can only explain the line if the node was once a master.
-    private func isStaleClaim(_ one: ObservedLine, after earlier: ClusterView.Node) -> Bool {
-        guard one.observer != one.subject, let reign = masterSince[one.subject] else { return false }
-        return reign <= one.interval.before && one.line.isStaleClaim(after: earlier)
+    private func isStaleClaim(_ observed: ObservedLine, after earlier: ClusterView.Node) -> Bool {
+        guard observed.observer != observed.subject, let firstClaim = masterSince[observed.subject] else { return false }
+        return firstClaim <= observed.interval.before && observed.line.isStaleClaim(after: earlier)
     }
 
     /// A replica becomes a master when its master has failed, or when it is ordered to.
-    private mutating func checkPromotion(_ s: Int, _ o: Int, _ interval: ObservedInterval) {
-        guard !isOrdered, seesEveryFailure, let master = followed[s] else { return }
+    private mutating func checkPromotion(_ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
+        guard !isOrdered, seesEveryFailure, let master = followed[subject] else { return }
         if let since = failures[master], since <= interval.before { return }
         // A node that was never polled may have shown the failure.
         guard observers.count == names.count else { return }
         fail(
-            interval, "\(text(o)) shows \(text(s)) as master while no server shows its master \(text(master)) as fail",
+            interval, "\(shortName(observer)) shows \(shortName(subject)) as master "
+                + "while no server shows its master \(shortName(master)) as fail",
             expected: "fail, then an election, then a promotion; or a manual failover")
     }
 
     /// In one epoch a slot has one owner.
-    private mutating func checkOwners(_ line: ClusterView.Node, _ s: Int, _ o: Int, _ interval: ObservedInterval) {
+    private mutating func checkOwners(_ line: ClusterView.Node, _ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
         guard line.flags.has(.master), line.configEpoch > 0 else { return }
         for range in line.slots {
             let claim = Claim(epoch: line.configEpoch, slot: range.lowerBound)
-            let owner = owners[claim, default: s]
-            guard owner == s else {
+            let owner = owners[claim, default: subject]
+            guard owner == subject else {
                 fail(
                     interval,
-                    "\(text(o)) shows \(text(s)) as the owner of slot \(range.lowerBound) "
-                        + "in config epoch \(line.configEpoch), which was \(text(owner))'s",
+                    "\(shortName(observer)) shows \(shortName(subject)) as the owner of slot \(range.lowerBound) "
+                        + "in config epoch \(line.configEpoch), which was \(shortName(owner))'s",
                     expected: "in one epoch a slot has one owner")
                 return
             }
-            owners[claim] = s
+            owners[claim] = subject
         }
     }
 }

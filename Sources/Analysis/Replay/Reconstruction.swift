@@ -56,8 +56,8 @@ package struct Reconstruction: Sendable {
         self.caveats = caveats
     }
 
-    /// The initial state for a run whose first step comes `fault` µs after the recording's start. Nil if the ping times
-    /// in the first views no longer matter by then, because the ping phases have had time to fall in step.
+    /// The ages of pongs and ticks for a run whose first step comes `fault` µs after the recording's start. Nil if
+    /// they are unknown, or if the fault comes so late that the first views say nothing about the pings by then.
     package func beginning(fault: Int64) -> ReplayStart? {
         let lead = fault.microsecondsLater(than: begins) * 1000
         let timeout = model.conf.nodeTimeout * 1_000_000
@@ -66,6 +66,7 @@ package struct Reconstruction: Sendable {
             guard let age = time.map({ begins.microsecondsLater(than: $0) }) else { return nil }
             return age >= 0 && age / 1000 <= model.conf.nodeTimeout ? age : nil
         }
+        // `age` gives µs. The ages of pongs are needed in ms, and those of ticks in ns.
         let ages = pongTimes.map { age($0).map { $0 / 1000 } }
         guard ages.contains(where: { $0 != nil }) else { return nil }
         let wallClock = startedAt.addingReportingOverflow(begins)
@@ -158,11 +159,11 @@ struct FirstViews {
     /// nil if unknown. Servers print it by their own wall clock.
     func pongTimes(_ names: [NodeName], startedAt: Int64) -> [Int64?] {
         var times = [Int64?](repeating: nil, count: names.count * names.count)
-        for (o, observer) in names.enumerated() {
+        for (row, observer) in names.enumerated() {
             guard let seen = views.first(where: { $0.observer == observer }) else { continue }
-            for (s, subject) in names.enumerated() where s != o {
-                guard let pong = seen.view[subject]?.pongReceived, pong > 0, pong < Int64.max / 2000 else { continue }
-                times[o * names.count + s] = (pong * 1000).microsecondsLater(than: startedAt)
+            for (column, subject) in names.enumerated() where column != row {
+                guard let pong = seen.view[subject]?.pongReceived, pong.isValidTimestamp else { continue }
+                times[row * names.count + column] = (pong * 1000).microsecondsLater(than: startedAt)
             }
         }
         return times
@@ -174,7 +175,7 @@ struct FirstViews {
         names.map { observer in
             let seen = views.first { $0.observer == observer }
             let pongs = seen?.view.nodes.map(\.pongReceived)
-                .filter { $0 % 1000 != 0 && $0 > 0 && $0 < Int64.max / 2000 }
+                .filter { $0.isValidTimestamp && $0 % 1000 != 0 }
             return pongs?.max().map { ($0 * 1000).microsecondsLater(than: startedAt) }
         }
     }

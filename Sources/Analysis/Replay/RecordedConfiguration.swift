@@ -8,6 +8,7 @@ struct RecordedConfiguration {
     private(set) var engine: Engine
     private(set) var applied: [ObservedServer.Setting] = []
     private(set) var nodeTimeoutSource = NodeTimeoutSource.told
+    /// The directives, or `engine`, that the user has fixed with `--set`. The recording does not change them.
     private let held: Set<String>
 
     init(base: SystemModel, held: Set<String>) {
@@ -43,12 +44,12 @@ struct RecordedConfiguration {
         if held.contains(name) {
             nodeTimeoutSource = .set
         } else if !applied.contains(where: { $0.name == name }) {
-            let reckoned = NodeTimeoutEvidence(recording).timeout
-            nodeTimeoutSource = reckoned == nil ? .assumed : .reckoned
-            guard let reckoned else { return }
-            conf.nodeTimeout = reckoned
+            let inferred = NodeTimeoutEvidence(recording).timeout
+            nodeTimeoutSource = inferred == nil ? .assumed : .reckoned
+            guard let inferred else { return }
+            conf.nodeTimeout = inferred
             caveats.append(
-                "the servers do not report \(name); \(reckoned) ms was inferred from the PFAIL times: override it "
+                "the servers do not report \(name); \(inferred) ms was inferred from the PFAIL times: override it "
                     + "with --set \(name)=MS"
             )
         }

@@ -1,6 +1,9 @@
 import Recording
 
 extension Int64 {
+    /// Whether this ping or pong time of CLUSTER NODES, in ms, is set, and small enough to be converted to µs.
+    var isValidTimestamp: Bool { self > 0 && self < Int64.max / 2000 }
+
     /// The difference between two recorded times, µs, clamped to ±2^43 (100 days) so that converting to ns can't
     /// overflow.
     package func microsecondsLater(than other: Int64) -> Int64 {
@@ -14,7 +17,7 @@ extension Int64 {
 extension ObservedInterval {
     var middle: Int64 { after + before.microsecondsLater(than: after) / 2 }
 
-    /// ns after the fault, whose own moment may be known as an interval only.
+    /// This interval in ns after the fault. The fault's time is an interval too, which widens the result.
     func since(_ fault: ObservedInterval) -> ViewChangeTime {
         let latest = before.microsecondsLater(than: fault.after) * 1000
         return (min(after.microsecondsLater(than: fault.before) * 1000, latest), latest)

@@ -27,37 +27,39 @@ struct RecordedUptime {
     private(set) var silences: [Silence] = []
     private var addresses: [[NodeAddress]]
     /// For each node, its run IDs and when each was first seen.
-    private var runs: [[(at: Int64, id: String)]]
+    private var runIDs: [[(at: Int64, id: String)]]
 
     /// - Parameter nodeTimeout: a node that is silent for much longer without being flagged PFAIL is running; nil if
     ///   unknown.
     init(_ recording: Recording, names: [NodeName], nodeTimeout: Milliseconds? = nil) {
         addresses = Array(repeating: [], count: names.count)
-        runs = Array(repeating: [], count: names.count)
-        let numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
-        var open = [Int?](repeating: nil, count: names.count)
+        runIDs = Array(repeating: [], count: names.count)
+        let numbers = names.numbersByName
+        // For each node that is silent at this point, the index of its entry in `silences`.
+        var ongoing = [Int?](repeating: nil, count: names.count)
         for entry in recording.entries {
             switch entry {
             case .silence(let silence):
                 guard let node = numbers[silence.observer] else { continue }
-                take(silence, node, &open)
+                take(silence, node, &ongoing)
             case .server(let server):
                 guard let node = numbers[server.id] else { continue }
                 if addresses[node].last != server.address { addresses[node].append(server.address) }
-                if runs[node].last?.id != server.runID { runs[node].append((server.at, server.runID)) }
+                if runIDs[node].last?.id != server.runID { runIDs[node].append((server.at, server.runID)) }
             case .view, .change, .status, .note: break
             }
         }
         let failureFlags = FailureFlags(recording, numbers: numbers)
         silences = silences.map { judged($0, failureFlags, nodeTimeout) }
-        let elsewhere = AddressChanges(recording, numbers: numbers)
+        // The recorder notices a return late, so prefer the time at which the peers did.
+        let addressChanges = AddressChanges(recording, numbers: numbers)
         let pongs = FirstPongs(recording, numbers: numbers)
         for index in silences.indices {
             guard let end = silences[index].ends else { continue }
             let node = silences[index].node
             let start = silences[index].begins.after
-            if let told = elsewhere.first(of: node, from: start, to: end.before) {
-                silences[index].ends = told
+            if let announced = addressChanges.first(of: node, from: start, to: end.before) {
+                silences[index].ends = announced
             } else if silences[index].died, let heard = pongs.first(of: node, answering: end) {
                 silences[index].ends = heard
             }
@@ -65,8 +67,10 @@ struct RecordedUptime {
         silences.sort { ($0.begins.before, $0.node) < ($1.begins.before, $1.node) }
     }
 
-    private mutating func take(_ silence: ObservedSilence, _ node: Int, _ open: inout [Int?]) {
-        if let index = open[node] {
+    /// Begins, continues or ends a node's silence. `.refused` is a closed port, whereas `isRefusal` means that a
+    /// running server rejects the recorder.
+    private mutating func take(_ silence: ObservedSilence, _ node: Int, _ ongoing: inout [Int?]) {
+        if let index = ongoing[node] {
             let known = silences[index]
             // A rejection after a period of silence means that the server is back. An immediate one means that it only
             // closed our connection.
@@ -75,7 +79,7 @@ struct RecordedUptime {
             if silence.kind == .answers || isBack || hasGone {
                 silences[index].ends = silence.interval
                 silences[index].endsUnseen = silence.kind != .answers
-                open[node] = nil
+                ongoing[node] = nil
             } else {
                 if silence.kind != .timeout { silences[index].died = true }
                 if silence.kind == .refused { silences[index].isFullResync = false }
@@ -84,7 +88,7 @@ struct RecordedUptime {
             }
         }
         guard silence.kind != .answers else { return }
-        open[node] = silences.count
+        ongoing[node] = silences.count
         silences.append(
             Silence(
                 node: node, begins: silence.interval, died: silence.kind != .timeout,
@@ -95,37 +99,38 @@ struct RecordedUptime {
     /// Decides whether the server died, and whether it was down at all.
     private func judged(_ silence: Silence, _ failureFlags: FailureFlags, _ nodeTimeout: Milliseconds?) -> Silence {
         var judged = silence
-        let isAnother = isFollowedByAnother(silence)
-        judged.isFullResync = silence.isFullResync && !isAnother
-        judged.isRecorderFault = silence.isRecorderFault && !isAnother
-        judged.died = isAnother || silence.died && !judged.isRecorderFault
-        guard !isAnother, !judged.isFullResync, !judged.isRecorderFault, !failureFlags.isSuspected(during: silence)
+        let hasRestarted = endsWithNewRunID(silence)
+        judged.isFullResync = silence.isFullResync && !hasRestarted
+        judged.isRecorderFault = silence.isRecorderFault && !hasRestarted
+        judged.died = hasRestarted || (silence.died && !judged.isRecorderFault)
+        guard !hasRestarted, !judged.isFullResync, !judged.isRecorderFault, !failureFlags.isSuspected(during: silence)
         else {
             // The same process had closed its port to us.
-            if !isAnother, isKnownToBeSame(silence) { judged.died = false }
+            if !hasRestarted, canCompareRunIDs(silence) { judged.died = false }
             return judged
         }
-        let isThere =
-            silence.died && isKnownToBeSame(silence)
-            || nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false
-        if isThere {
+        // No peer flagged the node. So it was running if its run ID stayed although its port seemed closed, or if the
+        // silence lasted far longer than the node timeout.
+        let keptRunID = silence.died && canCompareRunIDs(silence)
+        let wouldHaveBeenFlagged = nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false
+        if keptRunID || wouldHaveBeenFlagged {
             judged.died = false
             judged.isRecorderFault = true
         }
         return judged
     }
 
-    private func isFollowedByAnother(_ silence: Silence) -> Bool {
+    private func endsWithNewRunID(_ silence: Silence) -> Bool {
         // The server's entry may follow the first answer by a poll.
         guard let end = silence.ends?.before.addingReportingOverflow(2_000_000), !end.overflow else { return false }
-        return runs[silence.node].dropFirst().contains {
+        return runIDs[silence.node].dropFirst().contains {
             $0.at >= silence.begins.after && $0.at <= end.partialValue
         }
     }
 
-    /// Run ids are unknown without permission for INFO.
-    private func isKnownToBeSame(_ silence: Silence) -> Bool {
-        silence.ends != nil && !silence.endsUnseen && runs[silence.node].contains { !$0.id.isEmpty }
+    /// Whether a restart during this silence would show. Run IDs are unknown without permission for INFO.
+    private func canCompareRunIDs(_ silence: Silence) -> Bool {
+        silence.ends != nil && !silence.endsUnseen && runIDs[silence.node].contains { !$0.id.isEmpty }
     }
 
     /// Whether all nodes were silent at some time within a silence. If so, the recorder itself was cut off.

@@ -1,7 +1,8 @@
 import Recording
 import RedisCluster
 
-/// A recording's sightings, in the same terms as a run's.
+/// Extracts the changes in the servers' views from a recording, in the form that `SimulatedViewChanges` gives them for
+/// a simulated run.
 struct RecordedViewChanges {
     private(set) var collector: ViewChangeCollector
     /// Since when an observer that does not answer has been silent, µs after the recording's start.
@@ -14,7 +15,7 @@ struct RecordedViewChanges {
     /// Ideal recorders for CLUSTER NODES and CLUSTER INFO.
     private let views: IdealRecorder
     private let states: IdealRecorder
-    private let elsewhere: AddressChanges
+    private let addressChanges: AddressChanges
     /// For an observer that has just answered again, when it came back at a new address.
     private var returned: [ObservedInterval?]
 
@@ -26,8 +27,7 @@ struct RecordedViewChanges {
             stateIsOk: Array(repeating: nil, count: names.count), fault: fault, startedAt: recording.header.startedAt,
             views: IdealRecorder(every: polling.views),
             states: IdealRecorder(every: polling.states ?? polling.views),
-            elsewhere: AddressChanges(
-                recording, numbers: Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }),
+            addressChanges: AddressChanges(recording, numbers: names.numbersByName),
             returned: Array(repeating: nil, count: names.count))
         for entry in recording.entries { viewChanges.take(entry) }
         return viewChanges.collector.seen
@@ -42,7 +42,7 @@ struct RecordedViewChanges {
             if silence.kind == .answers {
                 silentUntil[observer] = silence.interval.after
                 let start = silentSince[observer] ?? silence.interval.after
-                returned[observer] = elsewhere.first(of: observer, from: start, to: silence.interval.before)
+                returned[observer] = addressChanges.first(of: observer, from: start, to: silence.interval.before)
                 break
             }
             silentSince[observer] = silentSince[observer] ?? silence.interval.after
@@ -53,7 +53,7 @@ struct RecordedViewChanges {
             guard let earlier = stateIsOk[observer], earlier != isOk else { return }
             collector.add(
                 isOk ? .stateUp : .stateDown, observer, observer, status.interval.since(fault),
-                shown: states.answer(to: asked(observer, status.interval)).since(fault))
+                shown: states.answer(to: sinceLastPoll(observer, status.interval)).since(fault))
         case .server, .note: break
         }
     }
@@ -63,8 +63,8 @@ struct RecordedViewChanges {
         let start = min(interval.after, silentSince[observer] ?? interval.after)
         let time = ObservedInterval(after: start, before: interval.before).since(fault)
         silentSince[observer] = nil
-        let change = asked(observer, interval)
-        let back = returned[observer]
+        let change = sinceLastPoll(observer, interval)
+        let returnTime = returned[observer]
         returned[observer] = nil
         for line in lines {
             collector.take(line, by: observer) { _ in
@@ -72,7 +72,7 @@ struct RecordedViewChanges {
             } shown: { [views, fault, startedAt] kind in
                 // The recorder polled the old address in vain, then polled the new one as soon as it learned it, ahead
                 // of schedule.
-                if let back { return views.answer(from: back).since(fault) }
+                if let returnTime { return views.answer(from: returnTime).since(fault) }
                 // Only a pong clears PFAIL (clusterProcessPacket), and the line says when the last one came.
                 let pong = kind == .cleared ? line.pongTime(startedAt: startedAt) : nil
                 return views.answer(to: change, by: pong).since(fault)
@@ -81,7 +81,7 @@ struct RecordedViewChanges {
     }
 
     /// The interval from the last poll that got the old state or no answer to the answer with the new state.
-    private func asked(_ observer: Int, _ interval: ObservedInterval) -> ObservedInterval {
+    private func sinceLastPoll(_ observer: Int, _ interval: ObservedInterval) -> ObservedInterval {
         ObservedInterval(after: max(interval.after, silentUntil[observer]), before: interval.before)
     }
 }
@@ -90,7 +90,7 @@ extension ClusterView.Node {
     /// By when the last pong had come, µs after the recording's start, if the observer's clock is the recorder's. It is
     /// printed in whole ms; a whole-second time came from gossip.
     fileprivate func pongTime(startedAt: Int64) -> Int64? {
-        guard pongReceived > 0, pongReceived < Int64.max / 2000, pongReceived % 1000 != 0 else { return nil }
+        guard pongReceived.isValidTimestamp, pongReceived % 1000 != 0 else { return nil }
         return ((pongReceived + 1) * 1000).microsecondsLater(than: startedAt)
     }
 }
@@ -101,13 +101,13 @@ extension Recording {
         let known = Set(names)
         var widths: [Int64] = []
         // Neither the first answer nor the first one after a silence has a predecessor.
-        var asked = Set<NodeName>()
+        var answering = Set<NodeName>()
         for entry in entries {
             guard let observer = entry.observer, known.contains(observer) else { continue }
             switch entry {
-            case .silence: asked.remove(observer)
+            case .silence: answering.remove(observer)
             case .status(let status) where status.fields.contains(where: { $0.name == "cluster_state" }):
-                if asked.insert(observer).inserted { continue }
+                if answering.insert(observer).inserted { continue }
                 widths.append(status.interval.before.microsecondsLater(than: status.interval.after))
             case .server, .view, .change, .status, .note: break
             }
@@ -116,6 +116,6 @@ extension Recording {
         let views = header.interval.microsecondsLater(than: 0) * 1000
         if !widths.isEmpty { return Polling(views: views, states: max(1, widths[widths.count / 2]) * 1000) }
         // If CLUSTER INFO is polled at all, it is polled about as often as the views.
-        return Polling(views: views, states: asked.isEmpty ? nil : views)
+        return Polling(views: views, states: answering.isEmpty ? nil : views)
     }
 }

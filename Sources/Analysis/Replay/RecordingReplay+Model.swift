@@ -11,6 +11,7 @@ extension RecordingReplay {
         guard isRepeatable, !scenario.steps.isEmpty else { return nil }
         var model = reconstruction.model
         var timeline = simulation.scenario.timeline
+        // If the model has other shards or replicas, move the faults to its servers, and those onto the recorded hosts.
         if written.replicaCounts.sorted() != model.replicaCounts.sorted() {
             let actions = scenario.steps.compactMap { action(of: $0, in: written.shape) }
             guard actions.count == timeline.count, case .processes(var hosts) = model.deployment else { return nil }

@@ -9,14 +9,14 @@ package struct RecordingReplay: Sendable {
     package let scenario: ImpliedScenario
     /// Notes typed by the user during the recording. They are not interpreted.
     package let typedNotes: [Note]
-    /// By number.
+    /// The numbers of the servers that the faults made unavailable.
     package let victims: [Int]
     /// The length of the comparison, ns after the fault. Later events are censored.
     package let horizon: Int64
     /// Runs began with the pings that the recording's first views show.
     package let isConditionedOnPings: Bool
     package let predictions: Predictions
-    /// Every sighting of the recording, in the order of its time.
+    /// Every view change of the recording, in the order of its time.
     package let findings: [ComparedViewChange]
     /// Every stage, reached or not.
     package let stages: [ComparedStage]
@@ -30,13 +30,13 @@ package struct RecordingReplay: Sendable {
     package let lateness: Int64
     /// The observation that is farthest from the forecast.
     package let farthest: Outlier?
-    /// Mean of the sightings' continuous ranked probability scores, ns: lower fits better.
+    /// Mean of the view changes' continuous ranked probability scores, ns: lower fits better.
     package let misfit: Double
     /// The setup for repeating it with other rules or latencies.
     let simulation: ReplaySimulation
     let seen: [Seen]
 
-    /// A sighting of the recording, with its prediction.
+    /// A view change of the recording, with its prediction.
     package struct ComparedViewChange: Sendable {
         package let seen: Seen
         package let prediction: Prediction
@@ -76,12 +76,12 @@ package struct RecordingReplay: Sendable {
         let horizon = RecordingReplay.horizon(recording, implied, all, fault)
         let seen = all.filter { $0.shownBefore <= horizon }
             .sorted { ($0.before, $0.viewChange) < ($1.before, $1.viewChange) }
-        let outlook = RecordingReplay.outlook(
+        let runHorizon = RecordingReplay.runHorizon(
             horizon, implied, seen, nodeTimeout: reconstruction.model.conf.nodeTimeout)
         let origin = implied.steps.first?.middle ?? reconstruction.begins
         let beginning = reconstruction.beginning(fault: origin)
         let simulation = ReplaySimulation(
-            model: reconstruction.model, scenario: implied.scenario(horizon: outlook), names: names,
+            model: reconstruction.model, scenario: implied.scenario(horizon: runHorizon), names: names,
             beginning: beginning, polling: recording.polling(names),
             blindSpots: implied.blindSpots.since(origin), seed: options.seed &+ UInt64(number) &* 1_000_003)
         let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
@@ -90,9 +90,9 @@ package struct RecordingReplay: Sendable {
         guard runs.count >= OutlierTest.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
         // To judge one recording, compare it with runs that are cut off at the same time.
-        let alike = outlook == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
+        let truncatedRuns = runHorizon == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
         let surprise = OutlierTest(
-            of: seen, against: alike, outlook == horizon ? predictions : Predictions(alike, victims: victims),
+            of: seen, against: truncatedRuns, runHorizon == horizon ? predictions : Predictions(truncatedRuns, victims: victims),
             victims: victims, resolution: simulation.polling.views,
             faultWidth: max(0, fault.before.microsecondsLater(than: fault.after)) * 1000)
         var rng = RandomStream(seed: options.seed, runNumber: UInt64(number), purpose: .replay, entity: 0)
@@ -144,38 +144,40 @@ package struct RecordingReplay: Sendable {
                 step.middle.microsecondsLater(than: origin) * 1000 + min(step.action.duration ?? 0, end)
             }.max() ?? 0
         let last = max(lastStep, seen.map(\.before).max() ?? 0, 0)
-        return min(end, last + 120_000_000_000, 21_600_000_000_000)
+        let minute: Int64 = 60_000_000_000
+        return min(end, last + 2 * minute, 360 * minute)
     }
 
-    /// How long runs run, ns after the fault.
+    /// How long the runs are simulated, ns after the fault.
     ///
     /// Users stop recording once the cluster has recovered, so a quick recovery gives a short recording. Comparing it
     /// only with equally quick runs would make everything look late. So if a recording ends healthy, runs get enough
     /// time for any suspected node to be failed and replaced. Otherwise they end when the recording does.
-    private static func outlook(
+    private static func runHorizon(
         _ horizon: Int64, _ implied: ImpliedScenario, _ seen: [Seen], nodeTimeout: Milliseconds
     ) -> Int64 {
         let states = seen.filter { $0.viewChange.kind == .stateDown || $0.viewChange.kind == .stateUp }
-        let isDown = Dictionary(
+        let lastStates = Dictionary(
             states.map { ($0.viewChange.observer, (time: $0.before, isDown: $0.viewChange.kind == .stateDown)) },
             uniquingKeysWith: { $0.time > $1.time ? $0 : $1 })
-        guard !isDown.values.contains(where: \.isDown) else { return horizon }
-        let lastStep = implied.steps.compactMap { step in
-            implied.steps.first.map { step.middle.microsecondsLater(than: $0.middle) * 1000 }
-        }
-        return max(horizon, (lastStep.max() ?? 0) + 2 * nodeTimeout * 1_000_000 + 10_000_000_000)
+        guard !lastStates.values.contains(where: \.isDown) else { return horizon }
+        let origin = implied.steps.first?.middle ?? 0
+        let lastStep = implied.steps.map { $0.middle.microsecondsLater(than: origin) * 1000 }.max() ?? 0
+        // Two node timeouts and ten seconds.
+        let failoverTime = 2 * nodeTimeout * 1_000_000 + 10_000_000_000
+        return max(horizon, lastStep + failoverTime)
     }
 
-    /// Each change records the two answers between which it happened.
+    /// The most by which the gap between two answers exceeded the polling interval, ns.
     private static func lateness(_ recording: Recording, fault: ObservedInterval, horizon: Int64) -> Int64 {
         recording.entries.reduce(0) { late, entry in
             guard case .change(let change) = entry, change.interval.before >= fault.after,
                 change.interval.after.microsecondsLater(than: fault.before) * 1000 <= horizon
             else { return late }
             // A recorder that polls slowly at rest polls quickly from the fault on.
-            let asked = max(change.interval.after, min(fault.before, change.interval.before))
-            let apart = change.interval.before.microsecondsLater(than: asked)
-            return max(late, (apart - recording.header.interval) * 1000)
+            let lastPoll = max(change.interval.after, min(fault.before, change.interval.before))
+            let gap = change.interval.before.microsecondsLater(than: lastPoll)
+            return max(late, (gap - recording.header.interval) * 1000)
         }
     }
 
@@ -185,12 +187,12 @@ package struct RecordingReplay: Sendable {
     /// Whether the simulation can repeat all recorded actions.
     package var isRepeatable: Bool { scenario.obstacles.isEmpty }
 
-    /// The first sighting that no run had.
+    /// The first view change that no run had.
     package var firstUnpredicted: ComparedViewChange? {
         isRepeatable ? findings.first { $0.prediction.times.isEmpty } : nil
     }
 
-    /// Sightings that 99.9 % of the runs had by the horizon but the recording lacks, in order.
+    /// View changes that 99.9 % of the runs had by the horizon but the recording lacks, in order.
     package var missing: [ViewChange] {
         let present = Set(seen.map(\.viewChange))
         return predictions.viewChanges.filter { !present.contains($0) && predictions[$0].share(by: horizon) >= 0.999 }
@@ -252,7 +254,7 @@ extension RecordingReplay.ComparedStage {
 }
 
 extension Predictions {
-    /// The mean score over the sightings that occurred in the recording or in at least 5 % of the runs, ns.
+    /// The mean score over the view changes that occurred in the recording or in at least 5 % of the runs, ns.
     func misfit(of seen: [Seen], horizon: Int64) -> Double {
         var observed: [ViewChange: Int64] = [:]
         for one in seen {

@@ -27,15 +27,15 @@ extension RecordingReplay {
     /// The actions, with a sentence for each step. Times are from the start of the recording.
     package var actionDescriptions: [String] {
         scenario.steps.map { step in
-            let whom = step.targets.map { node in
+            let targets = step.targets.map { node in
                 let role = reconstruction.model.shape.master(of: node) == nil ? "master" : "replica"
                 return "\(role) \(reconstruction.names[node].shortText)"
             }.joined(separator: ", ")
-            let lasting = step.action.duration.map { duration in
+            let durationClause = step.action.duration.map { duration in
                 ", for \(Phrase.duration(Double(duration)))"
                     + (step.action.impact == .ends(atNewAddress: true) ? ", back on a new address" : "")
             }
-            return "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(whom) \(step.action.displayName)\(lasting ?? "")"
+            return "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
         }
     }
 

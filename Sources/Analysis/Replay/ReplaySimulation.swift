@@ -33,7 +33,7 @@ package struct ReplaySimulation: Sendable {
         self.seed = seed
     }
 
-    /// Returns the sightings of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
+    /// Returns the view changes of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
     /// `jobs`. If `shouldStop` becomes true, only the first runs are returned.
     package func run(
         runCount count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }

@@ -7,7 +7,8 @@ package enum ReplayVerdict: String, Sendable, CaseIterable {
     case tooLittleData = "too little data"
 }
 
-/// A verdict and why.
+/// A verdict with its reasons. A transition is one change in a server's view, such as a new PFAIL flag, and a
+/// "surprise" is a p-value from `OutlierTest`.
 package struct Judgement: Sendable {
     package let verdict: ReplayVerdict
     /// For `disagrees`, each mismatch, clearest first; otherwise why no stronger verdict is possible.
@@ -23,6 +24,8 @@ package struct Judgement: Sendable {
     static let minTransitions = 5
     /// With fewer runs, a single recording can't lie outside any 99.9 % band.
     static let minRuns = 1000
+    /// Keeps a rounding error from deciding whether a p-value is at most a level that it equals.
+    private static let roundingMargin = 1.0001
 
     /// With several recordings, each counts as one observation, so fewer runs are enough.
     package static func sufficientRuns(recordings: Int) -> Int {
@@ -31,7 +34,7 @@ package struct Judgement: Sendable {
 
     package init(_ replays: [RecordingReplay], _ agreement: Agreement) {
         let usable = replays.filter(\.isRepeatable)
-        var reasons = Judgement.impossible(usable)
+        var reasons = Judgement.protocolViolations(usable)
         reasons += Judgement.outliers(usable)
         if reasons.isEmpty, usable.count < Judgement.several { reasons += Judgement.outlierRecordings(usable) }
         if usable.count >= Judgement.several, usable.count == replays.count { reasons += Judgement.shifts(agreement) }
@@ -46,7 +49,7 @@ package struct Judgement: Sendable {
     }
 
     /// Protocol violations.
-    private static func impossible(_ replays: [RecordingReplay]) -> [String] {
+    private static func protocolViolations(_ replays: [RecordingReplay]) -> [String] {
         let violations = replays.compactMap(\.violation)
         guard let first = violations.first else { return [] }
         let others = violations.count > 1 ? " (and \(violations.count - 1) more recordings with violations)" : ""
@@ -58,8 +61,8 @@ package struct Judgement: Sendable {
         guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
         let level = 2.0 / Double(runCount + 1)
         var reasons: [String] = []
-        let strange = replays.filter { $0.occurrenceSurprise <= level * 1.0001 }
-        if tail(strange.count, of: replays.count, level) <= singleRecordingLevel, let first = strange.first {
+        let withRareEvents = replays.filter { $0.occurrenceSurprise <= level * roundingMargin }
+        if binomialTail(withRareEvents.count, of: replays.count, level) <= singleRecordingLevel, let first = withRareEvents.first {
             if let finding = first.firstUnpredicted {
                 reasons.append(
                     "\(first.sentence(finding.seen.viewChange)) at \(seconds(finding.seen.before)), "
@@ -72,22 +75,22 @@ package struct Judgement: Sendable {
                 reasons.append("the combination of events seen and not seen is rarer than in any run")
             }
         }
-        let late = replays.filter {
-            !$0.isLate && $0.timingSurprise <= level * 1.0001 && ($0.farthest?.isBeyondAll ?? false)
+        let withExtremeTimes = replays.filter {
+            !$0.isLate && $0.timingSurprise <= level * roundingMargin && $0.farthest?.isBeyondAll == true
         }
-        if tail(late.count, of: replays.count, level) <= singleRecordingLevel, let replay = late.first,
-            let far = replay.farthest,
-            let low = far.prediction.times.first, let high = far.prediction.times.last
+        if binomialTail(withExtremeTimes.count, of: replays.count, level) <= singleRecordingLevel, let replay = withExtremeTimes.first,
+            let outlier = replay.farthest,
+            let low = outlier.prediction.times.first, let high = outlier.prediction.times.last
         {
             let range = "than in all \(runCount) runs: \(seconds(low)) to \(seconds(high))"
-            let isLow = far.middle < low
-            switch far.what {
+            let isLow = outlier.middle < low
+            switch outlier.what {
             case .viewChange(let viewChange):
                 let direction = isLow ? "earlier" : "later"
-                reasons.append("\(replay.sentence(viewChange)) at \(seconds(far.middle)), \(direction) \(range)")
+                reasons.append("\(replay.sentence(viewChange)) at \(seconds(outlier.middle)), \(direction) \(range)")
             case .span(let span):
                 let direction = isLow ? "less" : "more"
-                reasons.append("\(seconds(far.middle)) \(span.phrase), \(direction) \(range)")
+                reasons.append("\(seconds(outlier.middle)) \(span.phrase), \(direction) \(range)")
             }
         }
         return reasons
@@ -98,8 +101,8 @@ package struct Judgement: Sendable {
     private static func outlierRecordings(_ replays: [RecordingReplay]) -> [String] {
         guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
         let level = 2.0 / Double(runCount + 1)
-        let lonely = replays.filter { !$0.isLate && $0.outlierSurprise <= level * 1.0001 }
-        guard tail(lonely.count, of: replays.count, level) <= singleRecordingLevel, let replay = lonely.first else {
+        let withManyOutliers = replays.filter { !$0.isLate && $0.outlierSurprise <= level * roundingMargin }
+        guard binomialTail(withManyOutliers.count, of: replays.count, level) <= singleRecordingLevel, let replay = withManyOutliers.first else {
             return []
         }
         let beyond = replay.findings.filter { $0.prediction.isBeyond($0.seen) }
@@ -175,17 +178,17 @@ package struct Judgement: Sendable {
             return "no observation contradicts the simulation; confirming it takes several recordings"
         }
         let late = replays.filter(\.isLate)
-        let exempt =
+        let lateClause =
             late.isEmpty
             ? ""
             : "; in \(late.count) of them answers came up to \(seconds(late.map(\.lateness).max() ?? 0)) late, and "
                 + "individual times were not compared with the model"
         return "every stage matches the prediction, within the precision of \(agreement.recordings) recordings"
-            + exempt
+            + lateClause
     }
 
     /// The probability of at least `count` successes in `trials`, each with this probability.
-    private static func tail(_ count: Int, of trials: Int, _ chance: Double) -> Double {
+    private static func binomialTail(_ count: Int, of trials: Int, _ chance: Double) -> Double {
         guard count > 0 else { return 1 }
         var term = 1.0
         for _ in 0..<trials { term *= 1 - chance }
@@ -199,7 +202,7 @@ package struct Judgement: Sendable {
 }
 
 extension RecordingReplay {
-    /// A sighting in words, with node IDs.
+    /// A view change in words, with node IDs.
     package func sentence(_ viewChange: ViewChange) -> String {
         let observer = reconstruction.names[viewChange.observer].shortText
         let subject = reconstruction.names[viewChange.subject].shortText

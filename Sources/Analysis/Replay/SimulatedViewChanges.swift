@@ -72,39 +72,40 @@ struct SimulatedViewChanges {
     }
 
     private mutating func take(_ watch: Watch) {
+        // The first lines only set the initial state, so their times are never used.
         for (observer, view) in watch.beginning.enumerated() {
             for line in view.nodes {
                 collector.take(line, by: observer, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
             }
         }
-        var sights = Array(repeating: [Watch.NodeLineChange](), count: count)
-        for sight in watch.sights { sights[sight.observer].append(sight) }
+        var changes = Array(repeating: [Watch.NodeLineChange](), count: count)
+        for change in watch.sights { changes[change.observer].append(change) }
         for observer in 0..<count {
-            let questions = PollSchedule(every: polling.views, except: blindSpots.of(observer), &rng)
-            addViewChanges(sights[observer], of: observer, questions)
+            let polls = PollSchedule(every: polling.views, except: blindSpots.of(observer), &rng)
+            addViewChanges(changes[observer], of: observer, polls)
         }
         guard let interval = polling.states else { return }
         for observer in 0..<count {
-            let questions = PollSchedule(every: interval, except: blindSpots.of(observer), &rng)
-            addStateChanges(watch.states.filter { $0.observer == observer }, of: observer, questions)
+            let polls = PollSchedule(every: interval, except: blindSpots.of(observer), &rng)
+            addStateChanges(watch.states.filter { $0.observer == observer }, of: observer, polls)
         }
     }
 
     private mutating func addStateChanges(
-        _ states: [Watch.ClusterStateChange], of observer: Int, _ questions: PollSchedule
+        _ states: [Watch.ClusterStateChange], of observer: Int, _ polls: PollSchedule
     ) {
-        var shown = true
+        var lastShownIsOk = true
         for (position, state) in states.enumerated() {
-            if let begins = questions.begins, state.time < begins {
-                shown = state.isOk
+            if let begins = polls.begins, state.time < begins {
+                lastShownIsOk = state.isOk
                 continue
             }
-            let answer = questions.next(after: state.time)
+            let answer = polls.next(after: state.time)
             if answer == PollSchedule.never { break }
             // The state changed again before the next poll.
-            if position + 1 < states.count, questions.next(after: states[position + 1].time) == answer { continue }
-            guard shown != state.isOk else { continue }
-            shown = state.isOk
+            if position + 1 < states.count, polls.next(after: states[position + 1].time) == answer { continue }
+            guard lastShownIsOk != state.isOk else { continue }
+            lastShownIsOk = state.isOk
             collector.add(
                 state.isOk ? .stateUp : .stateDown, observer, observer, (state.time, state.time),
                 shown: (answer, answer))
@@ -112,21 +113,21 @@ struct SimulatedViewChanges {
     }
 
     /// Changes between two polls are merged.
-    private mutating func addViewChanges(_ sights: [Watch.NodeLineChange], of observer: Int, _ questions: PollSchedule)
+    private mutating func addViewChanges(_ changes: [Watch.NodeLineChange], of observer: Int, _ polls: PollSchedule)
     {
         var pending: [Watch.NodeLineChange] = []
         var answer = Int64.min
-        for sight in sights {
-            if let begins = questions.begins, sight.time < begins {
-                collector.begin(with: sight.line, by: observer)
+        for change in changes {
+            if let begins = polls.begins, change.time < begins {
+                collector.begin(with: change.line, by: observer)
                 continue
             }
-            let next = questions.next(after: sight.time)
+            let next = polls.next(after: change.time)
             if next != answer {
                 flush(&pending, observer, shownAt: answer)
                 answer = next
             }
-            pending.append(sight)
+            pending.append(change)
         }
         flush(&pending, observer, shownAt: answer)
     }
@@ -134,15 +135,15 @@ struct SimulatedViewChanges {
     private mutating func flush(_ pending: inout [Watch.NodeLineChange], _ observer: Int, shownAt answer: Int64) {
         defer { pending.removeAll(keepingCapacity: true) }
         if answer == PollSchedule.never { return }
-        for (position, sight) in pending.enumerated() {
-            let isLast = !pending[(position + 1)...].contains { $0.line.id == sight.line.id }
+        for (position, change) in pending.enumerated() {
+            let isLast = !pending[(position + 1)...].contains { $0.line.id == change.line.id }
             guard isLast else { continue }
-            let earlier = pending[...position].filter { $0.line.id == sight.line.id }
-            collector.take(sight.line, by: observer) { aspect in
+            let earlier = pending[...position].filter { $0.line.id == change.line.id }
+            collector.take(change.line, by: observer) { aspect in
                 // When this aspect took its current value.
-                var since = sight.time
+                var since = change.time
                 for other in earlier.reversed() {
-                    guard aspect.isSame(other.line, sight.line) else { break }
+                    guard aspect.isSame(other.line, change.line) else { break }
                     since = other.time
                 }
                 return (since, since)

@@ -69,12 +69,11 @@ package enum Stage: Int, CaseIterable, Sendable {
     /// The first answer of several observers that are polled at different times tends to be earlier than that of any
     /// single one. So the runs are polled too, and answer times are compared rather than inferred event times.
     func time(in seen: [Seen], victims: Set<Int>) -> ViewChangeTime? {
-        let those = seen.filter { counts($0.viewChange, victims: victims) }
-        guard let first = those.first else { return nil }
-        return those.dropFirst().reduce((after: first.shownAfter, before: first.shownBefore)) { time, next in
-            isLast
-                ? (max(time.after, next.shownAfter), max(time.before, next.shownBefore))
-                : (min(time.after, next.shownAfter), min(time.before, next.shownBefore))
+        let changes = seen.filter { counts($0.viewChange, victims: victims) }
+        func decisive(_ times: [Int64]) -> Int64? { isLast ? times.max() : times.min() }
+        guard let after = decisive(changes.map(\.shownAfter)), let before = decisive(changes.map(\.shownBefore)) else {
+            return nil
         }
+        return (after, before)
     }
 }

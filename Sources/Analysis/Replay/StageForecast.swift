@@ -20,8 +20,8 @@ package struct StageForecast: Sendable {
             let names = simulation.watch.beginning.map { $0.myself ?? unknown }
             let seen = ReplaySimulation.seen(simulation, index, names: names, polling: polling)
             // The targets of operator commands remain observers.
-            let hit = zip(timeline, simulation.watch.targets).filter { $0.0.action.kind != .order }
-            let victims = Set(hit.flatMap(\.1))
+            let faults = zip(timeline, simulation.watch.targets).filter { step, _ in step.action.kind != .order }
+            let victims = Set(faults.flatMap { _, targets in targets })
             return Stage.allCases.map { $0.time(in: seen, victims: victims)?.before }
         }
         predictions = Stage.allCases.indices.map { stage in
@@ -36,7 +36,7 @@ package struct StageForecast: Sendable {
 package struct LiveComparison: Sendable {
     private var recording: Recording
     private let base: SystemModel
-    private var told: Set<Int> = []
+    private var reportedStages: Set<Int> = []
     /// The actions so far; nil before the cluster is known.
     package private(set) var implied: ImpliedScenario?
     /// The masters that own slots when the recording begins.
@@ -60,20 +60,20 @@ package struct LiveComparison: Sendable {
     package mutating func take(_ entries: [Recording.Entry]) -> [Reached] {
         recording.entries += entries
         // Offsets come all the time, and change nothing here.
-        guard entries.contains(where: \.affectsStages), let found = try? Reconstruction(recording, base: base) else {
+        guard entries.contains(where: \.affectsStages), let cluster = try? Reconstruction(recording, base: base) else {
             return []
         }
-        masters = Array(found.names.prefix(found.model.shape.masters))
+        masters = Array(cluster.names.prefix(cluster.model.shape.masters))
         let implied = ImpliedScenario(
-            recording, names: found.names, model: found.model, nodeTimeout: found.nodeTimeoutSource)
+            recording, names: cluster.names, model: cluster.model, nodeTimeout: cluster.nodeTimeoutSource)
         self.implied = implied
         guard let fault = implied.fault else { return [] }
-        let seen = RecordedViewChanges.of(recording, names: found.names, fault: fault)
+        let seen = RecordedViewChanges.of(recording, names: cluster.names, fault: fault)
         let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
         var reached: [Reached] = []
-        for stage in Stage.allCases where !stage.isLast && !told.contains(stage.rawValue) {
+        for stage in Stage.allCases where !stage.isLast && !reportedStages.contains(stage.rawValue) {
             guard let time = stage.time(in: seen, victims: victims) else { continue }
-            told.insert(stage.rawValue)
+            reportedStages.insert(stage.rawValue)
             reached.append(Reached(stage: stage, after: time.after, before: time.before))
         }
         return reached

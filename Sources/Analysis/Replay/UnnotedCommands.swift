@@ -24,21 +24,22 @@ struct UnnotedCommands {
     private static func cutOff(
         _ recording: Recording, _ names: [NodeName], _ uptime: RecordedUptime, _ nodeTimeout: Milliseconds
     ) -> NodeName? {
-        let numbers = Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }
-        // The time from the last pong until PFAIL is shown.
+        let numbers = names.numbersByName
+        // A silence explains a PFAIL up to a node timeout and 2 s later, in µs. The cap prevents an overflow.
         let tolerance = min(nodeTimeout, 1 << 30) * 1000 + 2_000_000
+        // The pairs [observer, subject] whose last line had no failure flag.
         var wasHealthy = Set<[Int]>()
         var answering = Set<Int>()
-        for (observer, interval, line) in recording.shownLines where observer != line.id {
-            guard let o = numbers[observer], let s = numbers[line.id] else { continue }
-            answering.insert(o)
+        for (observerName, interval, line) in recording.shownLines where observerName != line.id {
+            guard let observer = numbers[observerName], let subject = numbers[line.id] else { continue }
+            answering.insert(observer)
             guard line.flags.has(.failing) else {
-                wasHealthy.insert([o, s])
+                wasHealthy.insert([observer, subject])
                 continue
             }
-            guard wasHealthy.remove([o, s]) != nil, answering.contains(s) else { continue }
+            guard wasHealthy.remove([observer, subject]) != nil, answering.contains(subject) else { continue }
             let isExplained = uptime.silences.contains { silence in
-                (silence.node == o || silence.node == s) && silence.begins.after <= interval.before
+                (silence.node == observer || silence.node == subject) && silence.begins.after <= interval.before
                     && (silence.ends?.before ?? .max) >= interval.after - tolerance
             }
             if !isExplained { return line.id }
@@ -68,19 +69,20 @@ struct UnnotedCommands {
                 addresses.insert("\(line.address.ip):\(line.address.port)")
             }
         }
-        let first = FirstViews(recording).everybody
-        // A pod that has lost its volume comes back with another id, and at another address.
-        let lost = recording.entries.compactMap { entry -> Int64? in
+        let initialNodes = FirstViews(recording).everybody
+        // A pod that has lost its volume comes back with another ID and address. So a new node counts as a join only
+        // before the first silence.
+        let firstSilence = recording.entries.compactMap { entry -> Int64? in
             guard case .silence(let silence) = entry, silence.kind != .answers, known.contains(silence.observer) else {
                 return nil
             }
             return silence.interval.before
         }.min()
         return recording.shownLines.first { observer, interval, line in
-            lost.map { interval.before < $0 } ?? true && known.contains(observer) && !known.contains(line.id)
-                && !first.contains(line.id)
-                && !line.flags.has(.handshake) && !line.flags.has(.noAddress)
-                && !addresses.contains("\(line.address.ip):\(line.address.port)")
+            if let firstSilence, interval.before >= firstSilence { return false }
+            guard known.contains(observer), !line.flags.has(.handshake), !line.flags.has(.noAddress) else { return false }
+            let hasNewID = !known.contains(line.id) && !initialNodes.contains(line.id)
+            return hasNewID && !addresses.contains("\(line.address.ip):\(line.address.port)")
         }?.line.id
     }
 }

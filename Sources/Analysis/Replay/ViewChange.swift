@@ -51,7 +51,7 @@ package struct ViewChange: Sendable, Hashable, Comparable {
     }
 }
 
-/// A sighting and its time: after `after` and no later than `before`, both ns after the fault. A simulated run knows
+/// A view change and its time: after `after` and no later than `before`, both ns after the fault. A simulated run knows
 /// the exact time, so both are equal.
 package struct Seen: Sendable, Equatable {
     package var viewChange: ViewChange
@@ -68,19 +68,19 @@ package struct Seen: Sendable, Equatable {
 /// Something between two instants, ns after the fault.
 typealias ViewChangeTime = (after: Int64, before: Int64)
 
-/// The parts of a line that a sighting can concern.
+/// The parts of a line that a view change can concern.
 enum Aspect: CaseIterable {
     case failure, role, master, address
 
-    /// The kind of sighting that a change between two lines of CLUSTER NODES gives.
+    /// The kind of view change that a change between two lines of CLUSTER NODES gives.
     func kind(from earlier: ClusterView.Node, to later: ClusterView.Node) -> ViewChange.Kind? {
         switch self {
         case .failure:
-            let was = earlier.flags.intersection(.failing)
-            let is_ = later.flags.intersection(.failing)
-            if was == is_ { return nil }
-            if is_.has(.fail) { return was.has(.fail) ? nil : .failed }
-            if is_.has(.pfail) { return was.isEmpty ? .suspected : nil }
+            let oldFlags = earlier.flags.intersection(.failing)
+            let newFlags = later.flags.intersection(.failing)
+            if oldFlags == newFlags { return nil }
+            if newFlags.has(.fail) { return oldFlags.has(.fail) ? nil : .failed }
+            if newFlags.has(.pfail) { return oldFlags.isEmpty ? .suspected : nil }
             return .cleared
         case .role:
             if earlier.flags.has(.replica), later.flags.has(.master) { return .promoted }
@@ -109,9 +109,10 @@ enum Aspect: CaseIterable {
     }
 }
 
-/// Turns the lines that observers showed, one after another, into sightings.
+/// Turns the lines that observers showed, one after another, into view changes.
 struct ViewChangeCollector {
     private(set) var seen: [Seen] = []
+    /// The last line that each observer showed for each subject, at `observer * count + subject`.
     private var last: [ClusterView.Node?]
     private var counts: [ViewChange: Int] = [:]
     private let numbers: [NodeName: Int]
@@ -121,7 +122,7 @@ struct ViewChangeCollector {
     init(names: [NodeName]) {
         count = names.count
         last = Array(repeating: nil, count: count * count)
-        numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
+        numbers = names.numbersByName
     }
 
     func number(of name: NodeName) -> Int? { numbers[name] }
@@ -162,6 +163,13 @@ struct ViewChangeCollector {
             Seen(
                 viewChange: viewChange, after: time.after, before: time.before, shownAfter: shown.after,
                 shownBefore: shown.before))
+    }
+}
+
+extension [NodeName] {
+    /// The position of each node ID, which is the node's number in the simulation.
+    var numbersByName: [NodeName: Int] {
+        Dictionary(enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
     }
 }
 

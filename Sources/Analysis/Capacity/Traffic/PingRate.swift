@@ -17,6 +17,7 @@ struct PingRate: ~Copyable {
     private let pongs: UnsafeMutablePointer<Float>
     /// By server: before this moment no peer is due.
     private var quietUntil: [Float]
+    /// The peers that the current server pings in this tick.
     private var due: [Int] = []
     private var rng = RandomStream(key: 1)
 
@@ -34,6 +35,7 @@ struct PingRate: ~Copyable {
         pongTimeout = min(Float(maxPongAge), Self.maxPongTimeout)
         pongs = .allocate(capacity: nodes * nodes)
         quietUntil = [Float](repeating: 0, count: nodes)
+        // Start with pongs of random ages, none of which is due yet.
         for pair in 0..<nodes * nodes { pongs[pair] = -Float(rng.uniform()) * min(pongTimeout, 2.5) }
     }
 
@@ -45,6 +47,7 @@ struct PingRate: ~Copyable {
         var pings = 0
         for tick in 0..<2 * ticks {
             for server in 0..<nodes {
+                // The servers' ticks are spread evenly over a period, and every tenth has the random ping.
                 let now = (Float(tick) + (Float(server) + 0.5) / Float(nodes)) * Self.tick
                 findDue(server, now, pingsAnyway: (tick + server) % 10 == 0)
                 if due.isEmpty { continue }
@@ -57,22 +60,22 @@ struct PingRate: ~Copyable {
 
     private mutating func findDue(_ server: Int, _ now: Float, pingsAnyway: Bool) {
         due.removeAll(keepingCapacity: true)
-        let known = pongs + server * nodes
+        let pongTimes = pongs + server * nodes
         if pingsAnyway {
             // Some of the five may be the same, or the server itself.
             for _ in 0..<5 {
                 let peer = rng.below(nodes)
                 if peer == server { continue }
-                if due.isEmpty { due.append(peer) } else if known[peer] < known[due[0]] { due[0] = peer }
+                if due.isEmpty { due.append(peer) } else if pongTimes[peer] < pongTimes[due[0]] { due[0] = peer }
             }
         }
         guard now > quietUntil[server] else { return }
-        let oldest = due.first
+        let randomPick = due.first
         var earliest = now
         for peer in 0..<nodes where peer != server {
-            if now - known[peer] <= pongTimeout {
-                earliest = min(earliest, known[peer])
-            } else if peer != oldest {
+            if now - pongTimes[peer] <= pongTimeout {
+                earliest = min(earliest, pongTimes[peer])
+            } else if peer != randomPick {
                 due.append(peer)
             }
         }

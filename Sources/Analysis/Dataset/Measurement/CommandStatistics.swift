@@ -1,17 +1,20 @@
 package import RedisCluster
 
+/// How often a command was called, and the time that all these calls took.
+typealias CommandTotals = (calls: Double, microseconds: Double)
+
 extension InfoReply {
     /// The calls and total time in µs of every command, by name. A subcommand counts as its command. Module commands
     /// may be in capitals.
-    var commands: [String: (calls: Double, microseconds: Double)] {
-        var commands: [String: (calls: Double, microseconds: Double)] = [:]
+    var commands: [String: CommandTotals] {
+        var commands: [String: CommandTotals] = [:]
         for name in names where name.hasPrefix("cmdstat_") {
             guard let command = name.dropFirst("cmdstat_".count).split(separator: "|").first else { continue }
             let key = command.lowercased()
-            let before = commands[key] ?? (0, 0)
-            commands[key] = (
-                before.calls + (amount("calls", of: name) ?? 0), before.microseconds + (amount("usec", of: name) ?? 0)
-            )
+            var totals = commands[key] ?? (calls: 0, microseconds: 0)
+            totals.calls += amount("calls", of: name) ?? 0
+            totals.microseconds += amount("usec", of: name) ?? 0
+            commands[key] = totals
         }
         return commands
     }

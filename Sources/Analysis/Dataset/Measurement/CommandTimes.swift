@@ -13,20 +13,25 @@ struct CommandTimes {
         "info", "config", "cluster", "memory", "hello", "auth", "psync", "replconf",
     ]
     private static let withKeys = CommandNames.reads.union(CommandNames.writes)
+    /// Fewer calls give no reliable mean.
+    private static let minCalls = 1000.0
+    private static let maxSlowCommands = 20
 
     func add(to draft: inout DemandDraft) {
         let requests = masters.map { $0.calls(of: Self.withKeys).calls }.max() ?? 0
         let slow = masters.map { slowCommands(of: $0, among: requests) }
+        // The wait that a command causes grows with the square of its time.
         func weight(_ commands: [Demand.SlowCommand]) -> Double {
             commands.reduce(0) { $0 + $1.share * $1.time * $1.time }
         }
         // The latency is forecast for one master, so it gets the commands of the master at which requests wait longest.
         if let worst = slow.max(by: { weight($0) < weight($1) }), !worst.isEmpty {
-            let commands = Array(worst.sorted { weight([$0]) > weight([$1]) }.prefix(20))
+            let commands = Array(worst.sorted { weight([$0]) > weight([$1]) }.prefix(Self.maxSlowCommands))
             draft.setMeasured("slowCommands", text: commands.map(\.name).joined(separator: ", ")) {
                 $0.slowCommands = commands
             }
         }
+        // The CPU time that no command accounts for is the overhead of the requests, such as network I/O.
         var calls = 0.0
         var quickSeconds = 0.0
         var otherSeconds = 0.0
@@ -38,7 +43,7 @@ struct CommandTimes {
             quickSeconds += quick
             otherSeconds += busy - quick - master.calls(of: names).microseconds / 1e6
         }
-        guard calls >= 1000 else { return }
+        guard calls >= Self.minCalls else { return }
         draft.setMeasured("server.commandTime", \.server.commandTime, quickSeconds / calls, .seconds)
         draft.setMeasured("server.requestTime", \.server.requestTime, max(0, otherSeconds / calls), .seconds)
     }

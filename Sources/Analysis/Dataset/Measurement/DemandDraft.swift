@@ -4,7 +4,8 @@ import SystemModel
 /// A workload whose numbers are replaced one by one, except for those that the user has set.
 struct DemandDraft {
     private(set) var demand: Demand
-    private var told: [Environment.Provenance] = []
+    /// The path, value and source of each number that has been replaced.
+    private var measuredSources: [Environment.Provenance] = []
     private let source: String
 
     /// - Parameter source: the default source, for numbers that name no other.
@@ -23,6 +24,7 @@ struct DemandDraft {
         }
     }
 
+    /// Replaces a number. `path` is its key in demand.yaml, such as `server.loadRate`.
     mutating func setMeasured(
         _ path: String, _ setting: WritableKeyPath<Demand, Double>, _ value: Double, _ unit: QuantityUnit = .plain
     ) {
@@ -38,16 +40,16 @@ struct DemandDraft {
     ) {
         guard !isSet(path) else { return }
         change(&demand)
-        told.append(.init(path: path, value: text, source: other ?? source))
+        measuredSources.append(.init(path: path, value: text, source: other ?? source))
     }
 
     /// The workload, with the latest source of each number.
     var finished: Demand {
         var finished = demand
         finished.provenance.removeAll { line in
-            told.contains { line.path == $0.path || line.path.hasPrefix("\($0.path)[") }
+            measuredSources.contains { line.path == $0.path || line.path.hasPrefix("\($0.path)[") }
         }
-        finished.provenance += told
+        finished.provenance += measuredSources
         return finished
     }
 }

@@ -22,15 +22,17 @@ struct SampledValues {
     /// Nil for an opaque key. A value that is too large for a DUMP counts without compression.
     func snapshotBytes(of key: SampledKey) -> Double? {
         let name = SnapshotBytes.text(key.nameLength)
-        if let bytes = key.saved ?? key.length.map({ 1 + SnapshotBytes.text($0) }) { return name + bytes }
+        if let saved = key.saved { return name + saved }
+        let typeByte = 1.0
+        if let length = key.length { return name + (typeByte + SnapshotBytes.text(length)) }
         guard key.elements != nil else { return nil }
-        return name + 1 + SnapshotBytes.bytes(of: value(of: [key], fraction: 1))
+        return name + typeByte + SnapshotBytes.bytes(of: value(of: [key], fraction: 1))
     }
 
     /// One class for each type.
     func classes(of keys: [SampledKey]) -> [Demand.ValueClass] {
-        Dictionary(grouping: keys, by: \.type).sorted { $0.key < $1.key }.map {
-            value(of: $1, fraction: Double($1.count) / Double(keys.count))
+        Dictionary(grouping: keys, by: \.type).sorted { $0.key < $1.key }.map { _, keysOfType in
+            value(of: keysOfType, fraction: Double(keysOfType.count) / Double(keys.count))
         }
     }
 
@@ -60,6 +62,7 @@ struct SampledValues {
     /// Upper bound for a key's bytes, whatever a server reports.
     private static let largestKey = 1e15
 
+    /// The distribution of these sizes, as a few quantiles; nil if there are none.
     func sizes(_ values: [Double]) -> ByteSizes? {
         let sorted = values.map { min($0, Self.largestKey) }.sorted()
         guard let first = sorted.first, let last = sorted.last else { return nil }

@@ -2,13 +2,14 @@ package import RedisCluster
 
 /// One or two replies of a server to INFO, and some of its keys.
 package struct ServerSample: Sendable {
+    /// The later reply.
     let after: InfoReply
     /// Seconds between the two replies; 0 if there is only one.
     let seconds: Double
     let isMaster: Bool
     let databases: [InfoReply.Database]
     /// The calls and total time in µs of each command between the two replies.
-    let commands: [String: (calls: Double, microseconds: Double)]
+    let commands: [String: CommandTotals]
     package var keys: [SampledKey] = []
     /// Whether it uses the allocator bundled with Redis; nil if unknown.
     package var hasBundledAllocator: Bool?
@@ -19,20 +20,28 @@ package struct ServerSample: Sendable {
     /// - Parameter seconds: the time between the replies, for a server that does not report its own clock.
     package init(before: InfoReply, after: InfoReply, seconds: Double? = nil, isMaster: Bool) {
         func elapsed(_ clock: String) -> Double? { Self.increase(of: clock, from: before, to: after) }
-        let window = elapsed("server_time_usec").map { $0 / 1e6 } ?? seconds ?? elapsed("uptime_in_seconds") ?? 0
-        // A restart resets the counters.
-        self.seconds = window >= 0.5 && before["run_id"] == after["run_id"] ? window : 0
+        let serverSeconds = elapsed("server_time_usec").map { $0 / 1e6 }
+        let uptimeSeconds = elapsed("uptime_in_seconds") ?? 0
+        // The most precise clock that is available.
+        let window = serverSeconds ?? seconds ?? uptimeSeconds
+        // Rates need at least half a second, and no restart, which resets the counters.
+        let hasRates = window >= 0.5 && before["run_id"] == after["run_id"]
+        self.seconds = hasRates ? window : 0
         self.before = before
         self.after = after
         self.isMaster = isMaster
         databases = after.databases
+        commands = hasRates ? Self.commands(from: before, to: after) : [:]
+    }
+
+    private static func commands(from before: InfoReply, to after: InfoReply) -> [String: CommandTotals] {
         let earlier = before.commands
-        commands = (self.seconds > 0 ? after.commands : [:]).reduce(into: [:]) { commands, total in
-            let start = earlier[total.key] ?? (0, 0)
-            commands[total.key] = (
-                max(0, total.value.calls - start.calls), max(0, total.value.microseconds - start.microseconds)
-            )
+        var increases: [String: CommandTotals] = [:]
+        for (name, end) in after.commands {
+            let start = earlier[name] ?? (calls: 0, microseconds: 0)
+            increases[name] = (max(0, end.calls - start.calls), max(0, end.microseconds - start.microseconds))
         }
+        return increases
     }
 
     private static func increase(of name: String, from before: InfoReply, to after: InfoReply) -> Double? {
@@ -46,9 +55,14 @@ package struct ServerSample: Sendable {
     }
 
     /// The calls and total time in µs of the given commands between the two replies.
-    func calls(of names: Set<String>) -> (calls: Double, microseconds: Double) {
+    func calls(of names: Set<String>) -> CommandTotals {
+        var sum: CommandTotals = (calls: 0, microseconds: 0)
         // These are whole numbers, so the order of the sum does not matter.
-        commands.filter { names.contains($0.key) }.values.reduce((0, 0)) { ($0.0 + $1.calls, $0.1 + $1.microseconds) }
+        for (name, totals) in commands where names.contains(name) {
+            sum.calls += totals.calls
+            sum.microseconds += totals.microseconds
+        }
+        return sum
     }
 
     var keyCount: Double { databases.reduce(0) { $0 + $1.keys } }
@@ -73,9 +87,8 @@ package struct ServerSample: Sendable {
             received: rate("total_net_repl_input_bytes") ?? (isMaster ? 0 : stream),
             sent: rate("total_net_repl_output_bytes") ?? copied
         )
-        // Exclude the first of this reading's own two replies.
-        let own = Double(before.length) / seconds
-        return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - own))
+        // The counter includes the first INFO reply of this measurement.
+        let ofMeasurement = Double(before.length) / seconds
+        return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - ofMeasurement))
     }
-
 }

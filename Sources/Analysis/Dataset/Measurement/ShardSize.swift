@@ -21,8 +21,10 @@ struct ShardSize {
             keys > 0 ? max(0, Self.keyspaceBytes(server.after) - Self.slotTables(server, shards, values.layout)) : 0
         let expiries = SnapshotBytes.expiry * server.expiringCount
         guard !server.keys.isEmpty else {
-            // Each key has at least an object header and a table entry, which are not saved.
-            (snapshot, unexplained) = (max(memory / 4, memory - 32 * keys), memory)
+            // Each key has at least 32 bytes for an object header and a table entry, which are not saved. The
+            // snapshot is assumed to be at least a quarter of the memory.
+            snapshot = max(memory / 4, memory - 32 * keys)
+            unexplained = memory
             return
         }
         let scale = keys / Double(server.keys.count)
@@ -48,10 +50,11 @@ struct ShardSize {
         let buffers = sum(
             "mem_clients_slaves", "mem_aof_buffer", "mem_replica_full_sync_buffer", "mem_cluster_slot_import",
             "mem_cluster_slot_export")
-        return sum("used_memory") - (info["mem_clients_slaves"] == nil ? sum("mem_not_counted_for_evict") : buffers)
-            - sum(
-                "used_memory_startup", "mem_clients_normal", "mem_replication_backlog", "mem_cluster_links",
-                "used_memory_scripts")
+        let uncounted = info["mem_clients_slaves"] == nil ? sum("mem_not_counted_for_evict") : buffers
+        let overhead = sum(
+            "used_memory_startup", "mem_clients_normal", "mem_replication_backlog", "mem_cluster_links",
+            "used_memory_scripts")
+        return sum("used_memory") - uncounted - overhead
     }
 
     /// The per-slot overhead, which does not grow with more keys. Each database has its own tables.

@@ -1,14 +1,17 @@
 import RedisCluster
 
-/// One server's traffic per second. The stream comes from its replication offset, and the commands only divide it.
+/// One server's traffic per second, from INFO. The bytes written come from its replication offset, and the numbers of
+/// reads and writes from its command statistics.
 struct ShardTraffic {
+    /// Bytes of the replication stream.
     private(set) var stream: Double = 0
     private(set) var writes: Double = 0
     private(set) var reads: Double = 0
 
     /// The bytes of a SET besides its value, with a name of 24 bytes.
     private static let smallWrite: Double = 52
-    /// A master pings its replicas with 14 bytes, at most once a second.
+    /// A stream of up to this many bytes per second has no writes: a master pings its replicas with 14 bytes, at most
+    /// once a second.
     private static let idleStream: Double = 30
 
     init(_ server: ServerSample) {
@@ -19,19 +22,24 @@ struct ShardTraffic {
         self.init(watching: server)
     }
 
+    /// From the differences between two INFO replies.
     private init(watching server: ServerSample) {
         func rate(_ names: Set<String>) -> Double { server.calls(of: names).calls / server.seconds }
-        (writes, reads) = (rate(CommandNames.writes), rate(CommandNames.reads))
+        writes = rate(CommandNames.writes)
+        reads = rate(CommandNames.reads)
         let offsets = server.rate("master_repl_offset") ?? 0
         stream = offsets > Self.idleStream ? offsets : 0
-        // Commands that no list knows are writes as far as the server counted changes for them.
-        let unlisted = rate(
-            Set(server.commands.keys).subtracting(CommandNames.reads).subtracting(CommandNames.writes).subtracting(
-                CommandNames.others))
+        // Unknown commands, such as a module's, count as writes as far as they explain changed keys, else as reads.
+        let listed = CommandNames.reads.union(CommandNames.writes).union(CommandNames.others)
+        let unlisted = rate(Set(server.commands.keys).subtracting(listed))
         let changes = server.rate("rdb_changes_since_last_save") ?? stream / Self.smallWrite
         let unlistedWrites = min(unlisted, max(0, changes - writes))
-        (writes, reads) = (writes + unlistedWrites, reads + unlisted - unlistedWrites)
-        if stream > 0 { writes = max(0.1, writes > 0 ? writes : min(changes, stream / Self.smallWrite)) }
+        writes += unlistedWrites
+        reads = reads + unlisted - unlistedWrites
+        guard stream > 0 else { return }
+        // A stream proves that something is written, even if no command shows it.
+        let estimate = writes > 0 ? writes : min(changes, stream / Self.smallWrite)
+        writes = max(0.1, estimate)
     }
 
     /// A single INFO has rates that are averaged over the last 1.6 s. Before Redis 7 they don't separate replication,

@@ -41,8 +41,8 @@ package struct WorkloadMeasurement {
     private static func traffic(of shards: [ServerSample], replicas: [ServerSample]) -> [ShardTraffic] {
         if shards.allSatisfy({ $0.seconds > 0 }) { return shards.map(ShardTraffic.init) }
         let synced = replicas.filter { $0.after["master_link_status"] == "up" }
-        let witnesses = synced.count >= shards.count(where: \.isMaster) ? synced : shards + synced
-        guard let busiest = witnesses.map(ShardTraffic.init).max(by: { $0.stream < $1.stream }) else { return [] }
+        let sources = synced.count >= shards.count(where: \.isMaster) ? synced : shards + synced
+        guard let busiest = sources.map(ShardTraffic.init).max(by: { $0.stream < $1.stream }) else { return [] }
         return shards.map { _ in busiest }
     }
 
@@ -96,34 +96,38 @@ package struct WorkloadMeasurement {
     private func readLifetimes(_ draft: inout DemandDraft) {
         let newKeys = total(shards.map(\.newKeys))
         let expiring = total(shards.map(\.expiringCount))
-        let isEvicting = newKeys > 0 && shards.contains { $0.rate("evicted_keys") ?? 0 > 0 }
+        let isEvicting = newKeys > 0 && shards.contains { ($0.rate("evicted_keys") ?? 0) > 0 }
         if isEvicting { draft.setMeasured("newKeys", \.newKeys.value, newKeys) }
         let timed = shards.flatMap(\.databases).filter { $0.expires > 0 && $0.secondsLeft > 0 }
         guard !timed.isEmpty else { return }
-        let left = timed.reduce(0) { $0 + $1.secondsLeft * $1.expires } / timed.reduce(0) { $0 + $1.expires }
+        let meanSecondsLeft = timed.reduce(0) { $0 + $1.secondsLeft * $1.expires } / timed.reduce(0) { $0 + $1.expires }
         // The average key is halfway through its life, which eviction may cut short.
-        let age = isEvicting ? min(left, expiring / newKeys / 2) : left
-        let lifetime = min(max(1, (left + age).rounded()), 365 * 86_400)
+        let age = isEvicting ? min(meanSecondsLeft, expiring / newKeys / 2) : meanSecondsLeft
+        let lifetime = min(max(1, (meanSecondsLeft + age).rounded()), 365 * 86_400)
         draft.setMeasured("lifetime", text: "\(Int(lifetime))s", source: Self.lifetimeSource) { $0.lifetime = lifetime }
     }
 
     private func readValues(_ draft: inout DemandDraft) {
         let sample = shards.flatMap(\.keys)
-        guard let names = values.sizes(sample.map(\.nameLength)) else {
-            guard isMemoryMeasurable, keys > 0,
-                !draft.demand.provenance.contains(where: { $0.path.hasPrefix("values[") })
-            else { return }
-            // A key with a name of 24 bytes needs about 80 bytes besides its value.
-            let size = ByteSizes(constant: min(max(8, total(sizes.map(\.memory)) / keys - 80), 0x1p29).rounded())
-            return draft.setMeasured(
-                "values", text: "strings of \(size.text)", source: "guess: from the memory per key"
-            ) { $0.values[0].size = size }
-        }
+        guard let names = values.sizes(sample.map(\.nameLength)) else { return estimateValues(&draft) }
         let sampled = "live: \(sample.count) random keys"
         let classes = values.classes(of: sample)
         draft.setMeasured("keySize", text: names.text, source: sampled) { $0.keySize = names }
         let words = classes.map { "\($0.kind.rawValue) \(Int(($0.share * 100).rounded())) %: \($0.size.text)" }
         draft.setMeasured("values", text: words.joined(separator: ", "), source: sampled) { $0.values = classes }
+    }
+
+    /// Without sampled keys or a description of the values, assumes strings that explain the memory per key.
+    private func estimateValues(_ draft: inout DemandDraft) {
+        let areDescribed = draft.demand.provenance.contains { $0.path.hasPrefix("values[") }
+        guard isMemoryMeasurable, keys > 0, !areDescribed else { return }
+        // A key with a name of 24 bytes needs about 80 bytes besides its value.
+        let valueBytes = total(sizes.map(\.memory)) / keys - 80
+        let longestString = 0x1p29
+        let size = ByteSizes(constant: min(max(8, valueBytes), longestString).rounded())
+        draft.setMeasured("values", text: "strings of \(size.text)", source: "guess: from the memory per key") {
+            $0.values[0].size = size
+        }
     }
 
     private func readSpeeds(_ draft: inout DemandDraft) {
@@ -160,7 +164,8 @@ package struct WorkloadMeasurement {
         // All client traffic that does not belong to writes counts for reads, including that of other commands.
         let bytes = servers.compactMap(\.traffic)
         guard reads * seconds >= 1000, bytes.count == servers.count, !draft.isSet("keySize", "values") else { return }
-        let (received, sent) = bytes.reduce((0, 0)) { ($0.0 + $1.received, $0.1 + $1.sent) }
+        let received = bytes.map(\.received).reduce(0, +)
+        let sent = bytes.map(\.sent).reduce(0, +)
         draft.setMeasured("server.bytesPerRequest", \.server.bytesPerRequest, max(0, received - stream) / reads)
         draft.setMeasured(
             "server.bytesPerReply", \.server.bytesPerReply, max(0, sent - writes * CommandBytes.writeReply) / reads)
@@ -169,6 +174,7 @@ package struct WorkloadMeasurement {
     // MARK: Differences between shards
 
     private func readShards(_ draft: inout DemandDraft) {
+        // Each amount as a multiple of their mean.
         func relative(_ amounts: [Double]) -> [Double] {
             let sum = amounts.reduce(0, +)
             return sum > 0 ? amounts.map { $0 * Double(amounts.count) / sum } : shards.map { _ in 1 }
@@ -204,12 +210,13 @@ package struct WorkloadMeasurement {
         if used > 0, resident > 0 {
             draft.setMeasured("server.fragmentation", \.server.fragmentation, max(1, resident / used))
         }
-        let forks = large.compactMap { info in
-            info.amount("latest_fork_usec").flatMap { pause in
-                info.amount("used_memory_rss").map { pause / 1e6 / ($0 / 1_073_741_824) }
+        let forkSecondsPerGibibyte = large.compactMap { info -> Double? in
+            guard let microseconds = info.amount("latest_fork_usec"), let bytes = info.amount("used_memory_rss") else {
+                return nil
             }
+            return microseconds / 1e6 / (bytes / 1_073_741_824)
         }
-        if let slowest = forks.max(), slowest > 0 {
+        if let slowest = forkSecondsPerGibibyte.max(), slowest > 0 {
             draft.setMeasured("server.forkPerGiB", \.server.forkPerGibibyte, slowest, .seconds)
         }
         readAllocator(&draft)
@@ -221,7 +228,7 @@ package struct WorkloadMeasurement {
                 $0.server.bundledAllocator = isBundled
             }
         }
-        if let told = servers.lazy.compactMap(\.hasBundledAllocator).first { return setMeasured(told, nil) }
+        if let reported = servers.lazy.compactMap(\.hasBundledAllocator).first { return setMeasured(reported, nil) }
         guard let allocator = servers.first?.after["mem_allocator"] else {
             return
         }
@@ -229,5 +236,4 @@ package struct WorkloadMeasurement {
             allocator == Engine.nearest(to: version).allocator,
             "guess: based on the allocator version, because MEMORY MALLOC-STATS is not allowed")
     }
-
 }

@@ -17,18 +17,19 @@ package struct FindingChanges {
         var before = old.findings + SeparationRules.weaker(in: old.model, than: new.model)
         var after = new.findings + SeparationRules.weaker(in: new.model, than: old.model)
         after += FileFormats.unreadableFiles(from: old.model, to: new.model)
-        // A finding stays the same one if only its figures, or only the names of its objects, differ.
+        // Remove the findings that both versions have, in three passes: identical ones, those that differ only in
+        // their numbers or objects, and those about the same object. Rule and severity must always be equal.
         let identities: [(Finding) -> String] = [
             { $0.object + $0.sentence }, { $0.sentence.filter { !$0.isNumber } }, \.object,
         ]
         for identity in identities {
             after.removeAll { finding in
-                let twin = before.firstIndex { other in
+                let match = before.firstIndex { other in
                     (other.rule, other.severity) == (finding.rule, finding.severity)
                         && identity(other) == identity(finding)
                 }
-                if let twin { before.remove(at: twin) }
-                return twin != nil
+                if let match { before.remove(at: match) }
+                return match != nil
             }
         }
         // Without replicas, every shard was on one worker already.

@@ -55,7 +55,7 @@ package struct Rollout {
         }
     }
 
-    /// A rollout stops at the first pod that stays Pending.
+    /// The worker of each pod at the end of each trial. A rollout stops at the first pod that stays Pending.
     private static func placements(
         after order: [Int], of deployment: KubernetesDeployment, from today: [String?]
     ) -> [[String?]] {
@@ -63,8 +63,11 @@ package struct Rollout {
         var scheduler = Rescheduler(objects: deployment.objects, roster: deployment.roster, version: deployment.version)
         let volumes = scheduler.volumes(placedAt: today)
         let isClosed = deployment.objects.nodes.map { !$0.ready }
-        return (0..<(today.count > 24 ? 8 : 64)).map { trial in
+        // Scheduling many pods is slow, so large clusters get fewer trials.
+        let trials = today.count > 24 ? 8 : 64
+        return (0..<trials).map { trial in
             var random = RandomStream(seed: 1, runNumber: UInt64(trial), purpose: .scheduler, entity: 0)
+            // The index of each pod's node, or -1 for a Pending pod.
             var nodes = today.map { $0.flatMap(names.firstIndex(of:)) ?? -1 }
             for pod in order where nodes[pod] >= 0 {
                 let node = scheduler.node(

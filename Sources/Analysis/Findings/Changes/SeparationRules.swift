@@ -9,23 +9,23 @@ import SystemModel
 enum SeparationRules {
     private enum Strength: Comparable {
         case none, preference
-        /// The negative maxSkew.
+        /// A hard spread constraint. `tightness` is the negated maxSkew, so that a smaller skew compares as stronger.
         case spread(tightness: Int)
         case antiAffinity
     }
 
     /// A warning for each topology in which a workload's pods are kept apart less strictly than in the other model.
     static func weaker(in model: SystemModel, than other: SystemModel) -> [Finding] {
-        guard case .kubernetes(let own) = model.deployment, case .kubernetes(let others) = other.deployment else {
+        guard case .kubernetes(let deployment) = model.deployment, case .kubernetes(let otherDeployment) = other.deployment else {
             return []
         }
-        let isSingle = own.roster.sets.count == 1 && others.roster.sets.count == 1
-        return own.roster.sets.flatMap { set -> [Finding] in
-            guard let twin = others.roster.sets.first(where: { isSingle || $0.name == set.name }) else { return [] }
-            let have = strengths(of: set, in: own)
-            let had = strengths(of: twin, in: others)
-            return had.keys.sorted().filter { have[$0, default: .none] < had[$0, default: .none] }.map { key in
-                weakerSeparation(of: set, key: key, have[key, default: .none])
+        let isSingle = deployment.roster.sets.count == 1 && otherDeployment.roster.sets.count == 1
+        return deployment.roster.sets.flatMap { set -> [Finding] in
+            guard let counterpart = otherDeployment.roster.sets.first(where: { isSingle || $0.name == set.name }) else { return [] }
+            let current = strengths(of: set, in: deployment)
+            let reference = strengths(of: counterpart, in: otherDeployment)
+            return reference.keys.sorted().filter { current[$0, default: .none] < reference[$0, default: .none] }.map { key in
+                weakerSeparation(of: set, key: key, current[key, default: .none])
             }
         }
     }

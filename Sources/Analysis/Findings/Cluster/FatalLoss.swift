@@ -10,10 +10,10 @@ extension ClusterState {
         func fatal(_ faults: [Fault]) -> [Fault] {
             faults.filter { [.writesRefused, .keysLost].contains(verdict(of: $0).harm) }
         }
-        let lost = fatal(faults(of: .loseWorker))
-        let all = lost.isEmpty ? fatal(domains.map(Fault.loseDomain)) : lost
-        guard let first = all.first else { return [] }
-        let names = all.count > 4 ? "any of \(all.count) failure domains" : Phrase.list(all.map(\.domainName), "or")
+        let fatalWorkers = fatal(faults(of: .loseWorker))
+        let fatalFaults = fatalWorkers.isEmpty ? fatal(domains.map(Fault.loseDomain)) : fatalWorkers
+        guard let first = fatalFaults.first else { return [] }
+        let names = fatalFaults.count > 4 ? "any of \(fatalFaults.count) failure domains" : Phrase.list(fatalFaults.map(\.domainName), "or")
         let result =
             verdict(of: first).harm == .keysLost
             ? "a replica with stale data is promoted"

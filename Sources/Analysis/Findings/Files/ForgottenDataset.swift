@@ -6,8 +6,9 @@ import SystemModel
 extension ServerSet {
     /// A restarted server keeps its identity but loses its data.
     var forgottenDataset: [Finding] {
-        let keeps = model.conf.appendOnly || model.conf.savePoints
-        guard keeps, data.files.identity >= .volume, data.files.dataset < .volume else { return [] }
+        let persistsData = model.conf.appendOnly || model.conf.savePoints
+        // These values are ordered by how long the files last. Below `.volume`, a new pod may not find them.
+        guard persistsData, data.files.identity >= .volume, data.files.dataset < .volume else { return [] }
         return [
             Finding(
                 .forgottenDataset, .problem, object,

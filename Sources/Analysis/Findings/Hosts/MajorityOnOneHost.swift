@@ -3,11 +3,13 @@ import Survival
 import SystemModel
 
 extension ClusterState {
+    /// Hosts or zones that hold so many masters that their loss leaves no quorum.
     var majorityOnOneHost: [Finding] {
         let situation = situations.likeliest
         return domainsOfHosts(with: .noQuorum).map { fault, object in
-            let held = situation.masters.count {
-                situation.workers[$0].map { fault.workers?.contains($0) == true } ?? false
+            let held = situation.masters.count { master in
+                guard let host = situation.workers[master], let lostHosts = fault.workers else { return false }
+                return lostHosts.contains(host)
             }
             return Finding(
                 .majorityOnOneHost, .problem, object,

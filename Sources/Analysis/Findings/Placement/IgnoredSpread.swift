@@ -4,8 +4,8 @@ import Manifests
 import SystemModel
 
 extension PossiblePlacements {
-    /// v1.17 has the field but not the feature: EvenPodsSpread is an alpha gate there, and off. 1.18 shares its other
-    /// rules.
+    /// Kubernetes 1.17 accepts topologySpreadConstraints but ignores them, because the feature gate EvenPodsSpread is
+    /// off by default.
     var ignoredSpread: [Finding] {
         guard deployment.version == .v117 else { return [] }
         return roster.sets.filter { !$0.template.spec.topologySpreadConstraints.isEmpty }.map { set in

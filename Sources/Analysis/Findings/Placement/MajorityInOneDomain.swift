@@ -4,10 +4,11 @@ import SystemModel
 extension SameKindDomains {
     /// Reported if a zone is more likely than a worker to hold a majority.
     var majorityInOneDomain: [Finding] {
-        let masters = odds.shape.masters
+        let masters = placements.shape.masters
         let kind = domains[0].kind
-        let chance = odds.holdsMajority(name)
-        guard masters > 1, chance > odds.holdsMajority({ $0 }) + 1e-9 else { return [] }
+        let chance = placements.probabilityOfMajority(in: name(of:))
+        // The tolerance allows for rounding errors.
+        guard masters > 1, chance > placements.probabilityOfMajorityOnOneWorker + 1e-9 else { return [] }
         if domains.count < 3 {
             return [
                 Finding(
@@ -20,7 +21,7 @@ extension SameKindDomains {
         return [
             Finding(
                 .majorityInOneDomain, .warning, "cluster",
-                "\(odds.likelihood(chance)) one \(kind) holds so many masters that its loss leaves no quorum",
+                "\(placements.likelihood(chance)) one \(kind) holds so many masters that its loss leaves no quorum",
                 advice: "spread the pods evenly: topologySpreadConstraints on \(domains[0].key), maxSkew 1")
         ]
     }

@@ -3,8 +3,10 @@ import Kubernetes
 import SystemModel
 
 extension CurrentPlacement {
+    /// The workers whose loss leaves no quorum today. If there are none, the zones or racks.
     var majorityInOnePlace: [Finding] {
         let fatalDomains = domainsByKind.lazy.map { $0.filter(holdsMasterMajority) }.first { !$0.isEmpty } ?? []
+        // The masters that are missing even if no worker is lost.
         let down = model.placedPods?.losing { _ in false }.mastersLost.count ?? 0
         return fatalDomains.map { domain in
             let lost = domain.verdict.mastersLost.count
@@ -18,6 +20,7 @@ extension CurrentPlacement {
     }
 
     private func spreadingAdvice(_ domain: FailureDomain) -> String {
+        // `spread` has the failovers that would spread the masters. More than six are too many to list.
         if let spread, spread.replicas.count <= 6 {
             let names = spread.replicas.map(roster.name).joined(separator: ", ")
             guard spread.newlyFatal.isEmpty else {

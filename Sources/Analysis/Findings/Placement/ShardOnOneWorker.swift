@@ -3,16 +3,18 @@ import Kubernetes
 import SystemModel
 
 extension PossiblePlacements {
+    /// The scheduler may put a master and all its replicas on one worker.
     var shardOnOneWorker: [Finding] {
-        guard !(present?.holdsShard ?? false), shape.isReplicated else { return [] }
-        let chance = sharesDomain { $0 }
+        // If today's placement has this problem, `shardInOnePlace` reports it.
+        guard present?.holdsShard != true, shape.isReplicated else { return [] }
+        let chance = probabilityOfShardOnOneWorker
         guard chance > 0 else { return [] }
-        let pair = exampleOfShard(in: { $0 }).map { " (such as \(shard($0)))" } ?? ""
+        let example = exampleOfShard(in: { $0 }).map { " (such as \(shard($0)))" } ?? ""
         let cause = overfullPreference.map { "; \($0)" } ?? ""
         return [
             Finding(
                 .shardOnOneWorker, .problem, "cluster",
-                "a master can share a worker with \(replicas)\(pair): \(likelihood(chance)) at least one does, and "
+                "a master can share a worker with \(replicas)\(example): \(likelihood(chance)) at least one does, and "
                     + "its slots are lost with that worker\(cause)",
                 advice: separationAdvice)
         ]
@@ -21,8 +23,8 @@ extension PossiblePlacements {
     private var separationAdvice: String {
         let workers = usableWorkers.count
         if workers < 2 { return "add workers" }
-        let isPlain = roster.sets.allSatisfy { $0.template.spec.affinity.podAnti.required.isEmpty }
-        if workers >= roster.count, isPlain {
+        let lacksAntiAffinity = roster.sets.allSatisfy { $0.template.spec.affinity.podAnti.required.isEmpty }
+        if workers >= roster.count, lacksAntiAffinity {
             return "add required anti-affinity on kubernetes.io/hostname: the \(workers) workers are enough for "
                 + "\(roster.count) pods"
         }
@@ -38,8 +40,8 @@ extension PossiblePlacements {
     private var overfullPreference: String? {
         let labels = workers.map(\.labels)
         let sets = roster.sets
-        for (set, term) in sets.flatMap({ set in set.template.spec.affinity.podAnti.preferred.map { (set, $0.term) } })
-        {
+        let preferences = sets.flatMap { set in set.template.spec.affinity.podAnti.preferred.map { (set, $0.term) } }
+        for (set, term) in preferences {
             // The pods that the term keeps apart from the set's own.
             let pods = sets.reduce(0) { count, other in
                 let pod = other.pod(ordinal: 0, version: deployment.version)

@@ -10,12 +10,13 @@ extension PossiblePlacements {
     private func unknownTopologies(_ set: StatefulSet) -> [Finding] {
         let rules = set.template.spec.affinity.podAnti
         let labels = workers.map(\.labels)
+        guard let firstWorker = labels.first else { return [] }
         var keys: [String] = []
-        for key in (rules.required + rules.preferred.map(\.term)).map(\.topologyKey)
-        where !keys.contains(key) && !labels.isEmpty && !labels.contains(where: { $0[key] != nil }) {
-            keys.append(key)
+        for key in (rules.required + rules.preferred.map(\.term)).map(\.topologyKey) {
+            let isUnknown = labels.allSatisfy { $0[key] == nil }
+            if isUnknown, !keys.contains(key) { keys.append(key) }
         }
-        let known = labels[0..<min(1, labels.count)].flatMap { $0.entries.map(\.key) }
+        let known = firstWorker.entries.map(\.key)
         return keys.map { key in
             Finding(
                 .unknownTopologies, .warning, set.reference,

@@ -6,7 +6,7 @@ import Wording
 extension ServerSet {
     var blockedRestarts: [Finding] {
         let pods = model.podsBlockingRestarts
-        guard index == 0, !pods.isEmpty else { return [] }
+        guard reportsClusterFindings, !pods.isEmpty else { return [] }
         let names = Phrase.list(pods.prefix(4).map(deployment.roster.name(of:)))
         return [
             Finding(
@@ -18,7 +18,7 @@ extension ServerSet {
     }
 
     var unpublishedNames: [Finding] {
-        guard index == 0, deployment.peerLookup?.needsReadiness == true, container.readinessProbe != nil else {
+        guard reportsClusterFindings, deployment.peerLookup?.needsReadiness == true, container.readinessProbe != nil else {
             return []
         }
         return [

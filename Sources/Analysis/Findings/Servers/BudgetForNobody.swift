@@ -3,6 +3,7 @@ import Kubernetes
 import SystemModel
 
 extension ServerSet {
+    /// A PodDisruptionBudget that allows no eviction even if all pods are healthy.
     var budgetForNobody: [Finding] {
         guard let budget = budgets.first, budgets.count == 1 else { return [] }
         let allowsNone =

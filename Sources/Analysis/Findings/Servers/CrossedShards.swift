@@ -4,8 +4,11 @@ import SystemModel
 import Wording
 
 extension ServerSet {
+    /// An operator labels each pod with its shard, and relies on replicas following the master with the same label.
     var crossedShards: [Finding] {
-        guard index == 0, case let replicas = model.crossedReplicas, !replicas.isEmpty else { return [] }
+        guard reportsClusterFindings else { return [] }
+        let replicas = model.crossedReplicas
+        guard !replicas.isEmpty else { return [] }
         let names = Phrase.list(replicas.prefix(4).map(deployment.roster.name(of:)))
         return [
             Finding(

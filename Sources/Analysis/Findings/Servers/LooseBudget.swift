@@ -10,16 +10,15 @@ extension ServerSet {
         }
         let covering = all.filter { $0.covered > 0 }
         let pods = deployment.roster.sets.map { $0.pod(ordinal: 0, version: deployment.version) }
-        // The finding is about the whole cluster, so one set reports it. Overlapping PDBs allow no eviction.
-        guard index == 0, !pods.contains(where: { pod in covering.count { $0.budget.covers(pod) } > 1 }) else {
-            return []
-        }
-        let allowed = covering.reduce(0) {
-            $0 + $1.budget.allowedDisruptions(healthy: $1.covered, expected: $1.covered)
+        // Overlapping PDBs allow no eviction.
+        let overlap = pods.contains { pod in covering.count { $0.budget.covers(pod) } > 1 }
+        guard reportsClusterFindings, !overlap else { return [] }
+        let allowed = covering.reduce(0) { sum, pdb in
+            sum + pdb.budget.allowedDisruptions(healthy: pdb.covered, expected: pdb.covered)
         }
         let replicas = model.shape.replicasPerMaster
-        let masters = Quorum(of: model.shape.masters).tolerated
-        let safe = max(1, min(replicas, masters))
+        let spareMasters = Quorum(of: model.shape.masters).tolerated
+        let safe = max(1, min(replicas, spareMasters))
         guard allowed > safe else { return [] }
         let lost =
             switch replicas {

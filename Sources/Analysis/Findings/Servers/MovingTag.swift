@@ -14,10 +14,11 @@ extension ServerSet {
         ]
     }
 
-    /// The newest rules may be those of a release candidate, which nobody should be told to run.
+    /// Suggests the simulated release, unless that is a release candidate, whose version has a dash.
     private var tagAdvice: String {
         let release = model.engine.release
         guard !release.contains("-") else { return "use the running version as the tag; INFO server shows it" }
-        return "pin a tag, such as \(container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count)):\(release)"
+        let repository = container.taggedImage.prefix { $0 != "@" }.dropLast(":latest".count)
+        return "pin a tag, such as \(repository):\(release)"
     }
 }

@@ -4,6 +4,7 @@ import RedisCluster
 import SystemModel
 
 extension ServerSet {
+    /// Nothing makes a replica take over before its master is stopped.
     var nothingHandedOver: [Finding] {
         guard container.preStop == nil, !model.conf.failoverAtShutdown, model.shape.isReplicated else {
             return []

@@ -4,6 +4,7 @@ import RedisCluster
 import SystemModel
 
 extension ServerSet {
+    /// The grace period, less the preStop hook's sleeps, is no longer than the server may need to shut down.
     var shortGracePeriod: [Finding] {
         let grace = Int64(self.set.template.spec.terminationGraceSeconds)
         // After a handover the server has no replica to wait for, so a sleep that follows one does not count.

@@ -11,8 +11,9 @@ extension ServerSet {
             probe.failsOnTimeout(under: deployment.version)
         else { return [] }
         let nfs = model.environment.nfs
-        let waits = [nfs.fullGrace.quantile(0.5), nfs.version == .v41 ? nfs.recall.quantile(0.5) : 0]
-        let longest = (waits.max() ?? 0) / 1e9
+        // The server waits in its grace period after a restart, and with NFS 4.1 also to recall a delegation.
+        let recall = nfs.version == .v41 ? nfs.recall.quantile(0.5) : 0
+        let longest = max(nfs.fullGrace.quantile(0.5), recall) / 1e9
         guard longest > probe.failureWindow else { return [] }
         let failures = Int((longest / Double(probe.periodSeconds)).rounded(.up)) + 1
         return [

@@ -6,6 +6,7 @@ extension ServerSet {
     /// throttle_cfs_rq).
     var throttledServer: [Finding] {
         guard let limit = container.limits.cpuMilli, limit > 0, limit <= 900 else { return [] }
+        // The slowdown is 1000m / limit, rounded to one decimal.
         let tenths = (10_000 + limit / 2) / limit
         let factor = tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(tenths % 10)"
         return [

@@ -42,13 +42,13 @@ struct CurrentPlacement {
                 object: "node/\(name)", kind: "worker", key: "kubernetes.io/hostname", count: usableWorkers,
                 verdict: situation.losing(worker: name), verdictApart: after?.losing(worker: name))
         }
-        let alike = domains.map { domain in
+        let ofZonesAndRacks = domains.map { domain in
             FailureDomain(
                 object: "\(domain.kind)/\(PrintableText.line(of: domain.name))", kind: domain.kind, key: domain.key,
                 count: domains.count { $0.key == domain.key }, verdict: situation.losing(domain),
                 verdictApart: after?.losing(domain))
         }
-        faultDomains = ofWorkers + alike
+        faultDomains = ofWorkers + ofZonesAndRacks
     }
 
     var shape: ClusterShape { model.shape }

@@ -51,8 +51,9 @@ struct PossiblePlacements {
         if let trials = distribution.trials {
             return "in \(Int((probability * Double(trials)).rounded())) of \(trials) trial placements"
         }
-        let tenths = (probability * 1000).rounded() / 10
-        return "with probability \(probability > 0 && tenths == 0 ? "under 0.1" : "\(tenths)") %"
+        let percent = (probability * 1000).rounded() / 10
+        if probability > 0, percent == 0 { return "with probability under 0.1 %" }
+        return "with probability \(percent) %"
     }
 
     /// "cache-0 and cache-3", with all replicas of a master.
@@ -63,6 +64,8 @@ struct PossiblePlacements {
 
     /// "its only replica", or a phrase without a number if shards differ.
     var replicas: String { model.shape.nodes == 2 * model.shape.masters ? "its only replica" : "all its replicas" }
+
+    // In the functions below, `domain` maps a worker's name to the name of its failure domain, such as its zone.
 
     /// The first master that has all its replicas in one place, in any possible placement.
     func exampleOfShard(in domain: (String) -> String?) -> Int? {
@@ -78,15 +81,18 @@ struct PossiblePlacements {
         return replicas.allSatisfy { assignment[$0].node.flatMap(domain) == here }
     }
 
-    /// The probability that some master and all its replicas are in one place.
-    func sharesDomain(_ domain: (String) -> String?) -> Double {
+    var probabilityOfShardOnOneWorker: Double { probabilityOfWholeShard { worker in worker } }
+    var probabilityOfMajorityOnOneWorker: Double { probabilityOfMajority { worker in worker } }
+
+    /// The probability that some master and all its replicas are in one domain.
+    func probabilityOfWholeShard(in domain: (String) -> String?) -> Double {
         distribution.probability { assignment in
             (0..<model.shape.masters).contains { isTogether($0, assignment, domain) }
         }
     }
 
-    /// The probability that one place holds so many masters that its loss leaves no majority.
-    func holdsMajority(_ domain: (String) -> String?) -> Double {
+    /// The probability that one domain holds so many masters that its loss leaves no majority.
+    func probabilityOfMajority(in domain: (String) -> String?) -> Double {
         let masters = model.shape.masters
         let quorum = Quorum(of: model.shape.masters)
         return distribution.probability { assignment in

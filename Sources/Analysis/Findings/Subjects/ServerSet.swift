@@ -25,6 +25,9 @@ struct ServerSet {
     var stop: ContainerStop { deployment.stops[index] }
     var pod: Pod { self.set.pod(ordinal: 0, version: deployment.version) }
 
+    /// Findings about the whole cluster come from the first set only, so that they are not repeated.
+    var reportsClusterFindings: Bool { index == 0 }
+
     /// As findings name it: `statefulset/redis`.
     var object: String { self.set.reference }
 

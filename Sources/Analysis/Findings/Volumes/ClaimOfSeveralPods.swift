@@ -6,13 +6,12 @@ extension ClusterVolumes {
     /// Pods of any owner that use the same claim. A claim that only the sets' own templates name is left to
     /// `oneFileForAll`.
     var claimOfSeveralPods: [Finding] {
-        let known = sets.flatMap(\.template.spec.claimNames)
+        let templateClaims = sets.flatMap(\.template.spec.claimNames)
         let pods = objects.pods.filter { !$0.isFinished }
         return objects.persistentVolumeClaims.compactMap { claim in
             let users = pods.filter { $0.namespace == claim.namespace && $0.spec.claimNames.contains(claim.name) }
-            guard users.count > 1, users.contains(where: deployment.roster.owns),
-                !known.contains(claim.name) || !users.allSatisfy(deployment.roster.owns)
-            else { return nil }
+            guard users.count > 1, users.contains(where: deployment.roster.owns) else { return nil }
+            if templateClaims.contains(claim.name), users.allSatisfy(deployment.roster.owns) { return nil }
             let names = users.prefix(3).map(\.name).joined(separator: ", ")
             return Finding(
                 .claimOfSeveralPods, .problem, "persistentvolumeclaim/\(claim.name)",

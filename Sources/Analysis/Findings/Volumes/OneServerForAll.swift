@@ -16,14 +16,14 @@ extension ClusterVolumes {
                     advice: "see the events nfs-stall and lose-nfs")
             ]
         }
-        let also =
+        let consequence =
             node.isControlPlane
             ? "the control plane node: losing it takes down both the control plane and the storage"
             : "a worker: losing it takes down its pods and the storage of all pods"
         return [
             Finding(
                 .nfsServerOnNode, .warning, "nfs/\(first)",
-                "the only NFS server for all volumes is node \(host), \(also)",
+                "the only NFS server for all volumes is node \(host), \(consequence)",
                 advice: "move the NFS exports to a dedicated host")
         ]
     }

@@ -12,16 +12,16 @@ extension ClusterVolumes {
     }
 
     private func tied(_ set: StatefulSet, to workers: [KubernetesNode]) -> [Finding] {
-        let held = affinities(of: set, on: workers).map { terms in
+        let workersPerVolume = affinities(of: set, on: workers).map { terms in
             workers.filter { node in terms.contains { $0.matches(node) } }.map(\.name)
         }
-        let alone = Set(held.filter { $0.count == 1 }.joined()).sorted()
-        guard !alone.isEmpty else { return [] }
-        let names = alone.prefix(3).joined(separator: ", ") + (alone.count > 3 ? ", ..." : "")
+        let soleWorkers = Set(workersPerVolume.filter { $0.count == 1 }.joined()).sorted()
+        guard !soleWorkers.isEmpty else { return [] }
+        let names = soleWorkers.prefix(3).joined(separator: ", ") + (soleWorkers.count > 3 ? ", ..." : "")
         return [
             Finding(
                 .tiedToOneWorker, .warning, set.reference,
-                "volumes tie pods to \(alone.count == 1 ? "one worker" : "single workers") (\(names)): while such a "
+                "volumes tie pods to \(soleWorkers.count == 1 ? "one worker" : "single workers") (\(names)): while such a "
                     + "worker is drained or lost, its pods stay Pending",
                 advice: "have replicas on other workers before you drain one; zonal volumes need two workers in their "
                     + "zone")
@@ -30,22 +30,22 @@ extension ClusterVolumes {
 
     /// The distinct node affinities of the set's volumes, both existing and provisioned on demand.
     private func affinities(of set: StatefulSet, on workers: [KubernetesNode]) -> [[NodeSelectorTerm]] {
-        let own = Set((0..<set.replicas).flatMap { ordinal in set.claims(ordinal: ordinal).map(\.name) })
-        let present = objects.persistentVolumes.filter { volume in
-            volume.claim.map { $0.namespace == set.namespace && own.contains($0.name) } ?? false
+        let claimNames = Set((0..<set.replicas).flatMap { ordinal in set.claims(ordinal: ordinal).map(\.name) })
+        let bound = objects.persistentVolumes.filter { volume in
+            volume.claim.map { $0.namespace == set.namespace && claimNames.contains($0.name) } ?? false
         }
         // The volumes that unbound claims would get.
-        let open = unboundClaims(of: set).flatMap { claim in
+        let candidates = unboundClaims(of: set).flatMap { claim in
             workers.flatMap { VolumeBinder.candidates(for: claim, in: objects, on: $0) }
         }
         let classes = set.volumeClaimTemplates.compactMap { VolumeBinder.storageClass(of: $0, in: objects) }
         // For node-local volumes a few workers are a sufficient sample.
-        let made = classes.flatMap { storage in
+        let provisioned = classes.flatMap { storage in
             workers.filter(storage.allows).prefix(storage.reach == .node ? 4 : .max)
                 .compactMap(storage.reach.affinity)
         }
         var distinct: [[NodeSelectorTerm]] = []
-        for terms in (present + open).compactMap(\.nodeAffinity) + made where !distinct.contains(terms) {
+        for terms in (bound + candidates).compactMap(\.nodeAffinity) + provisioned where !distinct.contains(terms) {
             distinct.append(terms)
         }
         return distinct
