@@ -5,8 +5,9 @@ import RedisCluster
 package import SavedText
 import Settings
 
-/// Reads a model whose `--set` options may be words, near misses or relative amounts. These refer to the cluster
-/// without them, so that is read first.
+/// Reads a model whose `--set` options need translating before `ModelReader` (the "readers") takes them: words such
+/// as `workers=4` (see `Word`), inexact names, and relative amounts such as `maxmemory=2x`. These depend on the
+/// cluster without them, so that is read first. A key is a name that the readers know, such as `cluster.masters`.
 package enum AlternativeReader {
     /// A `--set` option that the readers don't take as it is.
     private struct Option {
@@ -54,17 +55,17 @@ package enum AlternativeReader {
         var plain = input
         plain.overrides.removeAll(where: options.map(\.text).contains)
         plain.patch = nil
-        let keys = try draft(for: plain)
+        let keysDraft = try draft(for: plain)
         // A directive may exist only in the version that a word chooses.
         if options.contains(where: { $0.name.key == "engine" }) {
             plain.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
         }
-        let today = try read(plain, with: keys).withDataset
+        let today = try read(plain, with: keysDraft).withDataset
         // A key that comes after these options wins, so that commands can add their own.
-        let later = Set(
-            input.overrides.reversed().prefix { $0 != last.text }.map { Option($0)?.name.text ?? key(of: $0) })
+        let laterOptions = input.overrides.reversed().prefix { $0 != last.text }
+        let laterKeys = Set(laterOptions.map { Option($0)?.name.text ?? key(of: $0) })
         var settings: [Setting] = []
-        for option in options where option.name.key.map(later.contains) != true {
+        for option in options where option.name.key.map(laterKeys.contains) != true {
             do { settings.append(try Setting(option.name, option.value, for: today)) } catch {
                 throw error.located(at: option.text)
             }
@@ -72,7 +73,7 @@ package enum AlternativeReader {
         do {
             var draft = try InputDraft(settings, for: today)
             draft.overrides = merging(
-                keys?.overrides ?? [], with: draft.overrides.filter { !later.contains(key(of: $0)) })
+                keysDraft?.overrides ?? [], with: draft.overrides.filter { !laterKeys.contains(key(of: $0)) })
             return draft
         } catch {
             let problem = error as? SettingError ?? SettingError("\(error)")

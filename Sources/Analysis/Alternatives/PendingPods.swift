@@ -58,8 +58,8 @@ package struct PendingPods: Sendable {
     /// The placement that the input states, or else the scheduler's likeliest.
     private static func placement(of model: SystemModel) -> [Placement] {
         guard let deployment = model.kubernetes else { return [] }
-        return deployment.placement?.map { $0.map(Placement.node) ?? .notCreated }
-            ?? deployment.likelyPlacements.outcomes.first?.assignment ?? []
+        if let stated = deployment.placement { return stated.map { $0.map(Placement.node) ?? .notCreated } }
+        return deployment.likelyPlacements.outcomes.first?.assignment ?? []
     }
 
     private static func spelled(_ number: Int) -> String {

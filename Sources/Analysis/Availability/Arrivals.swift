@@ -40,14 +40,17 @@ struct Arrivals {
         var arrivals: [Arrival] = []
         for (index, (cause, rate)) in rates.enumerated() where rate > 0 {
             var stream = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .fault, entity: UInt64(index))
-            func spread(_ dimension: Int) -> Double {
+            // This year's value in one of the cause's three sequences: 0 for the count, 1 for the target, and 2 for
+            // the length. It is strictly between 0 and 1.
+            func sequenceValue(_ dimension: Int) -> Double {
                 let value = offset + Double(year) * Self.steps[3 * index + dimension]
                 return min(max(value - value.rounded(.down), 1e-12), 1 - 1e-12)
             }
-            for number in 0..<Self.poisson(mean: rate, at: spread(0)) {
+            for number in 0..<Self.poisson(mean: rate, at: sequenceValue(0)) {
                 let time = stream.uniform() * Self.secondsPerYear
                 // Only the first event follows the sequence, so that those of one year are independent.
-                let (target, length) = number == 0 ? (spread(1), spread(2)) : (stream.uniform(), stream.uniform())
+                let target = number == 0 ? sequenceValue(1) : stream.uniform()
+                let length = number == 0 ? sequenceValue(2) : stream.uniform()
                 arrivals.append(Arrival(time: time, cause: cause, target: target, length: length))
             }
         }

@@ -47,7 +47,7 @@ package struct AvailabilityStudy: Sendable {
 
     private static func forecaster(_ assessment: Assessment) -> YearForecaster {
         let (today, drains) = runs(assessment)
-        let costs = SimulatedCosts(assessment, runs: ({ _ in today }, drains))
+        let costs = SimulatedCosts(assessment, runs: (today: { _ in today }, drains: drains))
         return YearForecaster(assessment.state, costs: costs, assessment.effort)
     }
 
@@ -102,16 +102,17 @@ extension AvailabilityStudy {
 
     package var leavesDamage: Bool { expected.leavesDamage }
 
-    /// The worst case for failures that were drawn too seldom for the interval to cover them.
+    /// The worst case for failures that were drawn fewer than 20 times, too seldom for the interval to cover them.
     private var downtimeOfUnsampledFailures: Double {
         let operations = state.model.environment.operations
-        let repairs = [
-            (EventRate.Cause.workerFailure, operations.repairTime), (.zoneFailure, operations.zoneRepairTime),
+        let repairs: [(cause: EventRate.Cause, repairTime: Distribution)] = [
+            (.workerFailure, operations.repairTime), (.zoneFailure, operations.zoneRepairTime),
             (.nfsFailure, operations.repairTime),
         ]
         return repairs.reduce(0) { sum, failure in
-            let perYear = state.model.rate(of: failure.0).high * Double(units[failure.0] ?? 0)
-            return perYear * Double(high.years) < 20 ? sum + perYear * failure.1.mean / 1e9 : sum
+            let perYear = state.model.rate(of: failure.cause).high * Double(units[failure.cause] ?? 0)
+            guard perYear * Double(high.years) < 20 else { return sum }
+            return sum + perYear * failure.repairTime.mean / 1e9
         }
     }
 
@@ -158,7 +159,7 @@ private final class FullestYear: Sendable {
     private func simulate() -> Double {
         guard let full = assessment.model.fullest.map({ assessment.assessing($0) }) else { return 0 }
         let runs = SampleSize(full.model).pilotRuns
-        let costs = SimulatedCosts(full, runs: ({ _ in runs }, runs))
+        let costs = SimulatedCosts(full, runs: (today: { _ in runs }, drains: runs))
         let forecaster = YearForecaster(full.state, costs: costs, full.effort)
         guard let year = try? forecaster.forecast(at: .high, .init(years: 1250, work: 500_000)), !year.leavesDamage
         else { return .infinity }
@@ -176,7 +177,7 @@ extension YearForecast {
 }
 
 extension Assessment {
-    /// As for its state, and the workload must not be certain to break the servers.
+    /// Whether a year can be forecast: the cluster works today, and its workload is not certain to break the servers.
     package var hasYear: Bool { state.hasYear && overload?.isCertain != true }
 }
 

@@ -24,7 +24,7 @@ package struct EventCost: Sendable {
     }
 }
 
-/// The events whose costs a year needs.
+/// The events whose downtime the simulation of a year takes from detailed simulations.
 package enum CostedEvent: Sendable, Hashable {
     /// Masters stop responding, and replicas are elected.
     case failover

@@ -35,8 +35,8 @@ final class FixedTopology {
     let quorum: Int
     /// A shard keeps its keys if all of its servers lose power.
     let survivesPowerLoss: Bool
-    /// An upgrade is simulated as a whole. That takes minutes for a huge cluster, whose drains are independent if it is
-    /// empty.
+    /// Whether an upgrade of all workers is simulated as one event. A huge cluster without data adds up single drains
+    /// instead: the whole would take minutes, and without data the drains don't affect each other.
     let simulatesUpgrades: Bool
 
     let operations: Operations
@@ -63,7 +63,7 @@ final class FixedTopology {
 
         let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.workers) } : []
         let unlabelled = Set(workers).subtracting(labelled.joined()).sorted()
-        zones = labelled + (unlabelled.isEmpty ? [] : [unlabelled])
+        zones = unlabelled.isEmpty ? labelled : labelled + [unlabelled]
         zoneOfWorker = Self.groupOfMember(zones, count: names.count)
         labelledZoneOfWorker = Self.groupOfMember(labelled, count: names.count)
 
@@ -73,22 +73,25 @@ final class FixedTopology {
         isAlive = servers.map { $0.health.value != .down }
         isElectable = servers.map { $0.health.value == .ready && !$0.conf.value.replicaNoFailover }
         isInSync = servers.map { [.ready, .cannotTakeOver(.noFailover)].contains($0.health.value) }
-        storageWorker = state.kubernetes.flatMap { $0.dataOnNFS ? $0.nfsServerNode : nil }.flatMap {
-            state.workers.contains($0) ? indexOfName[$0] : nil
+        if let pods = state.kubernetes, pods.dataOnNFS, let node = pods.nfsServerNode, state.workers.contains(node) {
+            storageWorker = indexOfName[node]
+        } else {
+            storageWorker = nil
         }
         hasPlainRules = servers.allSatisfy { server in
             server.writeRefusal.value == nil && server.blockingImports.value.isEmpty
                 && server.conf.value.minReplicasToWrite == 0
         }
-        survivesPowerLoss =
-            servers.allSatisfy { $0.conf.value.appendOnly || $0.conf.value.savePoints }
-            && state.kubernetes?.files.allSatisfy { $0.dataset >= .worker } ?? true
+        let persistsData = servers.allSatisfy { $0.conf.value.appendOnly || $0.conf.value.savePoints }
+        let filesOutlivePods = state.kubernetes?.files.allSatisfy { $0.dataset >= .worker } ?? true
+        survivesPowerLoss = persistsData && filesOutlivePods
         simulatesUpgrades =
             state.kubernetes != nil && !(SampleSize(model).isHuge && model.environment.process.loadsNothing)
         let seats = state.kubernetes?.roster.seats ?? []
         restartOrder = seats.indices.sorted { (seats[$0].ordinal, $0) > (seats[$1].ordinal, $1) }
     }
 
+    /// For each of `count` members, the index of its group, or -1 if it is in none.
     static func groupOfMember(_ groups: [[Int]], count: Int) -> [Int] {
         var result = Array(repeating: -1, count: count)
         for (index, group) in groups.enumerated() { for member in group { result[member] = index } }

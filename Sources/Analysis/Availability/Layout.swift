@@ -31,65 +31,70 @@ struct Layout {
     }
 
     /// Exchanges replicas as the failback job does, and returns whether any has moved. Every server must have a worker.
-    mutating func separateShards(_ site: FixedTopology) -> Bool {
+    mutating func separateShards(_ topology: FixedTopology) -> Bool {
         let workers = workerOfServer
-        let hasZones = site.state.zones.count > 1
-        func location(_ server: Int) -> Int { hasZones ? site.zoneOfWorker[workers[server]] : workers[server] }
+        let hasZones = topology.state.zones.count > 1
+        func location(_ server: Int) -> Int { hasZones ? topology.zoneOfWorker[workers[server]] : workers[server] }
         guard shards.contains(where: { shard in shard.allSatisfy { location($0) == location(shard[0]) } }),
-            let apart = Rearrangement(separating: situation(site), domains: site.state.zones)
+            let apart = Rearrangement(separating: situation(topology), domains: topology.state.zones)
         else { return false }
         assign(apart.result.shards)
         return true
     }
 
-    func isRunning(_ server: Int, _ site: borrowing FixedTopology) -> Bool {
+    func isRunning(_ server: Int, _ topology: borrowing FixedTopology) -> Bool {
         let worker = workerOfServer[server]
-        return worker >= 0 && !isAway[worker] && !isStopped[server] && site.isAlive[server]
+        return worker >= 0 && !isAway[worker] && !isStopped[server] && topology.isAlive[server]
     }
 
     func isMaster(_ server: Int) -> Bool {
         shardOfServer[server] >= 0 && masters[shardOfServer[server]] == server
     }
 
-    func runningMasters(_ site: borrowing FixedTopology) -> Int { masters.count { isRunning($0, site) } }
+    func runningMasters(_ topology: borrowing FixedTopology) -> Int { masters.count { isRunning($0, topology) } }
 
     /// Some slots refuse writes.
-    func isDown(_ site: borrowing FixedTopology) -> Bool {
-        if runningMasters(site) < masters.count || site.storageWorker.map({ isAway[$0] }) == true { return true }
-        return !site.hasPlainRules && site.state.harm(in: situation(site)) { !isRunning($0, site) } != nil
+    func isDown(_ topology: borrowing FixedTopology) -> Bool {
+        if runningMasters(topology) < masters.count || topology.storageWorker.map({ isAway[$0] }) == true {
+            return true
+        }
+        return !topology.hasPlainRules
+            && topology.state.harm(in: situation(topology)) { !isRunning($0, topology) } != nil
     }
 
     /// Whether the loss of some group of workers would stop writes until an operator acts or the group returns.
     ///
     /// - Parameter groupOfWorker: nil makes each worker its own group.
-    func hasFatalGroup(_ groupOfWorker: [Int]?, _ site: borrowing FixedTopology) -> Bool {
-        if site.storageWorker != nil || isDown(site) { return true }
+    func hasFatalGroup(_ groupOfWorker: [Int]?, _ topology: borrowing FixedTopology) -> Bool {
+        if topology.storageWorker != nil || isDown(topology) { return true }
         func group(of server: Int) -> Int { groupOfWorker?[workerOfServer[server]] ?? workerOfServer[server] }
-        guard site.hasPlainRules else {
-            let (situation, running) = (situation(site), workerOfServer.indices.filter { isRunning($0, site) })
+        guard topology.hasPlainRules else {
+            let situation = situation(topology)
+            let running = workerOfServer.indices.filter { isRunning($0, topology) }
             return Set(running.map(group)).contains { lost in
-                site.state.harm(in: situation) { !isRunning($0, site) || group(of: $0) == lost } != nil
+                topology.state.harm(in: situation) { !isRunning($0, topology) || group(of: $0) == lost } != nil
             }
         }
-        return withUnsafeTemporaryAllocation(of: Int.self, capacity: isAway.count) { held in
-            held.initialize(repeating: 0)
+        // Only the quorum and the copies matter. This runs after every event, so it avoids the heap.
+        return withUnsafeTemporaryAllocation(of: Int.self, capacity: isAway.count) { mastersInGroup in
+            mastersInGroup.initialize(repeating: 0)
             for shard in masters.indices {
-                let own = group(of: masters[shard])
-                held[own] += 1
+                let masterGroup = group(of: masters[shard])
+                mastersInGroup[masterGroup] += 1
                 let hasSuccessor = shards[shard].contains {
-                    site.isElectable[$0] && isRunning($0, site) && group(of: $0) != own
+                    topology.isElectable[$0] && isRunning($0, topology) && group(of: $0) != masterGroup
                 }
-                if !hasSuccessor || masters.count - held[own] < site.quorum { return true }
+                if !hasSuccessor || masters.count - mastersInGroup[masterGroup] < topology.quorum { return true }
             }
             return false
         }
     }
 
-    /// Servers that can't take over have no worker, as in every situation.
-    func situation(_ site: borrowing FixedTopology) -> Situation {
+    /// This layout for the rules of `ClusterState`, in which a server that can't take over has no worker.
+    func situation(_ topology: borrowing FixedTopology) -> Situation {
         let workers = workerOfServer.indices.map { server -> String? in
-            let counts = site.state.servers[server].health.value == .ready || isMaster(server)
-            return counts && workerOfServer[server] >= 0 ? site.workerNames[workerOfServer[server]] : nil
+            let canServe = topology.state.servers[server].health.value == .ready || isMaster(server)
+            return canServe && workerOfServer[server] >= 0 ? topology.workerNames[workerOfServer[server]] : nil
         }
         let ordered = zip(masters, shards).map { master, servers in [master] + servers.filter { $0 != master } }
         return Situation(workers: workers, shards: ordered)

@@ -19,6 +19,7 @@ final class PodPlacer {
     /// A PodDisruptionBudget lets pods leave a worker only one at a time.
     private let evictsOneAtATime: Bool
     private var scheduler: Rescheduler?
+    /// The layouts with which the years begin in turn, and the index of this year's.
     private let starts: [Start]
     private var current = 0
 
@@ -26,11 +27,11 @@ final class PodPlacer {
     private(set) var placements = 0
     var evaluations: Int { scheduler?.evaluations ?? 0 }
 
-    init(_ site: FixedTopology) {
-        let state = site.state
-        let kubernetes = site.state.kubernetes
+    init(_ topology: FixedTopology) {
+        let state = topology.state
+        let kubernetes = topology.state.kubernetes
         upgrade = UpgradeProcedure(state.model)
-        isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
+        isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? topology.workerNames.map { _ in false }
         isClosed = isCordonedToday
         evictsOneAtATime = kubernetes?.hasPDB ?? false
         let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
@@ -38,9 +39,9 @@ final class PodPlacer {
         starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
             let workers = state.servers.indices.map { situation.workers[$0] ?? state.servers[$0].worker.value }
             let layout = Layout(
-                workerOfServer: workers.map { $0.flatMap(site.workerNames.firstIndex) ?? -1 },
-                masters: situation.masters, isAway: site.workerNames.map { _ in false },
-                shards: site.shards)
+                workerOfServer: workers.map { $0.flatMap(topology.workerNames.firstIndex) ?? -1 },
+                masters: situation.masters, isAway: topology.workerNames.map { _ in false },
+                shards: topology.shards)
             return Start(layout: layout, volumes: scheduler?.volumes(placedAt: workers))
         }
     }
@@ -49,10 +50,10 @@ final class PodPlacer {
     private static func sample(_ situations: Situations, count: Int) -> [Situation] {
         guard situations.all.count > 1 else { return [situations.likeliest] }
         var sample: [Situation] = []
-        var reached: Double = 0
+        var cumulativeProbability: Double = 0
         for weighted in situations.all {
-            reached += weighted.probability
-            while sample.count < count, (Double(sample.count) + 0.5) / Double(count) <= reached {
+            cumulativeProbability += weighted.probability
+            while sample.count < count, (Double(sample.count) + 0.5) / Double(count) <= cumulativeProbability {
                 sample.append(weighted.situation)
             }
         }
@@ -86,6 +87,8 @@ final class PodPlacer {
     }
 
     /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.
+    ///
+    /// - Parameter isReplaced: a new worker takes this one's place and index, so the pods may land there again.
     func drain(_ worker: Int, isReplaced: Bool, in layout: inout Layout, random: inout RandomStream) -> Bool {
         let pods = random.shuffled(layout.workerOfServer.indices.filter { layout.workerOfServer[$0] == worker })
         if !isReplaced { close(worker) }

@@ -4,8 +4,8 @@ import Kubernetes
 package import Survival
 package import SystemModel
 
-/// Costs from the trial store. Drains are simulated for each kind of placement that a year reaches, and the other
-/// events for today's placement.
+/// The downtime of each event in a year, from an assessment's detailed runs. Drains are simulated for each kind of
+/// placement that a year reaches, and the other events for today's placement.
 package final class SimulatedCosts: EventCosts {
     /// Runs of each event with today's placement, and of each kind of drain.
     package typealias Runs = (today: @Sendable (FaultKind) -> Int, drains: Int)
@@ -19,27 +19,27 @@ package final class SimulatedCosts: EventCosts {
 
     private let assessment: Assessment
     private let runs: Runs
-    private let replacingWorkers: Assessment
-    private var known: [CostedEvent: EventCost]
+    private let workerLossAssessment: Assessment
+    private var cachedCosts: [CostedEvent: EventCost]
     private var replacementTimes: [Double]?
 
     package init(_ assessment: Assessment, runs: Runs, inheriting inherited: Inheritance? = nil) {
         self.assessment = assessment
         self.runs = runs
-        known = inherited?.drains ?? [:]
-        replacingWorkers = inherited?.assessment ?? assessment
+        cachedCosts = inherited?.drains ?? [:]
+        workerLossAssessment = inherited?.assessment ?? assessment
     }
 
     private var model: SystemModel { assessment.model }
 
     /// The costs so far.
     package var inheritance: Inheritance {
-        let drains = known.filter { if case .evacuation = $0.key { true } else { false } }
-        return Inheritance(drains: drains, assessment: replacingWorkers)
+        let drains = cachedCosts.filter { if case .evacuation = $0.key { true } else { false } }
+        return Inheritance(drains: drains, assessment: workerLossAssessment)
     }
 
     package func cost(of event: CostedEvent, example: () -> (Situation, String?)) throws(Interrupted) -> EventCost {
-        if let cost = known[event] { return cost }
+        if let cost = cachedCosts[event] { return cost }
         let cost: EventCost
         if case .evacuation(let evacuation) = event {
             let (situation, worker) = example()
@@ -47,13 +47,14 @@ package final class SimulatedCosts: EventCosts {
         } else {
             cost = try simulateToday(event)
         }
-        known[event] = cost
+        cachedCosts[event] = cost
         return cost
     }
 
     package func replacementTime() throws(Interrupted) -> Double? {
         if replacementTimes == nil {
-            let losses = try replacingWorkers.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(\.runs)
+            let losses = try workerLossAssessment.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(
+                \.runs)
             replacementTimes = losses.compactMap(\.restoredAt).map { Double($0) / 1e9 }.sorted()
         }
         let times = replacementTimes ?? []
@@ -136,12 +137,15 @@ package final class SimulatedCosts: EventCosts {
     }
 
     /// The fraction of a worker's masters that another server replaced.
+    ///
+    /// - Parameter alongside: true counts only the masters whose replicas are all on that worker too, false the others.
     private static func promotions(in runs: [FaultRun], from worker: String, alongside: Bool) -> Double {
         var stopped = 0
         var replaced = 0
         for (first, last) in runs.map(\.situations) {
             for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
-                guard shard.allSatisfy({ first.workers[$0] ?? worker == worker }) == alongside else { continue }
+                let isWholeShard = shard.allSatisfy { first.workers[$0] == nil || first.workers[$0] == worker }
+                guard isWholeShard == alongside else { continue }
                 stopped += 1
                 if after[0] != shard[0] { replaced += 1 }
             }

@@ -60,7 +60,9 @@ package struct YearForecast: Sendable {
                 cause: cause, count: mean { Double($0.interruptions[cause.index]) },
                 downtime: mean { $0.downtime[cause.index] })
         }
-        causes = found.filter { $0.count > 0 }.sorted { ($0.downtime, $1.cause.index) > ($1.downtime, $0.cause.index) }
+        causes = found.filter { $0.count > 0 }.sorted { one, other in
+            one.downtime == other.downtime ? one.cause.index < other.cause.index : one.downtime > other.downtime
+        }
         outages = mean { Double($0.outages) }
         lastingOutages = mean { Double($0.lastingOutages) }
         yearsWithLastingOutage = mean { $0.lastingOutages > 0 ? 1 : 0 }
@@ -84,7 +86,8 @@ package struct YearForecast: Sendable {
 package final class YearForecaster {
     package enum Rates: Sendable { case low, expected, high }
 
-    /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every worker.
+    /// How many years to simulate. Large clusters get fewer. The limit counts work instead of time, so that the result
+    /// is the same on every computer.
     package struct YearLimit: Sendable {
         package var years: Int
         /// The work limit. One unit is about a microsecond of CPU time.
@@ -99,26 +102,27 @@ package final class YearForecaster {
         var shorter: YearLimit { YearLimit(years: max(YearForecaster.minYears, years / 4), work: work / 3) }
     }
 
-    private let site: FixedTopology
+    private let topology: FixedTopology
     private let simulation: YearSimulation
     private let effort: Effort
     /// Fewer years give no useful mean.
     fileprivate static let minYears = 10
 
     package init(_ state: ClusterState, costs: any EventCosts, _ effort: Effort) {
-        site = FixedTopology(state)
-        simulation = YearSimulation(site, costs: costs, seed: effort.seed)
+        topology = FixedTopology(state)
+        simulation = YearSimulation(topology, costs: costs, seed: effort.seed)
         self.effort = effort
     }
 
     package func forecast(at rates: Rates = .expected, _ extent: YearLimit) throws(Interrupted) -> YearForecast {
-        let (arrivals, workBefore) = (arrivals(at: rates), work)
+        let arrivals = arrivals(at: rates)
+        let workBefore = work
         var records: [YearRecord] = []
         while records.count < max(1, extent.years), records.count < Self.minYears || work - workBefore < extent.work {
             if effort.isInterrupted { throw Interrupted() }
             records.append(try simulation.simulate(year: records.count, arrivals))
         }
-        return YearForecast(records, knowsZones: site.knowsZones)
+        return YearForecast(records, knowsZones: topology.knowsZones)
     }
 
     /// The course of a forecast's most typical year. The forecast must be at the expected rates.
@@ -131,27 +135,29 @@ package final class YearForecaster {
     package var usedCosts: [CostedEvent: EventCost] { simulation.usedCosts }
 
     /// The number of workers, zones or servers that a rate applies to.
-    package func units(of cause: EventRate.Cause) -> Int { site.units(of: cause) }
+    package func units(of cause: EventRate.Cause) -> Int { topology.units(of: cause) }
 
     private func arrivals(at level: Rates) -> Arrivals {
         let rates = EventRate.Cause.allCases.map { cause in
-            let rate = site.state.model.rate(of: cause)
+            let rate = topology.state.model.rate(of: cause)
             let perUnit =
                 switch level {
                 case .low: rate.low
                 case .expected: rate.value
                 case .high: rate.high
                 }
-            return (cause: cause, perYear: perUnit * Double(site.units(of: cause)))
+            return (cause: cause, perYear: perUnit * Double(topology.units(of: cause)))
         }
         return Arrivals(rates: rates, seed: effort.seed)
     }
 
+    /// An estimate of the CPU time so far, in the units of `YearLimit.work`.
     private var work: Int {
-        let servers = site.isAlive.count
-        let workers = site.workerNames.count
-        let perStep = site.hasPlainRules ? 1 + (servers + workers) / 20 : servers * site.workers.count / 2
-        return simulation.steps * perStep + simulation.placer.placements * (20 + servers + workers) / 100
-            + simulation.placer.evaluations * 10 * (servers + workers)
+        let servers = topology.isAlive.count
+        let workers = topology.workerNames.count
+        let perStep = topology.hasPlainRules ? 1 + (servers + workers) / 20 : servers * topology.workers.count / 2
+        let ofPlacements = simulation.placer.placements * (20 + servers + workers) / 100
+        let ofCacheMisses = simulation.placer.evaluations * 10 * (servers + workers)
+        return simulation.steps * perStep + ofPlacements + ofCacheMisses
     }
 }

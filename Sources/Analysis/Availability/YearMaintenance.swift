@@ -25,39 +25,41 @@ extension YearSimulation {
     func continueMaintenance() throws(Interrupted) {
         while maintenance.hasWork, !isDown, !isDegraded {
             if let worker = maintenance.waitingWorkers.popFirst() {
-                if layout.workerOfServer.contains(worker) || worker == site.storageWorker { try upgrade(worker) }
+                if layout.workerOfServer.contains(worker) || worker == topology.storageWorker { try upgrade(worker) }
             } else if let (total, earlier) = maintenance.upgrade {
+                // All workers are done. Add the part of the upgrade's total that its drains have not added yet.
                 maintenance.upgrade = nil
                 let brief = downtimeOfUpgrades.brief - earlier.brief
                 let lasting = downtimeOfUpgrades.lasting - earlier.lasting
                 // If the upgrade needs an operator, one of its drains may have shown that already.
                 guard lasting == 0 || total.downtimes.allSatisfy(\.isFinite) else { continue }
-                charge(total, to: .brief(.workerUpgrade), counted: brief + lasting)
+                addDowntime(total, to: .brief(.workerUpgrade), counted: brief + lasting)
             } else if maintenance.restarts > 0 {
                 maintenance.restarts -= 1
                 try restartAll()
             } else {
                 maintenance.upgrades -= 1
                 // An upgrade that hangs is forced sooner or later, which only the runs of single drains show.
-                if site.simulatesUpgrades, case let total = try cost(of: .upgrade), !total.hangs || total.unsynced > 0 {
-                    maintenance.upgrade = (total, downtimeOfUpgrades)
+                if topology.simulatesUpgrades {
+                    let total = try cost(of: .upgrade)
+                    if !total.hangs || total.unsynced > 0 { maintenance.upgrade = (total, downtimeOfUpgrades) }
                 }
-                maintenance.waitingWorkers = random.shuffled(site.workers)[...]
+                maintenance.waitingWorkers = random.shuffled(topology.workers)[...]
             }
         }
     }
 
     private var upgradeTime: Double { Double(placer.upgrade.time) / 1e9 }
     /// Until a worker that was not started in advance is Ready.
-    private var startTime: Double { Double(site.operations.upgradeTime) / 1e9 }
+    private var startTime: Double { Double(topology.operations.upgradeTime) / 1e9 }
 
     private func upgrade(_ worker: Int) throws(Interrupted) {
         maintenance.isBusy = true
-        if site.isKubernetes {
+        if topology.isKubernetes {
             try evacuate(worker, isReplaced: placer.upgrade.strategy == .surge, .workerUpgrade)
-            if worker == site.storageWorker {
+            if worker == topology.storageWorker {
                 takeOffline(worker, for: upgradeTime)
-                changed(blaming: .lasting(.workerUpgrade))
+                layoutChanged(blaming: .lasting(.workerUpgrade))
             }
         } else {
             try reboot(worker, .workerUpgrade)
@@ -70,11 +72,11 @@ extension YearSimulation {
         schedule(.upgradeContinues, after: Double(placer.upgrade.pause) / 1e9)
     }
 
-    /// Its replacement is ready after the time of an upgrade. Nothing postpones an interruption, so in a cluster that
-    /// is degraded already it counts as a failure.
+    /// A spot worker is taken away, and its replacement is ready after `startTime`. Nothing postpones that, so in a
+    /// cluster that is degraded already it counts as a failure.
     func interrupt(_ worker: Int) throws(Interrupted) {
         guard layout.workerOfServer.contains(worker) else { return }
-        guard site.isKubernetes, !isDegraded, !isDown else {
+        guard topology.isKubernetes, !isDegraded, !isDown else {
             return try fail([worker], for: startTime, .spotInterruption)
         }
         try evacuate(worker, isReplaced: false, .spotInterruption)
@@ -84,9 +86,9 @@ extension YearSimulation {
     /// A host without Kubernetes stops its servers, and starts them again after the upgrade.
     private func reboot(_ host: Int, _ cause: EventRate.Cause) throws(Interrupted) {
         for shard in layout.masters.indices
-        where site.operations.failoverFirst && layout.workerOfServer[layout.masters[shard]] == host {
-            let hasHandedOver = promoteReplica(of: shard) { site.isInSync[$0] && layout.workerOfServer[$0] != host }
-            if hasHandedOver { charge(try cost(of: .manualFailover), to: .brief(cause)) }
+        where topology.operations.failoverFirst && layout.workerOfServer[layout.masters[shard]] == host {
+            let hasHandedOver = promoteReplica(of: shard) { topology.isInSync[$0] && layout.workerOfServer[$0] != host }
+            if hasHandedOver { addDowntime(try cost(of: .manualFailover), to: .brief(cause)) }
         }
         takeOffline(host, for: upgradeTime)
         try elect(.masterCrash, cause, blame: .lasting(cause))
@@ -97,14 +99,14 @@ extension YearSimulation {
         let before = layout
         let strandsPod = placer.drain(worker, isReplaced: isReplaced, in: &layout, random: &random)
         func isElsewhere(_ server: Int) -> Bool {
-            before.workerOfServer[server] != worker && before.isRunning(server, site) && site.isInSync[server]
+            before.workerOfServer[server] != worker && before.isRunning(server, topology) && topology.isInSync[server]
         }
         let stopped = layout.masters.indices.filter { before.workerOfServer[layout.masters[$0]] == worker }
         // Replicas alone can go without any downtime, unless masters need them to accept writes.
-        guard !stopped.isEmpty || !site.hasPlainRules else { return changed(blaming: .lasting(cause)) }
+        guard !stopped.isEmpty || !topology.hasPlainRules else { return layoutChanged(blaming: .lasting(cause)) }
         let evacuation = CostedEvent.Evacuation(
             isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
-            losesQuorum: layout.masters.count - stopped.count < site.quorum,
+            losesQuorum: layout.masters.count - stopped.count < topology.quorum,
             losesWholeShard: stopped.contains { !layout.shards[$0].contains(where: isElsewhere) },
             losesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
         let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
@@ -112,36 +114,38 @@ extension YearSimulation {
             if layout.shards[shard].contains(where: isElsewhere) {
                 if random.chance(cost.promotion) { promoteReplica(of: shard, where: isElsewhere) }
             } else if random.chance(cost.promotionAlongside) {
-                promoteReplica(of: shard) { site.isInSync[$0] }
+                promoteReplica(of: shard) { topology.isInSync[$0] }
             }
         }
-        let together = stopped.first { !layout.shards[$0].contains(where: isElsewhere) }
-        if let together, !strandsPod, random.chance(cost.stranding) {
-            for server in layout.shards[together] where server != layout.masters[together] {
+        // If a whole shard has moved at once, its replicas may keep looking for their master's old address.
+        let wholeShard = stopped.first { !layout.shards[$0].contains(where: isElsewhere) }
+        if let wholeShard, !strandsPod, random.chance(cost.stranding) {
+            for server in layout.shards[wholeShard] where server != layout.masters[wholeShard] {
                 layout.isStopped[server] = true
             }
         }
-        changed(blaming: .lasting(cause))
+        layoutChanged(blaming: .lasting(cause))
         // The upgrade's total covers ordinary drains, but not those of a worker that has become fatal since today.
         let isOrdinary =
             !evacuation.losesQuorum && !evacuation.losesWholeShard && !isDown && cost.damage == 0
             && cost.downtimes.allSatisfy(\.isFinite)
         if cause == .workerUpgrade, maintenance.upgrade != nil, isOrdinary { return }
-        // The runs of an upgrade include the wait for the worker. Those of an interruption never get a new one.
-        charge(cost, to: .brief(cause), counted: cause == .workerUpgrade && isDown ? upgradeTime : nil)
+        // The simulated drain of an upgrade includes the wait for the worker, which an ongoing outage counts already.
+        let alreadyCounted = cause == .workerUpgrade && isDown ? upgradeTime : nil
+        addDowntime(cost, to: .brief(cause), counted: alreadyCounted)
     }
 
     /// Pods restart from the highest ordinal down. Without Kubernetes, replicas restart first.
     private func restartAll() throws(Interrupted) {
         let total = try cost(of: .rollingRestart)
-        let promotion = site.isKubernetes ? try cost(of: .podDeletion).promotion : total.promotion
-        for server in site.isKubernetes ? site.restartOrder : layout.masters where site.isAlive[server] {
+        let promotion = topology.isKubernetes ? try cost(of: .podDeletion).promotion : total.promotion
+        for server in topology.isKubernetes ? topology.restartOrder : layout.masters where topology.isAlive[server] {
             if layout.isMaster(server), random.chance(promotion) {
-                promoteReplica(of: layout.shardOfServer[server]) { site.isInSync[$0] }
+                promoteReplica(of: layout.shardOfServer[server]) { topology.isInSync[$0] }
             }
             placer.place(server, in: &layout, random: &random)
         }
-        changed(blaming: .lasting(.rollingRestart))
-        charge(total, to: .brief(.rollingRestart))
+        layoutChanged(blaming: .lasting(.rollingRestart))
+        addDowntime(total, to: .brief(.rollingRestart))
     }
 }

@@ -19,7 +19,7 @@ final class YearSimulation {
         case nfsReturns
     }
 
-    let site: FixedTopology
+    let topology: FixedTopology
     let costs: any EventCosts
     let placer: PodPlacer
     private let seed: UInt64
@@ -38,7 +38,7 @@ final class YearSimulation {
     /// Writes did not resume for a reason that only the detailed simulation shows, and an operator has to act.
     private var isStuck = false
     private var failbackAt = Double.infinity
-    /// Nil after a change.
+    /// Whether the loss of some worker, or of some zone, would be fatal now. It is a cache, and nil after a change.
     private var exposure: (worker: Bool, zone: Bool)?
     private var record = YearRecord()
     private(set) var story: YearHistory?
@@ -48,11 +48,11 @@ final class YearSimulation {
     /// The number of events so far, in all years.
     private(set) var steps = 0
 
-    init(_ site: FixedTopology, costs: any EventCosts, seed: UInt64) {
-        self.site = site
+    init(_ topology: FixedTopology, costs: any EventCosts, seed: UInt64) {
+        self.topology = topology
         self.costs = costs
         self.seed = seed
-        placer = PodPlacer(site)
+        placer = PodPlacer(topology)
         layout = placer.begin(year: 0)
     }
 
@@ -80,13 +80,14 @@ final class YearSimulation {
         waitsForNFS = false
         maintenance = MaintenanceQueue()
         record = YearRecord()
-        changed(blaming: .lasting(.serverCrash))
+        layoutChanged(blaming: .lasting(.serverCrash))
     }
 
     // MARK: The clock
 
     func schedule(_ timer: Timer, after seconds: Double) { timers.append((now + seconds, timer)) }
 
+    /// Handles the timers, the operator's response and the failback job in the order of their times.
     private func run(until end: Double) throws(Interrupted) {
         while true {
             let next = timers.indices.min { timers[$0].time < timers[$1].time }
@@ -98,7 +99,7 @@ final class YearSimulation {
             if let next, time == timerAt {
                 try handle(timers.remove(at: next).timer)
             } else if time == operatorAt {
-                changed(blaming: .secondFault)
+                layoutChanged(blaming: .secondFault)
             } else {
                 failbackAt = .infinity
                 try failBack()
@@ -109,7 +110,8 @@ final class YearSimulation {
 
     private func advance(to time: Double) {
         guard time > now else { return }
-        let found = exposure ?? (layout.hasFatalGroup(nil, site), layout.hasFatalGroup(site.zoneOfWorker, site))
+        let found =
+            exposure ?? (layout.hasFatalGroup(nil, topology), layout.hasFatalGroup(topology.zoneOfWorker, topology))
         exposure = found
         if found.worker {
             record.workerExposure += time - now
@@ -123,11 +125,12 @@ final class YearSimulation {
         func pick<Element>(_ elements: [Element]) -> Element { elements[Int(arrival.target * Double(elements.count))] }
         func length(_ distribution: Distribution) -> Double { distribution.quantile(arrival.length) / 1e9 }
         switch arrival.cause {
-        case .workerFailure: try fail([pick(site.workers)], for: length(site.operations.repairTime), .workerFailure)
-        case .zoneFailure: try fail(pick(site.zones), for: length(site.operations.zoneRepairTime), .zoneFailure)
-        case .serverCrash: try crash(Int(arrival.target * Double(site.isAlive.count)))
-        case .spotInterruption: try interrupt(pick(site.interruptibleWorkers))
-        case .nfsFailure: failNFS(for: length(site.operations.repairTime))
+        case .workerFailure:
+            try fail([pick(topology.workers)], for: length(topology.operations.repairTime), .workerFailure)
+        case .zoneFailure: try fail(pick(topology.zones), for: length(topology.operations.zoneRepairTime), .zoneFailure)
+        case .serverCrash: try crash(Int(arrival.target * Double(topology.isAlive.count)))
+        case .spotInterruption: try interrupt(pick(topology.interruptibleWorkers))
+        case .nfsFailure: failNFS(for: length(topology.operations.repairTime))
         case .workerUpgrade: maintenance.upgrades += 1
         case .rollingRestart: maintenance.restarts += 1
         }
@@ -140,12 +143,12 @@ final class YearSimulation {
         case .podsAreReplaced(let worker): replacePods(of: worker)
         case .serverIsRestarted(let server):
             layout.isStopped[server] = false
-            changed(blaming: .secondFault)
+            layoutChanged(blaming: .secondFault)
         case .workerIsUpgraded(let worker): finishUpgrade(of: worker)
         case .upgradeContinues: maintenance.isBusy = false
         case .nfsReturns:
             waitsForNFS = false
-            changed(blaming: .secondFault)
+            layoutChanged(blaming: .secondFault)
         }
     }
 
@@ -154,23 +157,23 @@ final class YearSimulation {
     var isDown: Bool { outage != nil }
 
     /// Call after every change of the layout: starts or ends an outage, and restarts the failback job's quiet time.
-    func changed(blaming cause: DowntimeCause) {
+    func layoutChanged(blaming cause: DowntimeCause) {
         steps += 1
         if let outage, now >= outage.operatorActsAt {
             isStuck = false
             rescue()
         }
         exposure = nil
-        if !isStuck, !waitsForNFS, !layout.isDown(site) {
+        if !isStuck, !waitsForNFS, !layout.isDown(topology) {
             endOutage()
         } else if outage == nil {
             outage = (now, cause, now + max(responseTime(), 1e-3))
         }
-        guard let job = site.operations.failback else { return }
+        guard let job = topology.operations.failback else { return }
         failbackAt = now + (Double(job.quietTime) + random.uniform() * Double(job.interval)) / 1e9
     }
 
-    func responseTime() -> Double { site.operations.responseTime.quantile(random.uniform()) / 1e9 }
+    func responseTime() -> Double { topology.operations.responseTime.quantile(random.uniform()) / 1e9 }
 
     private func endOutage() {
         guard let (since, cause, _) = outage else { return }
@@ -186,23 +189,28 @@ final class YearSimulation {
     /// Adds the downtime of an event that the cluster gets through by the protocol's rules.
     ///
     /// - Parameter counted: the seconds of the cost that the year already has. Nil skips the cost during downtime.
-    func charge(_ cost: EventCost, to cause: DowntimeCause, counted: Double? = nil) {
-        guard let counted = counted ?? (isDown ? nil : 0) else { return }
+    func addDowntime(_ cost: EventCost, to cause: DowntimeCause, counted: Double? = nil) {
+        if counted == nil, isDown { return }
+        let counted = counted ?? 0
         noteDamage(cost.damage)
         if cost.unsynced > 0, random.chance(cost.unsynced) { loseReplicas() }
         let length = cost.downtimes[random.below(cost.downtimes.count)]
-        guard !length.isFinite else { return add(cause, from: now + (isDown ? counted : 0), for: length - counted) }
+        if length.isFinite {
+            let start = isDown ? now + counted : now
+            return add(cause, from: start, for: length - counted)
+        }
+        // In this run, writes did not resume by themselves.
         guard case .brief(let event) = cause else { return }
         isStuck = true
-        changed(blaming: .lasting(event))
+        layoutChanged(blaming: .lasting(event))
     }
 
     /// The replicas of one shard stay out of sync until their pods restart, so the next failure finds none.
     private func loseReplicas() {
-        guard site.isKubernetes else { return }
+        guard topology.isKubernetes else { return }
         let shard = random.below(layout.shards.count)
         for server in layout.shards[shard] where server != layout.masters[shard] { layout.isStopped[server] = true }
-        changed(blaming: .secondFault)
+        layoutChanged(blaming: .secondFault)
     }
 
     var downtimeOfUpgrades: (brief: Double, lasting: Double) {
@@ -220,7 +228,7 @@ final class YearSimulation {
     func cost(of event: CostedEvent, on worker: Int? = nil, in before: Layout? = nil) throws(Interrupted) -> EventCost {
         if let cost = usedCosts[event] { return cost }
         let cost = try costs.cost(of: event) {
-            ((before ?? layout).situation(site), worker.map { site.workerNames[$0] })
+            ((before ?? layout).situation(topology), worker.map { topology.workerNames[$0] })
         }
         usedCosts[event] = cost
         return cost
@@ -231,10 +239,11 @@ final class YearSimulation {
     /// Makes a random running replica the master of a shard; false if there is none.
     @discardableResult
     func promoteReplica(of shard: Int, where isEligible: (Int) -> Bool) -> Bool {
+        // Reservoir sampling, which needs no array of the candidates.
         var chosen = -1
         var found = 0
         for server in layout.shards[shard]
-        where server != layout.masters[shard] && layout.isRunning(server, site) && isEligible(server) {
+        where server != layout.masters[shard] && layout.isRunning(server, topology) && isEligible(server) {
             found += 1
             if found == 1 || random.below(found) == 0 { chosen = server }
         }
@@ -245,18 +254,19 @@ final class YearSimulation {
     /// The job's rule is `FailbackPlan`. It only acts on a cluster in which everything runs.
     private func failBack() throws(Interrupted) {
         let isHealthy = layout.workerOfServer.indices.allSatisfy { server in
-            layout.isRunning(server, site) && !placer.isClosed[layout.workerOfServer[server]]
+            layout.isRunning(server, topology) && !placer.isClosed[layout.workerOfServer[server]]
         }
-        guard isHealthy, !isDown, site.allowsFailback else { return }
-        if site.reassignsReplicas, layout.separateShards(site) { exposure = nil }
+        guard isHealthy, !isDown, topology.allowsFailback else { return }
+        if topology.reassignsReplicas, layout.separateShards(topology) { exposure = nil }
         let plan = FailbackPlan(
             shards: zip(layout.shards, layout.masters).map { servers, master in
-                servers.filter { $0 == master || site.isElectable[$0] }
-            }, masters: layout.masters, workerOfServer: layout.workerOfServer, zoneOfWorker: site.labelledZoneOfWorker)
+                servers.filter { $0 == master || topology.isElectable[$0] }
+            }, masters: layout.masters, workerOfServer: layout.workerOfServer,
+            zoneOfWorker: topology.labelledZoneOfWorker)
         for server in plan.promotions {
             layout.masters[layout.shardOfServer[server]] = server
             exposure = nil
-            charge(try cost(of: .manualFailover), to: .failback)
+            addDowntime(try cost(of: .manualFailover), to: .failback)
         }
     }
 }

@@ -119,7 +119,8 @@ package struct DesignSearch {
             guard let shortfall = try judge.screen(design) ?? judge.prove(design) else {
                 cheapest = design
                 if let lastFailure {
-                    rejections.append(Rejection(Rejection.subject(nodeTimeout: lastFailure.timeout), lastFailure.shortfall))
+                    rejections.append(
+                        Rejection(Rejection.subject(nodeTimeout: lastFailure.timeout), lastFailure.shortfall))
                 }
                 return nil
             }

@@ -83,7 +83,8 @@ package struct DesignSpace {
                 return worker.cores <= SizeBounds.workerCores && worker.gibibytes <= SizeBounds.workerGibibytes
             }
             let usual = fitting.filter { $0 <= fitting[0] + 3 || $0 == servers }
-            for workers in fixed.workers.map({ wanted in even.filter { $0 == wanted } }) ?? usual {
+            let workerCounts = fixed.workers == nil ? usual : even.filter { $0 == fixed.workers }
+            for workers in workerCounts {
                 let layout = ClusterLayout(shards: shards, replicas: replicas, workers: workers, zones: zones)
                 designs.append(ClusterDesign(layout, sizes: sizes, nodeTimeout: nodeTimeouts[0]))
             }

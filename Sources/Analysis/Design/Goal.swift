@@ -8,9 +8,12 @@ package struct Goal: Sendable {
 
     package init(events: [(kind: FaultKind, limit: Int64?)]) { self.events = events }
 
-    /// A lost or frozen master is replaced only after the node timeout.
+    /// Rejects a timeout (ms) that reaches a downtime limit: a lost or frozen master is replaced only after it.
     package func rejection(ofNodeTimeout timeout: Int64) -> Rejection? {
-        let missed = events.first { $0.kind.isLasting && $0.limit ?? .max <= timeout * 1_000_000 }
+        let missed = events.first { event in
+            guard event.kind.isLasting, let limit = event.limit else { return false }
+            return limit <= timeout * 1_000_000
+        }
         return missed.map { event in
             let reason = "a failover begins only after the node timeout, and the limit is "
             return Rejection(
@@ -22,7 +25,8 @@ package struct Goal: Sendable {
     package func rejection(of design: ClusterDesign) -> Rejection? {
         let layout = design.layout
         for (kind, domain, safety) in losses(of: design) where !safety.isSurvived {
-            let (subject, reason): (String, String)
+            let subject: String
+            let reason: String
             if domain == .zone, layout.zones == 1 {
                 subject = "in 1 zone"
                 reason = "losing that zone loses all servers"
@@ -50,10 +54,11 @@ package struct Goal: Sendable {
         }
     }
 
-    private func losses(
-        of design: ClusterDesign
-    ) -> [(kind: FaultKind, domain: RoleRules.DomainKind, safety: RoleRules.Safety)] {
-        let all: [(kind: FaultKind, domain: RoleRules.DomainKind, safety: RoleRules.Safety)] = [
+    private typealias Loss = (kind: FaultKind, domain: RoleRules.DomainKind, safety: RoleRules.Safety)
+
+    /// The losses that the goal requires to be survived, with the design's safety against each.
+    private func losses(of design: ClusterDesign) -> [Loss] {
+        let all: [Loss] = [
             (.loseZone, .zone, design.zoneSafety), (.loseWorker, .worker, design.workerSafety),
         ]
         return all.filter { loss in events.contains { $0.kind == loss.kind } }
@@ -62,7 +67,7 @@ package struct Goal: Sendable {
 
 /// A choice that was ruled out, and why.
 package struct Rejection: Sendable, Equatable {
-    /// It follows "not": "in 1 zone", "without replicas"
+    /// The choice, worded to follow "not": "in 1 zone", "without replicas".
     package let subject: String
     package let reason: String
     /// The ID of the goal's condition that it misses; nil if it can't hold the workload.

@@ -3,7 +3,8 @@ package import Planning
 package import Rollouts
 package import SystemModel
 
-/// The workers and the roles of a design: as files for the gate to check, and as setup steps.
+/// The workers and the roles of a design: as input files for its simulation, and as steps that set up the cluster.
+/// A seat is a server's position when all are sorted by zone and worker; see `ClusterLayout`.
 package struct PlannedSite {
     private let design: ClusterDesign
     private let name: String
@@ -85,6 +86,7 @@ package struct PlannedSite {
     ///
     /// - Parameter createsCluster: false if the chart creates the cluster.
     package func formation(createsCluster: Bool) -> [RolloutStep] {
-        (createsCluster ? [.createCluster(replicas: layout.replicas)] : []) + [.assignRoles(seats: seats)]
+        let assignment = RolloutStep.assignRoles(seats: seats)
+        return createsCluster ? [.createCluster(replicas: layout.replicas), assignment] : [assignment]
     }
 }

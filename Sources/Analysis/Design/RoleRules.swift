@@ -7,11 +7,11 @@ package struct RoleRules {
     package enum Safety: Sendable, Equatable {
         /// No assignment of roles makes a loss fatal.
         case always
-        /// Some assignments do, and the failback job ends each of them.
+        /// Some assignments do, but the failback job, which spreads the masters again, corrects each of them.
         case withFailback
-        /// Some place has every server of a shard.
+        /// Some worker or zone has every server of a shard.
         case losesShard
-        /// Some place keeps too many masters for an election, even after the failback job has run.
+        /// Some worker or zone keeps too many masters for an election, even after the failback job has run.
         case losesQuorum
 
         package var isSurvived: Bool { self == .always || self == .withFailback }
@@ -19,9 +19,10 @@ package struct RoleRules {
 
     private let layout: ClusterLayout
     private let planned: Situation
+    /// The worker of each server.
     private let seats: [Int]
 
-    /// With more assignments than this, the failback job is tried only on the worst one for each place.
+    /// With more assignments than this, the failback job is tried only on the worst one for each worker or zone.
     private static let maxAssignments = 1024.0
 
     package init(_ layout: ClusterLayout) {
@@ -39,10 +40,14 @@ package struct RoleRules {
         func survives(_ situation: Situation) -> Bool { losses(situation).allSatisfy(\.recovers) }
         guard losses(planned).allSatisfy(\.shardsWithoutCopy.isEmpty) else { return .losesShard }
         guard survives(planned) else { return .losesQuorum }
-        // The worst assignment for a place makes every server there a master.
-        let worst = domains.map { lost in seats.indices.filter { domainOfSeat[$0] == lost }.reduce(planned, promoting) }
+        // The worst assignment for a worker or zone makes every server there a master.
+        let worst = domains.map { lost in
+            let serversThere = seats.indices.filter { domainOfSeat[$0] == lost }
+            return serversThere.reduce(planned, promoting)
+        }
         if worst.allSatisfy(survives) { return .always }
-        return (assignments ?? worst).allSatisfy { survives(afterFailback($0)) } ? .withFailback : .losesQuorum
+        let isAlwaysCorrected = (assignments ?? worst).allSatisfy { survives(afterFailback($0)) }
+        return isAlwaysCorrected ? .withFailback : .losesQuorum
     }
 
     private func promoting(_ situation: Situation, _ seat: Int) -> Situation { situation.promoting(seat) }

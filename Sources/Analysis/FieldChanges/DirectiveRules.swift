@@ -38,7 +38,8 @@ extension VersionPair {
                 .refusedDirective, "the servers refuse this value of \(name): no restarted server starts",
                 advice: "correct it, and give each directive a line or an --option of its own")
         }
-        if let byDefault = Self.defaults[name], (old.directive(name) ?? byDefault) == (new.directive(name) ?? byDefault) {
+        if let byDefault = Self.defaults[name], (old.directive(name) ?? byDefault) == (new.directive(name) ?? byDefault)
+        {
             return .harmless("it is the default")
         }
         if let risk = riskUnderLoad(of: name) { return .notUnderstood(risk) }
@@ -71,7 +72,9 @@ extension VersionPair {
                 ? .simulated : .notUnderstood("clients may need that command")
         case "notify-keyspace-events":
             // Each letter is a class of events, and A is an alias for most of them.
-            func events(_ lines: [String]) -> Set<Character> { Set((lines.last ?? "").replacing("A", with: "g$lshzxetd")) }
+            func events(_ lines: [String]) -> Set<Character> {
+                Set((lines.last ?? "").replacing("A", with: "g$lshzxetd"))
+            }
             return events(before).isSubset(of: events(after))
                 ? .harmless("it adds events") : .notUnderstood("clients may wait for the events that it turns off")
         case "cluster-preferred-endpoint-type", "cluster-announce-hostname": return endpointClass

@@ -17,7 +17,8 @@ final class VersionPair {
         var keys = old.related.union(new.related)
         // kustomize renames a ConfigMap or a Secret with each change. Pair these by the position of their references.
         for (oldKey, newKey) in zip(old.references.map(\.object), new.references.map(\.object)) {
-            guard oldKey.kind == newKey.kind, ["ConfigMap", "Secret"].contains(oldKey.kind), !new.uses(oldKey), !old.uses(newKey),
+            guard oldKey.kind == newKey.kind, ["ConfigMap", "Secret"].contains(oldKey.kind), !new.uses(oldKey),
+                !old.uses(newKey),
                 keys.isSuperset(of: [oldKey, newKey])
             else { continue }
             objects.append(ObjectPair(key: newKey, old: old.all[oldKey]?.node, new: new.all[newKey]?.node))

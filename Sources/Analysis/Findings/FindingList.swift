@@ -56,7 +56,10 @@ enum FindingList {
     }
 
     static func ofPlacementRules(_ placements: PossiblePlacements) -> [[Finding]] {
-        [placements.placementsNotTried, placements.unknownTopologies, placements.ignoredSpread, placements.taintedDomain]
+        [
+            placements.placementsNotTried, placements.unknownTopologies, placements.ignoredSpread,
+            placements.taintedDomain,
+        ]
     }
 
     static func ofVolumes(_ volumes: ClusterVolumes) -> [[Finding]] {

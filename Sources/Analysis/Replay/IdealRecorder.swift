@@ -32,6 +32,7 @@ struct IdealRecorder {
             if pollsUntilBound <= actualAnswer / interval { latestAnswer = pollsUntilBound * interval }
         }
         return ObservedInterval(
-            after: change.before - (actualAnswer - earliestAnswer), before: change.before - (actualAnswer - latestAnswer))
+            after: change.before - (actualAnswer - earliestAnswer),
+            before: change.before - (actualAnswer - latestAnswer))
     }
 }

@@ -41,12 +41,15 @@ struct InferredActions {
         var masterOf: [Int: Int] = [:]
         var failovers: [ImpliedScenario.Step] = []
         for (observerName, interval, line) in recording.shownLines {
-            guard let observer = collector.number(of: observerName), let subject = collector.number(of: line.id) else { continue }
+            guard let observer = collector.number(of: observerName), let subject = collector.number(of: line.id) else {
+                continue
+            }
             let earlierChanges = collector.seen.count
             // Only the kinds of change matter here, so their times are left at 0.
             collector.take(line, by: observer, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
             for seen in collector.seen[earlierChanges...] where seen.viewChange.kind == .promoted {
-                guard let master = masterOf[subject], !failed.contains(master), !failovers.contains(where: { $0.targets == [subject] })
+                guard let master = masterOf[subject], !failed.contains(master),
+                    !failovers.contains(where: { $0.targets == [subject] })
                 else { continue }
                 let earliest = max(interval.after - min(InferredActions.takeover, max(0, interval.after)), 0)
                 failovers.append(

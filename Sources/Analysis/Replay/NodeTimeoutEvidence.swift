@@ -37,7 +37,8 @@ struct NodeTimeoutEvidence {
         var latest: [Int64] = []
         for case .change(let change) in recording.entries {
             for line in change.lines where line.flags.has(.pfail) && line.pingSent.isValidTimestamp {
-                guard flaggedPairs.insert(ObserverAndSubject(observer: change.observer, subject: line.id)).inserted else { continue }
+                guard flaggedPairs.insert(ObserverAndSubject(observer: change.observer, subject: line.id)).inserted
+                else { continue }
                 let sent = (line.pingSent * 1000).microsecondsLater(than: recording.header.startedAt)
                 earliest.append(change.interval.after.microsecondsLater(than: sent) / 1000 - Self.tickDelay)
                 latest.append(change.interval.before.microsecondsLater(than: sent) / 1000)

@@ -58,7 +58,9 @@ struct ProtocolOrder {
             if let node = numbers[silence.observer] { silent.insert(node) }
         }
         let shown = recording.shownLines.compactMap { name, interval, line -> ObservedLine? in
-            guard let observer = numbers[name], let subject = numbers[line.id], !line.flags.has(.handshake) else { return nil }
+            guard let observer = numbers[name], let subject = numbers[line.id], !line.flags.has(.handshake) else {
+                return nil
+            }
             return ObservedLine(observer: observer, subject: subject, interval: interval, line: line)
         }
         // A later poll may show an earlier event, so all causes are gathered before effects are checked.
@@ -85,7 +87,9 @@ struct ProtocolOrder {
             let known = failureFlags[observed.subject]?[observed.observer]
             failureFlags[observed.subject, default: [:]][observed.observer] = min(known ?? since, since)
         }
-        if observed.line.flags.has(.fail) { failures[observed.subject] = min(failures[observed.subject] ?? since, since) }
+        if observed.line.flags.has(.fail) {
+            failures[observed.subject] = min(failures[observed.subject] ?? since, since)
+        }
         if observed.observer == observed.subject, observed.line.flags.has(.master) {
             masterSince[observed.subject] = min(masterSince[observed.subject] ?? since, since)
         }
@@ -98,7 +102,9 @@ struct ProtocolOrder {
         let interval = observed.interval
         if let earlier = lines[observer][subject] {
             checkEpoch(line, earlier, subject, observer, interval)
-            if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(subject) { checkMajority(subject, observer, interval) }
+            if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(subject) {
+                checkMajority(subject, observer, interval)
+            }
             if earlier.flags.has(.replica), line.flags.has(.master), !isStaleClaim(observed, after: earlier) {
                 checkPromotion(subject, observer, interval)
             }
@@ -115,7 +121,8 @@ struct ProtocolOrder {
 
     /// No observer may see a master's config epoch decrease.
     private mutating func checkEpoch(
-        _ line: ClusterView.Node, _ earlier: ClusterView.Node, _ subject: Int, _ observer: Int, _ interval: ObservedInterval
+        _ line: ClusterView.Node, _ earlier: ClusterView.Node, _ subject: Int, _ observer: Int,
+        _ interval: ObservedInterval
     ) {
         guard line.flags.has(.master), earlier.flags.has(.master), line.configEpoch < earlier.configEpoch else {
             return
@@ -146,7 +153,9 @@ struct ProtocolOrder {
 
     /// A delayed packet can only explain the line if the node was once a master.
     private func isStaleClaim(_ observed: ObservedLine, after earlier: ClusterView.Node) -> Bool {
-        guard observed.observer != observed.subject, let firstClaim = masterSince[observed.subject] else { return false }
+        guard observed.observer != observed.subject, let firstClaim = masterSince[observed.subject] else {
+            return false
+        }
         return firstClaim <= observed.interval.before && observed.line.isStaleClaim(after: earlier)
     }
 
@@ -157,13 +166,16 @@ struct ProtocolOrder {
         // A node that was never polled may have shown the failure.
         guard observers.count == names.count else { return }
         fail(
-            interval, "\(shortName(observer)) shows \(shortName(subject)) as master "
+            interval,
+            "\(shortName(observer)) shows \(shortName(subject)) as master "
                 + "while no server shows its master \(shortName(master)) as fail",
             expected: "fail, then an election, then a promotion; or a manual failover")
     }
 
     /// In one epoch a slot has one owner.
-    private mutating func checkOwners(_ line: ClusterView.Node, _ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
+    private mutating func checkOwners(
+        _ line: ClusterView.Node, _ subject: Int, _ observer: Int, _ interval: ObservedInterval
+    ) {
         guard line.flags.has(.master), line.configEpoch > 0 else { return }
         for range in line.slots {
             let claim = Claim(epoch: line.configEpoch, slot: range.lowerBound)

@@ -92,7 +92,8 @@ package struct RecordingReplay: Sendable {
         // To judge one recording, compare it with runs that are cut off at the same time.
         let truncatedRuns = runHorizon == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
         let surprise = OutlierTest(
-            of: seen, against: truncatedRuns, runHorizon == horizon ? predictions : Predictions(truncatedRuns, victims: victims),
+            of: seen, against: truncatedRuns,
+            runHorizon == horizon ? predictions : Predictions(truncatedRuns, victims: victims),
             victims: victims, resolution: simulation.polling.views,
             faultWidth: max(0, fault.before.microsecondsLater(than: fault.after)) * 1000)
         var rng = RandomStream(seed: options.seed, runNumber: UInt64(number), purpose: .replay, entity: 0)

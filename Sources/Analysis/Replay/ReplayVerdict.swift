@@ -62,7 +62,9 @@ package struct Judgement: Sendable {
         let level = 2.0 / Double(runCount + 1)
         var reasons: [String] = []
         let withRareEvents = replays.filter { $0.occurrenceSurprise <= level * roundingMargin }
-        if binomialTail(withRareEvents.count, of: replays.count, level) <= singleRecordingLevel, let first = withRareEvents.first {
+        if binomialTail(withRareEvents.count, of: replays.count, level) <= singleRecordingLevel,
+            let first = withRareEvents.first
+        {
             if let finding = first.firstUnpredicted {
                 reasons.append(
                     "\(first.sentence(finding.seen.viewChange)) at \(seconds(finding.seen.before)), "
@@ -78,7 +80,8 @@ package struct Judgement: Sendable {
         let withExtremeTimes = replays.filter {
             !$0.isLate && $0.timingSurprise <= level * roundingMargin && $0.farthest?.isBeyondAll == true
         }
-        if binomialTail(withExtremeTimes.count, of: replays.count, level) <= singleRecordingLevel, let replay = withExtremeTimes.first,
+        if binomialTail(withExtremeTimes.count, of: replays.count, level) <= singleRecordingLevel,
+            let replay = withExtremeTimes.first,
             let outlier = replay.farthest,
             let low = outlier.prediction.times.first, let high = outlier.prediction.times.last
         {
@@ -102,7 +105,9 @@ package struct Judgement: Sendable {
         guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
         let level = 2.0 / Double(runCount + 1)
         let withManyOutliers = replays.filter { !$0.isLate && $0.outlierSurprise <= level * roundingMargin }
-        guard binomialTail(withManyOutliers.count, of: replays.count, level) <= singleRecordingLevel, let replay = withManyOutliers.first else {
+        guard binomialTail(withManyOutliers.count, of: replays.count, level) <= singleRecordingLevel,
+            let replay = withManyOutliers.first
+        else {
             return []
         }
         let beyond = replay.findings.filter { $0.prediction.isBeyond($0.seen) }

@@ -113,8 +113,7 @@ struct SimulatedViewChanges {
     }
 
     /// Changes between two polls are merged.
-    private mutating func addViewChanges(_ changes: [Watch.NodeLineChange], of observer: Int, _ polls: PollSchedule)
-    {
+    private mutating func addViewChanges(_ changes: [Watch.NodeLineChange], of observer: Int, _ polls: PollSchedule) {
         var pending: [Watch.NodeLineChange] = []
         var answer = Int64.min
         for change in changes {

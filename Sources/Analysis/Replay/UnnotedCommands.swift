@@ -80,7 +80,9 @@ struct UnnotedCommands {
         }.min()
         return recording.shownLines.first { observer, interval, line in
             if let firstSilence, interval.before >= firstSilence { return false }
-            guard known.contains(observer), !line.flags.has(.handshake), !line.flags.has(.noAddress) else { return false }
+            guard known.contains(observer), !line.flags.has(.handshake), !line.flags.has(.noAddress) else {
+                return false
+            }
             let hasNewID = !known.contains(line.id) && !initialNodes.contains(line.id)
             return hasNewID && !addresses.contains("\(line.address.ip):\(line.address.port)")
         }?.line.id

@@ -42,6 +42,7 @@ package struct ClientEvent: Sendable {
 final class ClientRunObserver: WorldObserver {
     let clients: ClientObserver
     private var work: MaintenanceObserver?
+    /// When to look at the maintenance next, ns: -1 is at once, and `.max` never.
     private var nextPoll: Int64
     private var workEndedAt: Int64?
     private(set) var canStop: Bool = false

@@ -6,6 +6,7 @@ package import SystemModel
 import Wording
 
 /// The downtime that applications see in one event. Different clients are compared over the same runs.
+/// A busy client writes all the time, and a quiet one only now and then.
 package struct ClientStudy: Sendable {
     /// The waits of one kind of client, ns. They are infinite for a client that is stuck.
     package struct Waits: Sendable {
@@ -71,8 +72,8 @@ package struct ClientStudy: Sendable {
             self.clients = clients
             remains = outcome.runNumber < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
             guard !outcome.unservedAtHorizon else { return }
-            let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
-            recovery = outcome.anySlotUnserved == 0 ? 0 : Double(last)
+            let lastChange = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
+            recovery = outcome.anySlotUnserved == 0 ? 0 : Double(lastChange)
             downtime = Double(outcome.anySlotUnserved)
         }
     }
@@ -84,16 +85,17 @@ package struct ClientStudy: Sendable {
         _ model: SystemModel, _ event: ClientEvent, clients: [ClientBehaviour], extras: Extras = [], _ effort: Effort
     ) {
         self.event = event
-        let usual = model.usualClientAccess
+        let usualAccess = model.usualClientAccess
         let accesses: [ClientAccess] =
-            extras.contains(.addressSeeds) && usual == .service ? ClientAccess.allCases : [usual]
-        var all = clients
-        for case let advised? in clients.map(\.advised) where extras.contains(.advised) && !all.contains(advised) {
-            all.append(advised)
+            extras.contains(.addressSeeds) && usualAccess == .service ? ClientAccess.allCases : [usualAccess]
+        var simulatedClients = clients
+        for case let advised? in clients.map(\.advised)
+        where extras.contains(.advised) && !simulatedClients.contains(advised) {
+            simulatedClients.append(advised)
         }
-        let pairs = all.flatMap { client in accesses.map { (client: client, access: $0) } }
+        let pairs = simulatedClients.flatMap { client in accesses.map { (client: client, access: $0) } }
         let setups = pairs.flatMap { pair -> [ClientSetup] in
-            guard event.isPlanned, pair.access == usual else { return [.busy(pair.client, pair.access)] }
+            guard event.isPlanned, pair.access == usualAccess else { return [.busy(pair.client, pair.access)] }
             return ClientSetup.busyAndQuiet(pair.client, pair.access)
         }
         guard let runs = Self.simulate(event.isPlanned ? model.underLoad : model, event, setups, effort) else { return }
@@ -157,6 +159,7 @@ extension ClientStudy {
     package func cure(for row: Row) -> Cure? {
         guard isSlow(row) else { return nil }
         let advised = advisedRows.first { $0.access == row.access && $0.client.library == row.client.library }
+        // Other settings are advised only if they shorten the wait by more than a fifth.
         if let advised, wait(of: advised) < 0.8 * wait(of: row) {
             return Cure(advice: "Use \(advised.client.summary)", row: advised)
         }
@@ -169,8 +172,9 @@ extension ClientStudy {
 
     private func isSlow(_ row: Row) -> Bool {
         guard let servers, let downtime else { return false }
-        let limit = event.isPlanned ? downtime.p90.value + ClientWaitText.tolerable * 1e9 : servers.p90.value + 15e9
-        return wait(of: row) > limit
+        if event.isPlanned { return wait(of: row) > downtime.p90.value + ClientWaitText.tolerable * 1e9 }
+        // After a failure, a client may need 15 s longer than the servers.
+        return wait(of: row) > servers.p90.value + 15e9
     }
 
     /// The advised settings of the first library for which they make a difference. Nil if they don't for any.

@@ -70,9 +70,9 @@ package struct FalseFailovers: Sendable {
     /// errors of different mechanisms are independent.
     package var total: Estimate {
         let value = parts.reduce(0) { $0 + $1.perMonth * $1.probability.value }
-        func spread(_ end: (Part) -> Double) -> Double {
+        func spread(_ deviation: (Part) -> Double) -> Double {
             Mechanism.allCases.reduce(0) { squares, mechanism in
-                let error = parts.reduce(0) { $1.disturbance.mechanism == mechanism ? $0 + end($1) : $0 }
+                let error = parts.filter { $0.disturbance.mechanism == mechanism }.map(deviation).reduce(0, +)
                 return squares + error * error
             }.squareRoot()
         }
@@ -160,7 +160,7 @@ package struct FalseFailovers: Sendable {
     /// shortest such length of each run is found by bisection.
     private static func promotions(_ model: SystemModel, _ mechanism: Mechanism, _ effort: Effort) -> [Share]? {
         let grid = grid(model)
-        let relevant = edges.count { edge in
+        let relevantStrata = edges.count { edge in
             let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
                 let shorter = disturbance.length(model.environment)
                     .probability(below: edge * Double(model.conf.nodeTimeout) * 1e6)
@@ -170,19 +170,21 @@ package struct FalseFailovers: Sendable {
         }
         // For each run, the range of grid indices that contains its shortest length with a promotion. The last index
         // means none.
-        var ranges = Array(repeating: 0...(relevant * lengths), count: perLength(effort.runCount))
+        var ranges = Array(repeating: 0...(relevantStrata * lengths), count: perLength(effort.runCount))
         while ranges.contains(where: { $0.count > 1 }) {
-            let open = ranges.indices.filter { ranges[$0].count > 1 }
+            let undecidedRuns = ranges.indices.filter { ranges[$0].count > 1 }
             // The longest comes first, because some disturbances never end in a promotion.
-            let probes = open.map { run in
+            let probes = undecidedRuns.map { run in
                 let range = ranges[run]
-                return range.upperBound == relevant * lengths
+                return range.upperBound == relevantStrata * lengths
                     ? range.upperBound - 1 : (range.lowerBound + range.upperBound) / 2
             }
-            guard let promoted = simulate(model, mechanism, lengths: probes.map { grid[$0] }, runs: open, effort) else {
+            guard
+                let promoted = simulate(model, mechanism, lengths: probes.map { grid[$0] }, runs: undecidedRuns, effort)
+            else {
                 return nil
             }
-            for (run, (probe, isPromoted)) in zip(open, zip(probes, promoted)) {
+            for (run, (probe, isPromoted)) in zip(undecidedRuns, zip(probes, promoted)) {
                 ranges[run] = isPromoted ? ranges[run].lowerBound...probe : (probe + 1)...ranges[run].upperBound
             }
         }

@@ -33,15 +33,19 @@ package struct FinalStates: Sendable {
     /// The number of workers, with or without servers.
     package let known: Int
 
+    /// A slot range with the indices of its server and that server's worker. Both are negative if it is unserved.
+    typealias RangeHolder = (slots: ClosedRange<Int>, server: Int, worker: Int)
+
     /// The end state of one run.
     struct Seen: Sendable {
+        /// The numbers of masters and replicas on each worker.
         var masters: [Int]
         var replicas: [Int]
+        /// The workers whose loss alone would be fatal.
         var fatal: [Int]
-        /// Whether each server exists, in any state.
+        /// Whether each worker has a server, in any state.
         var present: [Bool]
-        /// By range: the slots, their server, and its worker.
-        var holders: [(slots: ClosedRange<Int>, server: Int, worker: Int)]
+        var holders: [RangeHolder]
 
         /// - Parameters:
         ///   - simulation: a simulation at the end of a run.
@@ -96,19 +100,26 @@ package struct FinalStates: Sendable {
         }
     }
 
-    private static func holders(
-        _ seen: [[(slots: ClosedRange<Int>, server: Int, worker: Int)]], _ names: [String]
-    ) -> [SlotOwner] {
-        let ranges = seen[0].map(\.slots)
-        guard seen.allSatisfy({ $0.map(\.slots) == ranges }) else { return [] }
+    private struct Location: Hashable {
+        let server: Int
+        let worker: Int
+    }
+
+    /// The most frequent owner of each range, given the holders of each run.
+    private static func holders(_ runs: [[RangeHolder]], _ names: [String]) -> [SlotOwner] {
+        let ranges = runs[0].map(\.slots)
+        guard runs.allSatisfy({ $0.map(\.slots) == ranges }) else { return [] }
         return ranges.indices.compactMap { piece -> SlotOwner? in
-            var counts: [[Int]: Int] = [:]
-            for ranges in seen { counts[[ranges[piece].server, ranges[piece].worker], default: 0] += 1 }
-            // The first one wins a tie.
-            let most = counts.max { ($0.value, $1.key[0], $1.key[1]) < ($1.value, $0.key[0], $0.key[1]) }
-            guard let most, let share = Share(most.value, of: seen.count) else { return nil }
-            let server = most.key[0]
-            let index = most.key[1]
+            var counts: [Location: Int] = [:]
+            for run in runs { counts[Location(server: run[piece].server, worker: run[piece].worker), default: 0] += 1 }
+            let most = counts.max { one, other in
+                if one.value != other.value { return one.value < other.value }
+                // The lowest numbers win a tie.
+                return (one.key.server, one.key.worker) > (other.key.server, other.key.worker)
+            }
+            guard let most, let share = Share(most.value, of: runs.count) else { return nil }
+            let server = most.key.server
+            let index = most.key.worker
             let worker = names.indices.contains(index) ? names[index] : nil
             return SlotOwner(
                 slots: ranges[piece], server: server < 0 ? nil : server, worker: worker, share: share)

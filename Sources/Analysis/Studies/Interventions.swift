@@ -57,7 +57,7 @@ package struct InterventionSearch {
 
     /// The time an operator needs to diagnose the fault, ns after its last step.
     static let delay: Int64 = 60_000_000_000
-    private static let most = 24
+    private static let maxRuns = 24
 
     package init(_ model: SystemModel, _ scenario: Scenario) {
         self.model = model
@@ -75,9 +75,10 @@ package struct InterventionSearch {
         try? find(insteadOf: recovered, most: most, effort)
     }
 
+    /// Like `best`, but reports an interruption. No remedy is sought if 95 % of the runs recover by themselves.
     package func find(insteadOf recovered: Double, most: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
         guard recovered < 0.95 else { return nil }
-        let count = max(1, min(most, InterventionSearch.most))
+        let count = max(1, min(most, Self.maxRuns))
         var tried: [Intervention] = []
         for candidate in candidates {
             // A few runs show whether it ever helps.
@@ -85,9 +86,11 @@ package struct InterventionSearch {
             guard let first = try simulate(candidate, count: pilotRuns, effort), first.recovered.count > 0 else {
                 continue
             }
-            tried += [count > pilotRuns ? try simulate(candidate, count: count, effort) : first].compactMap(\.self)
+            let result = count > pilotRuns ? try simulate(candidate, count: count, effort) : first
+            if let result { tried.append(result) }
         }
         let helpful = tried.filter { $0.recovered.interval.low > recovered }
+        // The highest rate of recovery wins, and then the shortest downtime.
         return helpful.min { one, other in
             (-one.recovered.value, one.outage.p50.value) < (-other.recovered.value, other.outage.p50.value)
         }
@@ -136,15 +139,15 @@ package struct InterventionSearch {
     }
 
     private var candidates: [Candidate] {
-        let all = [uncordon, force, takeover, meet].compactMap(\.self)
+        let all = [uncordon, forceDeletion, takeover, meet].compactMap(\.self)
         // If both the quorum and a shard are lost, both remedies are needed.
-        guard let force, let takeover else { return all }
+        guard let forceDeletion, let takeover else { return all }
         return all + [
             Candidate(
-                remedies: force.remedies + takeover.remedies,
-                title: "\(force.title), and \(takeover.title.lowercasedFirst)",
-                actions: force.actions + takeover.actions, commands: force.commands + takeover.commands,
-                risk: [force.risk, takeover.risk].compactMap(\.self).joined(separator: " "))
+                remedies: forceDeletion.remedies + takeover.remedies,
+                title: "\(forceDeletion.title), and \(takeover.title.lowercasedFirst)",
+                actions: forceDeletion.actions + takeover.actions, commands: forceDeletion.commands + takeover.commands,
+                risk: [forceDeletion.risk, takeover.risk].compactMap(\.self).joined(separator: " "))
         ]
     }
 
@@ -179,49 +182,51 @@ package struct InterventionSearch {
     }
 
     /// Workers that don't come back.
-    private var lost: [String] {
+    private var lostWorkers: [String] {
         scenario.timeline.map(\.action).filter { $0.kind == .workerFault && $0.duration == nil }.flatMap(\.workers)
     }
 
-    private var force: Candidate? {
-        guard !lost.isEmpty, let deployment = faults.model.kubernetes else { return nil }
+    private var forceDeletion: Candidate? {
+        guard !lostWorkers.isEmpty, let deployment = faults.model.kubernetes else { return nil }
         let pods = deployment.placement.map { workerNames in
-            workerNames.indices.filter { workerNames[$0].map(lost.contains) ?? false }.map(faults.name(of:))
+            workerNames.indices.filter { workerNames[$0].map(lostWorkers.contains) ?? false }.map(faults.name(of:))
         }
         guard pods?.isEmpty != true else { return nil }
         // If the scheduler places the pods, kubectl has to find them.
         let selector = Phrase.shellQuoted(deployment.roster.selector.option)
         let targets =
             pods.map { [$0.map(Phrase.shellQuoted).joined(separator: " ")] }
-            ?? lost.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
-        let workerNames = EndStateReader.list(lost)
+            ?? lostWorkers.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
+        let workerNames = EndStateReader.list(lostWorkers)
         return Candidate(
             remedies: [.forceDelete], title: "Force-delete the pods on \(workerNames)",
-            actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
+            actions: lostWorkers.map { .deletePod(.node($0), graceSeconds: 0) },
             commands: targets.map { shell.kubectl("delete pod", "\($0) --force --grace-period=0") },
-            risk: Intervention.riskOfForceDeletion("\(workerNames) \(lost.count == 1 ? "is" : "are")"),
+            risk: Intervention.riskOfForceDeletion("\(workerNames) \(lostWorkers.count == 1 ? "is" : "are")"),
             setting: "scenario.force")
     }
 
     /// Promotes a replica of each lost master with CLUSTER FAILOVER TAKEOVER, for when the quorum is lost.
     private var takeover: Candidate? {
         let situations = Situations(model)
-        guard situations.isKnown, !lost.isEmpty else { return nil }
-        let now = situations.likeliest
-        let verdict = now.losing { server in now.workers[server].map(lost.contains) ?? true }
+        guard situations.isKnown, !lostWorkers.isEmpty else { return nil }
+        let situation = situations.likeliest
+        let verdict = situation.losing { server in situation.workers[server].map(lostWorkers.contains) ?? true }
         guard !verdict.hasMajority else { return nil }
-        let successors = now.shards.filter { verdict.mastersLost.contains($0[0]) }.compactMap { shard in
-            shard.dropFirst().first { server in now.workers[server].map { !lost.contains($0) } ?? false }
+        let successors = situation.shards.filter { verdict.mastersLost.contains($0[0]) }.compactMap { shard in
+            shard.dropFirst().first { server in situation.workers[server].map { !lostWorkers.contains($0) } ?? false }
         }
         guard !successors.isEmpty else { return nil }
         let names = successors.map { faults.name(of: $0) }
         let replicas = names.count > 3 ? "\(names.count) replicas" : EndStateReader.list(names)
+        var commands = successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") }
+        if model.evidence.roles.source == .assumed {
+            commands.insert(
+                "# roles are assumed: first check in CLUSTER NODES that each is a replica of a lost master", at: 0)
+        }
         return Candidate(
             remedies: [.takeover], title: "Run CLUSTER FAILOVER TAKEOVER on \(replicas)",
             actions: [.failover(.union(successors.map { .process($0) }), .takeover)],
-            commands: (model.evidence.roles.source == .assumed
-                ? ["# roles are assumed: first check in CLUSTER NODES that each is a replica of a lost master"] : [])
-                + successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") },
-            risk: Intervention.riskOfTakeover)
+            commands: commands, risk: Intervention.riskOfTakeover)
     }
 }

@@ -34,8 +34,9 @@ package struct MaintenanceDuration: Sendable {
     /// - Parameter ends: when the restart ended in each run, ns after the fault; nil if it did not end.
     init?(_ scenario: Scenario, restartsEnded ends: [Int64?]) {
         let step = scenario.timeline.first { if case .restartServers = $0.action { true } else { false } }
-        guard let start = step?.at, let length = Durations(ends.map { $0.map { Double($0 - start) } ?? .infinity })
-        else { return nil }
+        guard let start = step?.at else { return nil }
+        let lengths: [Double] = ends.map { end in end.map { Double($0 - start) } ?? .infinity }
+        guard let length = Durations(lengths) else { return nil }
         work = .rollingRestart
         self.length = length
     }
@@ -74,13 +75,15 @@ package struct MaintenanceDuration: Sendable {
         let longestTurn = PodReplacementTime(model, goal.deployment).longest + waiting
         let settling = StandardFaults(model).horizon
         scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model) + goal.work.waitingTime(model))
-        // A few runs check that the horizon is long enough; the figures come from all of them.
+        // Double the horizon, up to three times, until it is long enough for each of a few runs.
         for _ in 0..<3 {
             let horizon = scenario.horizon
             let areOver = effort.map(model, scenario, count: 4) { simulation, index -> Bool in
                 var watch = MaintenanceObserver(goal)
                 _ = simulation.replicate(index, observedBy: &watch, from: start - 1)
-                return watch.doneAt.map { $0 + settling <= horizon } ?? (horizon - watch.changedAt >= longestTurn)
+                if let doneAt = watch.doneAt { return doneAt + settling <= horizon }
+                // The maintenance has stalled if nothing changed for as long as one pod can take.
+                return horizon - watch.changedAt >= longestTurn
             }
             if areOver?.allSatisfy(\.self) ?? true { break }
             scenario.horizon *= 2

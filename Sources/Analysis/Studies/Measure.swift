@@ -44,7 +44,8 @@ package struct Measure: Sendable {
             case .amount: .count
             }
         if cost(after).isWorse(than: cost(before), as: kind) { return .worse }
-        return cost(before).isWorse(than: cost(after), as: unit == .duration ? .timeSaved : kind) ? .better : .none
+        let kindOfGain: SampledFigure.Kind = unit == .duration ? .timeSaved : kind
+        return cost(before).isWorse(than: cost(after), as: kindOfGain) ? .better : .none
     }
 
     /// A rate of success is compared as the rate of failure.

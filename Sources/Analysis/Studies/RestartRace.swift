@@ -46,7 +46,6 @@ package struct RestartRace: Sendable {
             curves.append(Curve(how: how, points: points, crossing: crossing))
         }
         self.curves = curves
-
     }
 
     private static func point(_ model: SystemModel, _ how: Return, _ away: Int64, _ effort: Effort) -> Point? {
@@ -60,8 +59,8 @@ package struct RestartRace: Sendable {
         return Point(away: away, promoted: promoted, outage: outage)
     }
 
-    /// With manifests, the whole time is assigned to the kubelet and the controllers, and all their other durations are
-    /// 0.
+    /// A model and a fault in which a master is down for `away` ns. On Kubernetes, one step of the restart gets the
+    /// whole time, and the other steps take none.
     private static func experiment(_ model: SystemModel, _ how: Return, _ away: Int64) -> (SystemModel, Action) {
         guard StandardFaults(model).isKubernetes else {
             return (model, .kill(.masters(count: 1), restartAfter: away, newAddress: how == .newAddress))

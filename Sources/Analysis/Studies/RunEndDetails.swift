@@ -16,7 +16,7 @@ package final class RunEndDetails: Sendable {
     private let observations = Mutex(Observations())
 
     /// Only this many runs, the first ones, are recorded.
-    private static let most = 200
+    private static let maxRecordedRuns = 200
 
     /// By run.
     private struct Observations {
@@ -44,7 +44,7 @@ package final class RunEndDetails: Sendable {
     /// - Parameter simulation: one that `keepsServing`.
     package func note(_ simulation: ClusterSimulation, _ outcome: Outcome) {
         let index = outcome.runNumber
-        if index < RunEndDetails.most {
+        if index < RunEndDetails.maxRecordedRuns {
             let end = End(
                 seen: FinalStates.Seen(simulation, workers: workers),
                 unserved: ExampleRun.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded,
@@ -53,8 +53,8 @@ package final class RunEndDetails: Sendable {
         }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
         // Runs finish out of order: later ones must not displace earlier ones.
-        let before = observations.withLock { $0.remains.keys.count { $0 < index } }
-        guard before < EndState.inspectedRuns else { return }
+        let earlierProblems = observations.withLock { $0.remains.keys.count { $0 < index } }
+        guard earlierProblems < EndState.inspectedRuns else { return }
         let sentence = reader.sentence(simulation, outcome)
         observations.withLock { $0.remains[index] = sentence }
     }

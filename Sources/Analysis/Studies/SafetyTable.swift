@@ -14,13 +14,13 @@ package struct SafetyTable: Sendable {
         /// In the likeliest placement.
         package let verdict: Situation.Loss
         package let isSurvived: Bool
-        /// Over all placements.
+        /// The probabilities of these outcomes, over all placements.
         package let losesMajority: Double
         package let losesShard: Double
         package let recovers: Double
         /// The probability of recovery after one more failover, with each replica equally likely to be promoted.
         package let recoversAfterFailover: Double
-        /// Promotions after which its loss is survived, and after which it is not, in the likeliest placement.
+        /// The replicas after whose promotion this loss is fatal, in the likeliest placement.
         package let fatalAfter: [Int]
     }
 
@@ -40,7 +40,9 @@ package struct SafetyTable: Sendable {
                 situation.workers[server].map(domain.workers.contains) ?? false
             }
         }
-        servers = state.servers.indices.map { lost in SafetyTable.row(state.servers[lost].id, state) { $1 == lost } }
+        servers = state.servers.indices.map { lost in
+            SafetyTable.row(state.servers[lost].id, state) { _, server in server == lost }
+        }
     }
 
     private static func row(
@@ -53,22 +55,22 @@ package struct SafetyTable: Sendable {
         let fatal = situations.isKnown ? situations.all.map(\.situation).first { !recovers($0) } : nil
         let verdict = losing(fatal ?? situations.likeliest)
         let replicas = situations.likeliest.successors
-        var after = 0.0
+        var recoveryAfterFailover = 0.0
         for weighted in situations.all {
-            let next = weighted.situation.successors
-            guard !next.isEmpty else {
-                if recovers(weighted.situation) { after += weighted.probability }
+            let successors = weighted.situation.successors
+            guard !successors.isEmpty else {
+                if recovers(weighted.situation) { recoveryAfterFailover += weighted.probability }
                 continue
             }
-            let survived = next.count { recovers(weighted.situation.promoting($0)) }
-            after += weighted.probability * Double(survived) / Double(next.count)
+            let survived = successors.count { recovers(weighted.situation.promoting($0)) }
+            recoveryAfterFailover += weighted.probability * Double(survived) / Double(successors.count)
         }
         return Row(
             name: name, domain: domain, mastersLost: verdict.mastersLost, verdict: verdict,
             isSurvived: recovers(fatal ?? situations.likeliest),
             losesMajority: situations.probability { !losing($0).hasMajority },
             losesShard: situations.probability { !losing($0).shardsWithoutCopy.isEmpty },
-            recovers: situations.probability(recovers), recoversAfterFailover: min(1, after),
+            recovers: situations.probability(recovers), recoversAfterFailover: min(1, recoveryAfterFailover),
             fatalAfter: replicas.filter { !recovers(situations.likeliest.promoting($0)) })
     }
 }

@@ -31,11 +31,11 @@ package struct ShardRecovery: Sendable {
 
     /// Nil if in half of the runs no two shards refuse writes at once, or if the table has no shard counts.
     package init?(_ table: OutcomeTable) {
-        let courses = Array(table.shardHistories)
-        let unwritable = courses.map { ShardSteps($0) { $0.unwritable } }
-        let masterless = courses.map { ShardSteps($0) { $0.masterless } }
+        let histories = Array(table.shardHistories)
+        let unwritable = histories.map { ShardSteps($0) { $0.unwritable } }
+        let masterless = histories.map { ShardSteps($0) { $0.masterless } }
         guard let most = Summary(unwritable.map(\.most)), most.quantile(0.5) >= 2 else { return nil }
-        let ends = courses.map { $0.last?.time ?? 0 }.sorted()
+        let ends = histories.map { $0.last?.time ?? 0 }.sorted()
         let last = ends[RecoveryCurve.index(of: 0.95, among: ends.count)]
         let step = Self.step(until: last)
         moments = (0...(last + step - 1) / step).map { $0 * step }
@@ -46,7 +46,7 @@ package struct ShardRecovery: Sendable {
         }
         self.unwritable = allUnwritable
         self.masterless = allMasterless
-        runCount = courses.count
+        runCount = histories.count
     }
 
     /// A round step size that needs at most 60 steps, ns.
@@ -61,8 +61,8 @@ private struct ShardSteps {
     let steps: [(time: Int64, count: Int)]
     let most: Double
 
-    init(_ course: [ShardCount], _ count: (ShardCount) -> Int32) {
-        steps = course.map { ($0.time, Int(count($0))) }
+    init(_ history: [ShardCount], _ count: (ShardCount) -> Int32) {
+        steps = history.map { ($0.time, Int(count($0))) }
         most = Double(steps.map(\.count).max() ?? 0)
     }
 
@@ -80,15 +80,18 @@ extension ShardRecovery.RecoveryCurve {
         Int((share * Double(count - 1)).rounded())
     }
 
-    fileprivate init?(_ courses: [ShardSteps], _ moments: [Int64]) {
-        guard let most = Summary(courses.map(\.most)), let half = Durations(courses.map { $0.end(0.5) }),
-            let none = Durations(courses.map { $0.end(0) })
+    fileprivate init?(_ histories: [ShardSteps], _ moments: [Int64]) {
+        guard let most = Summary(histories.map(\.most)), let half = Durations(histories.map { $0.end(0.5) }),
+            let none = Durations(histories.map { $0.end(0) })
         else { return nil }
-        (self.most, self.half, self.none) = (most.quantileEstimate(0.5), half, none)
-        var positions = courses.map { _ in 0 }
+        self.most = most.quantileEstimate(0.5)
+        self.half = half
+        self.none = none
+        // For each run, the number of its steps up to the current moment.
+        var positions = histories.map { _ in 0 }
         counts = moments.map { moment in
-            let counts = courses.indices.map { index in
-                let steps = courses[index].steps
+            let counts = histories.indices.map { index in
+                let steps = histories[index].steps
                 while positions[index] < steps.count, steps[positions[index]].time <= moment { positions[index] += 1 }
                 return positions[index] == 0 ? 0 : steps[positions[index] - 1].count
             }.sorted()

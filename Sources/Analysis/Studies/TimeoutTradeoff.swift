@@ -67,8 +67,8 @@ package struct TimeoutTradeoff: Sendable {
 
     /// The usual ones, and the model's own.
     package static func timeouts(of model: SystemModel) -> [Int64] {
-        let own = model.conf.nodeTimeout
-        return usual.contains(own) ? usual : (usual + [own]).sorted()
+        let current = model.conf.nodeTimeout
+        return usual.contains(current) ? usual : (usual + [current]).sorted()
     }
 
     package static func point(_ model: SystemModel, _ timeout: Int64, _ effort: Effort) -> Point? {
@@ -77,9 +77,9 @@ package struct TimeoutTradeoff: Sendable {
         guard let outcomes = effort.settledOutcomes(changed, faults.unresponsiveMaster),
             let outage = Durations(outcomes.map(\.anySlotOutage)),
             let promoted = Share(outcomes.count(where: \.promoted), of: outcomes.count),
-            let wrong = FalseFailovers.estimate(changed, effort)
+            let falseFailovers = FalseFailovers.estimate(changed, effort)
         else { return nil }
-        return Point(timeout: timeout, outage: outage, promoted: promoted, falseFailovers: wrong)
+        return Point(timeout: timeout, outage: outage, promoted: promoted, falseFailovers: falseFailovers)
     }
 
     /// The point farthest below the chord between the first and last points, with downtime and the logarithm of false

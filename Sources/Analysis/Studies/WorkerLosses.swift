@@ -66,14 +66,22 @@ extension WorkerLosses.Loss {
         let exact = state.survivalProbability(of: [fault])
         // If the placement is unknown, the runs lose a different worker. They apply to this one only if the rules find
         // no worker fatal.
-        let isAboutIt = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
-        let simulated = isAboutIt ? result?.aftermath.recovered : nil
-        // The simulation can only make it worse. Many figures are tested, so the interval is a wide one.
-        let bound = simulated.flatMap { Proportion($0.count, of: $0.trials) }?.wilson(confidence: 0.999).high ?? 1
-        let worse = bound < exact - 1e-9 ? simulated : nil
+        let runsApply = state.situations.isKnown || result.map { state.survivalProbability(of: $0.faults) } == 1
+        let applicable = runsApply ? result : nil
+        var survived = Estimate(exactly: exact)
+        var surprise: String?
+        // The simulated rate replaces that of the rules only if it is significantly lower. Many figures are tested,
+        // so the confidence is high.
+        if let simulated = applicable?.aftermath.recovered {
+            let upperBound = Proportion(simulated.count, of: simulated.trials)?.wilson(confidence: 0.999).high ?? 1
+            if upperBound < exact - 1e-9 {
+                survived = simulated.estimate
+                surprise = applicable?.obstacle?.rawValue
+            }
+        }
         self.init(
-            fault: fault, verdict: isAboutIt ? result?.verdict ?? state.verdict(of: fault) : state.verdict(of: fault),
-            harm: state.likeliestHarm(of: fault), survived: worse?.estimate ?? Estimate(exactly: exact),
-            surprise: worse == nil ? nil : result?.obstacle?.rawValue, result: result)
+            fault: fault, verdict: applicable?.verdict ?? state.verdict(of: fault),
+            harm: state.likeliestHarm(of: fault),
+            survived: survived, surprise: surprise, result: result)
     }
 }

@@ -90,11 +90,11 @@ package struct WriteLossStudy: Sendable {
 
     private static func rows(_ model: SystemModel, _ fault: Scenario, _ effort: Effort) -> [Row]? {
         // The model's own redis.conf may ask for one of the protections: the baseline has none.
-        let bare = model.configured { $0.conf.minReplicasToWrite = 0 }
-        let refusing = model.configured { $0.conf.minReplicasToWrite = 1 }
-        let quick = refusing.configured { $0.conf.minReplicasMaxLagSeconds = 2 }
-        guard let plain = observe(bare, fault, effort), let refused = observe(refusing, fault, effort),
-            let soon = observe(quick, fault, effort)
+        let unprotected = model.configured { $0.conf.minReplicasToWrite = 0 }
+        let withMinReplicas = model.configured { $0.conf.minReplicasToWrite = 1 }
+        let withShortLag = withMinReplicas.configured { $0.conf.minReplicasMaxLagSeconds = 2 }
+        guard let plain = observe(unprotected, fault, effort), let refused = observe(withMinReplicas, fault, effort),
+            let soon = observe(withShortLag, fault, effort)
         else { return nil }
         guard let whole = wholeShards(model, fault, plain.map(\.outcome)) else { return nil }
         return [
@@ -145,10 +145,10 @@ package struct WriteLossStudy: Sendable {
     private static func latency(_ model: SystemModel, seed: UInt64) -> (p50: Double, p99: Double) {
         var rng = RandomStream(seed: seed, runNumber: 0, purpose: .network, entity: 0)
         let isSpread = StandardFaults(model).workers.count > 1
-        let way = isSpread ? model.environment.network.betweenHosts : model.environment.network.withinHost
-        let turn = model.environment.process.packetCost
+        let oneWay = isSpread ? model.environment.network.betweenHosts : model.environment.network.withinHost
+        let handling = model.environment.process.packetCost
         let samples = (0..<10_000).map { _ in
-            Double(way.sample(&rng) + way.sample(&rng) + turn.sample(&rng) + turn.sample(&rng))
+            Double(oneWay.sample(&rng) + oneWay.sample(&rng) + handling.sample(&rng) + handling.sample(&rng))
         }
         guard let summary = Summary(samples) else { return (0, 0) }
         return (summary.quantile(0.5), summary.quantile(0.99))

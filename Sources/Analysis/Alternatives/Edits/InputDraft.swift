@@ -6,13 +6,13 @@ import RedisCluster
 import SavedText
 package import SystemModel
 
-/// The edits of the input that some settings add up to.
+/// The edits of the input files that a list of settings, such as `workers=4 memory=8Gi`, adds up to.
 package struct InputDraft: Sendable {
     /// The cluster without the settings.
     package let today: LoadedModel
     /// The names of all the settings.
     let names: [String]
-    /// Keys that the readers take as they are.
+    /// `--set` options that `ModelReader` takes as they are.
     package internal(set) var overrides: [String] = []
     /// The edits of the servers' workloads.
     var workloads = FileChange()
@@ -74,8 +74,9 @@ package struct InputDraft: Sendable {
     package var newShape: ClusterShape? {
         let old = today.model.shape
         let keepsReplicas = replicas.map { Double($0) == today.model.meanReplicas } ?? true
-        if shards ?? old.masters == old.masters, keepsReplicas { return nil }
-        return ClusterShape(masters: shards ?? old.masters, replicasPerMaster: replicas ?? old.replicasPerMaster)
+        let masters = shards ?? old.masters
+        if masters == old.masters, keepsReplicas { return nil }
+        return ClusterShape(masters: masters, replicasPerMaster: replicas ?? old.replicasPerMaster)
     }
 
     /// Whether the edited cluster has other objects or workers than the real one.
@@ -124,7 +125,6 @@ package struct InputDraft: Sendable {
         }
         for (name, templates) in claimTemplates.sorted(by: { $0.key < $1.key }) {
             workloads.edits.append(.only(name, .workload([.init("volumeClaimTemplates", .list(templates))])))
-
         }
         finishResources()
         finishLayout()

@@ -31,6 +31,7 @@ struct LayoutChange: Sendable {
     private func arrangePods(_ original: KubernetesDeployment, of model: inout SystemModel, from old: SystemModel) {
         guard let before = old.kubernetes else { return }
         var deployment = original
+        // Each pod's number in the old model; nil for a new pod.
         let oldNumbers = deployment.roster.names.map(before.roster.number(ofPod:))
         if let placement = before.placement { deployment.placement = oldNumbers.map { $0.flatMap { placement[$0] } } }
         // Workers that the reader has assumed for the new rules or the new size must not replace those that run pods.
@@ -60,7 +61,8 @@ struct LayoutChange: Sendable {
         for pod in placement.indices where placement[pod] == nil { model.servers[pod].health = Fact(.down, .option) }
         var roles = Situation(workers: placement, shape: model.shape)
         if isResized { roles = NewShards(of: model, placement: placement).situation(keeping: old) }
-        if mover.hasMovedPods || zones != nil || model.shape.nodes < old.shape.nodes, model.servers.down.isEmpty {
+        let mayChangeRoles = mover.hasMovedPods || zones != nil || model.shape.nodes < old.shape.nodes
+        if mayChangeRoles, model.servers.down.isEmpty {
             roles = roles.withSafeRoles(domains: model.faultDomains, keepsShards: model.hasFixedShards)
         }
         model = model.placed(roles)
@@ -109,6 +111,7 @@ extension InputDraft {
         layout.zones = count
     }
 
+    /// Drops a worker count that changes nothing, and lists the assumptions behind the new layout for the user.
     mutating func finishLayout() {
         let old = today.model
         if layout.workers == old.workerCount, old.evidence.workers.isKnown || old.kubernetes == nil {
@@ -130,14 +133,13 @@ extension InputDraft {
             clauses.append("the \(Phrase.count(shape.nodes - old.shape.nodes, "new server")) get storage like today's")
         }
 
-        let isSpare =
-            layout.zones == nil && !layout.isResized && layout.workers ?? 0 > old.workerCount
-            && old.kubernetes?.placement.map { Set($0).count == $0.count } == true
-        if isSpare {
+        let onlyAddsWorkers = layout.zones == nil && !layout.isResized && (layout.workers ?? 0) > old.workerCount
+        let hasWorkerPerPod = old.kubernetes?.placement.map { Set($0).count == $0.count } == true
+        if onlyAddsWorkers, hasWorkerPerPod {
             clauses = ["new workers are spares, because each pod has its own already"]
         } else if !clauses.isEmpty || layout.isResized {
             let isPlaced = old.kubernetes == nil || old.kubernetes?.placement != nil
-            let onlyGrows = layout.workers == nil && layout.zones == nil && newShape?.nodes ?? 0 > old.shape.nodes
+            let onlyGrows = layout.workers == nil && layout.zones == nil && (newShape?.nodes ?? 0) > old.shape.nodes
             let roles = onlyGrows ? "the others keep their roles" : "roles are spread as safely as possible"
             clauses.append(isPlaced ? roles : "the scheduler places the pods")
         }

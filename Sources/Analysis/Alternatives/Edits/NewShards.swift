@@ -44,6 +44,7 @@ struct NewShards {
         others.count { placement[$0] == placement[pod] } + others.count { zones[pod] != nil && zones[$0] == zones[pod] }
     }
 
+    /// Removes and returns the first free pod that overlaps least with `others`.
     private func take(from free: inout [Int], apartFrom others: [Int]) -> Int? {
         let overlaps = free.map { overlap(of: $0, with: others) }
         return overlaps.min().flatMap(overlaps.firstIndex).map { free.remove(at: $0) }
@@ -53,13 +54,13 @@ struct NewShards {
     private func swapping(_ original: [[Int]], except kept: Set<Int>) -> [[Int]] {
         var shards = original
         func cost(_ shard: [Int]) -> Int { shard.reduce(0) { $0 + overlap(of: $1, with: shard) } }
-        let seats = shards.indices.flatMap { shard in
+        let newReplicas = shards.indices.flatMap { shard in
             shards[shard].indices.dropFirst().filter { !kept.contains(shards[shard][$0]) }.map {
                 (shard: shard, index: $0)
             }
         }
-        for one in seats {
-            for other in seats where other.shard > one.shard {
+        for one in newReplicas {
+            for other in newReplicas where other.shard > one.shard {
                 var first = shards[one.shard]
                 var second = shards[other.shard]
                 swap(&first[one.index], &second[other.index])

@@ -39,11 +39,12 @@ enum AntiAffinity: String, WordChoice {
     }
 }
 
-/// The values of the word `pdb`: `none`, or `maxUnavailable N`.
+/// The values of the setting `pdb`: `none`, or `maxUnavailable N`.
 enum BudgetText {
     static func parse(_ text: String) -> String? {
         if let isWanted = Names.boolean(text) { return isWanted ? "maxUnavailable 1" : "none" }
-        return text.wholeMatch(of: /(?i)(?:max-?unavailable[ :=])?(\d{1,3})/).map { "maxUnavailable \($0.output.1)" }
+        let match = text.wholeMatch(of: /(?i)(?:max-?unavailable[ :=])?(?<pods>\d{1,3})/)
+        return match.map { "maxUnavailable \($0.pods)" }
     }
 
     static func of(_ loaded: LoadedModel) -> String {
@@ -110,8 +111,9 @@ extension LoadedModel {
     func objects(ofKind kind: String, named names: Set<String>) -> [ListedObject] {
         let namespace = model.kubernetes?.roster.namespace
         return editable.listed.filter { object in
-            object.key.kind == kind && names.contains(object.key.name)
-                && (kind == "PersistentVolume" || object.node["metadata"]?["namespace"]?.text ?? namespace == namespace)
+            guard object.key.kind == kind, names.contains(object.key.name) else { return false }
+            let stated = object.node["metadata"]?["namespace"]?.text
+            return kind == "PersistentVolume" || stated == nil || stated == namespace
         }
     }
 }

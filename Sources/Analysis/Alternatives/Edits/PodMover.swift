@@ -42,6 +42,7 @@ struct PodMover {
         let workers = nodes.indices.filter { usable.contains(nodes[$0].name) }
         let old = Set(workers.compactMap { nodes[$0].zone }).sorted()
         let names = old.prefix(count) + LayoutChange.freeNames("zone-", count: count - old.count, besides: old)
+        // One zone name for each worker, evenly divided.
         var vacancies = workers.indices.map { Array(names)[$0 % count] }
         var moving: [Int] = []
         for worker in workers {
@@ -68,7 +69,7 @@ struct PodMover {
         let study = deployment.studyWithoutVolumes
         let workers = Set(deployment.objects.nodes.map(\.name))
         let closed = Set(deployment.objects.nodes.filter { $0.unschedulable || !$0.ready }.map(\.name))
-        var placement = before.map { $0.flatMap { workers.contains($0) ? $0 : nil } }
+        var placement = before.map { worker in worker.flatMap { workers.contains($0) ? $0 : nil } }
         func decision(_ pod: Int) -> Decision { study.recreate(pod: pod, given: Self.assignment(placement)) }
         func fits(_ pod: Int, on worker: String) -> Bool {
             decision(pod).nodes.contains { $0.node == worker && $0.feasible }
@@ -77,23 +78,24 @@ struct PodMover {
             if let worker = placement[pod], !closed.contains(worker), !fits(pod, on: worker) { placement[pod] = nil }
         }
         for pod in placement.indices where placement[pod] == nil { placement[pod] = decision(pod).tied.first }
-        // Each move takes a pod from a worker that has at least two more, so the loop ends.
-        var open = addedWorkers
-        while !open.isEmpty {
-            let worker = open.removeFirst()
+        // The added workers take pods in turn. Each comes from a worker with at least two more, so the loop ends.
+        var workersToFill = addedWorkers
+        while !workersToFill.isEmpty {
+            let worker = workersToFill.removeFirst()
             let counts = Dictionary(grouping: placement, by: \.self).mapValues(\.count)
             func load(_ pod: Int) -> Int { placement[pod].flatMap { counts[$0] } ?? 0 }
             let masterCounts = Dictionary(grouping: placement.prefix(masters), by: \.self).mapValues(\.count)
             // A master moves first if that spreads the masters, and otherwise last.
             func priority(_ pod: Int) -> Int {
                 guard pod < masters else { return 1 }
-                return masterCounts[placement[pod], default: 0] >= masterCounts[worker, default: 0] + 2 ? 2 : 0
+                let spreadsMasters = masterCounts[placement[pod], default: 0] >= masterCounts[worker, default: 0] + 2
+                return spreadsMasters ? 2 : 0
             }
             let candidates = placement.indices.filter { load($0) >= counts[worker, default: 0] + 2 }
                 .sorted { (load($0), priority($0), $0) > (load($1), priority($1), $1) }
             guard let pod = candidates.first(where: { fits($0, on: worker) }) else { continue }
             placement[pod] = worker
-            open.append(worker)
+            workersToFill.append(worker)
         }
         hasMovedPods = zip(before, placement).contains { $0 != nil && $0 != $1 }
         deployment.placement = placement
@@ -101,6 +103,7 @@ struct PodMover {
 
     // MARK: Volumes
 
+    /// Creates volumes for new pods if no StorageClass does, and ties each volume to its pod's new worker.
     private mutating func moveVolumes(newPods: [Int]) {
         let namespace = deployment.roster.namespace
         if !deployment.makesVolumes, let example = deployment.volumesOfServers.last {

@@ -74,9 +74,8 @@ extension InputDraft {
             workloads.edits.append(.container([.init("resources", fields)]))
             layout.hasNewRules = true
             let isFirstLimit = limit != nil && resource.amounts(in: today).limit == nil
-            assumptions.append(
-                "the \(resource.noun) limit is \(limit ?? "unset")\(isFirstLimit ? " (none today)" : "") and the "
-                    + "request \(request ?? "unset")")
+            let limitText = (limit ?? "unset") + (isFirstLimit ? " (none today)" : "")
+            assumptions.append("the \(resource.noun) limit is \(limitText) and the request \(request ?? "unset")")
         }
         let maxmemory = today.acceptedSizingDirectives.maxMemory
         if resources[.memory] != nil, maxmemory > 0, !overrides.contains(where: { $0.hasPrefix("maxmemory=") }) {

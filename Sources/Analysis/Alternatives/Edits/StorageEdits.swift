@@ -69,6 +69,7 @@ extension InputDraft {
     /// The size of a volume if the pods have none today.
     private static let firstVolumeSize: String = "10Gi"
 
+    /// Replaces the servers' claims and volumes with those of another kind.
     mutating func setStorage(_ storage: Storage) throws(SettingError) {
         if today.model.kubernetes == nil, storage == .local || storage == .nfs {
             return overrides.append("environment.storage=\(storage.rawValue)")
@@ -114,7 +115,7 @@ extension InputDraft {
     }
 
     /// A StorageClass of the input that can give every pod such a volume.
-    /// Static volumes don't suit more pods or workers.
+    /// A class with static volumes counts only if no other setting changes the cluster, which might need more of them.
     private func existingClass(for storage: Storage, in deployment: KubernetesDeployment) -> String? {
         let objects = deployment.objects
         let listed = Set(today.editable.listed.filter { $0.key.kind == "StorageClass" }.map(\.key.name))
@@ -122,13 +123,15 @@ extension InputDraft {
             guard listed.contains(candidate.name) else { return false }
             if candidate.provisions { return Storage(provisionedBy: candidate) == storage }
             guard storage == .local, Set(names).isSubset(of: ["storage", "volume"]) else { return false }
+            let neededBytes = today.dataVolumeBytes ?? 0
             let free = objects.persistentVolumes.filter {
-                $0.storageClass == candidate.name && $0.claim == nil && $0.capacityBytes >= today.dataVolumeBytes ?? 0
+                $0.storageClass == candidate.name && $0.claim == nil && $0.capacityBytes >= neededBytes
             }
-            return free.count >= deployment.roster.count
-                && objects.nodes.allSatisfy { node in
-                    free.count { $0.isLocal(to: node) } >= (deployment.placement ?? []).count { $0 == node.name }
-                }
+            guard free.count >= deployment.roster.count else { return false }
+            return objects.nodes.allSatisfy { node in
+                let pods = (deployment.placement ?? []).count { $0 == node.name }
+                return free.count { $0.isLocal(to: node) } >= pods
+            }
         }
         return (suitable.first(where: \.isDefault) ?? suitable.first)?.name
     }

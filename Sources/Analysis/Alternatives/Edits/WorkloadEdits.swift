@@ -5,31 +5,32 @@ import Settings
 import SystemModel
 import Wording
 
-/// The words for the workload and the network, as keys of `--set`.
+/// Translates the settings `traffic`, `data`, `nfs-latency` and `network-latency` into keys of `--set`.
 extension InputDraft {
     /// The fraction of requests that are taken to be writes if the input shows no traffic.
     private static let usualWriteFraction: Double = 0.2
 
     private var demand: Demand { today.model.workload?.demand ?? Demand() }
 
-    /// Such a number of keys is never stated, so that it still grows with the new keys.
+    /// Whether the number of keys is derived from the rate of new keys. It is then never overridden, so that it still
+    /// grows with that rate.
     private var keysFollowNewKeys: Bool { demand.statedAmount(behind: "keys") == "newKeys" }
 
-    /// An amount that followed from another one has no growth of its own once it is stated.
-    private mutating func state(_ key: String, _ value: String, growth: Demand.Growth) {
+    /// Overrides an amount of the workload. One that was derived from another loses its growth, and the user is told.
+    private mutating func setAmount(_ key: String, _ value: String, growth: Demand.Growth) {
         overrides.removeAll { $0.hasPrefix("demand.\(key)=") }
         overrides.append("demand.\(key)=\(value)")
         guard demand.statedAmount(behind: key) != key, growth != .none else { return }
         assumptions.append("\(key) don't grow, unless you add growth=5%/month or the like")
     }
 
-    /// The number of keys of a cache follows from its new keys, so they are left to the word `data`.
+    /// Sets the reads and writes per second in today's ratio, and keeps the amount of data as it is.
     mutating func setTraffic(_ requests: Double) {
         let writeFraction = today.model.traffic.map { demand.writes.value / $0 } ?? Self.usualWriteFraction
         overrides.append("demand.reads=\(AmountUnit.rate.text(requests * (1 - writeFraction)))")
-        state("writes", AmountUnit.rate.text(requests * writeFraction), growth: demand.writes.growth)
+        setAmount("writes", AmountUnit.rate.text(requests * writeFraction), growth: demand.writes.growth)
         if demand.keys.value > 0, !keysFollowNewKeys {
-            state("keys", AmountUnit.count.text(demand.keys.value), growth: demand.keys.growth)
+            setAmount("keys", AmountUnit.count.text(demand.keys.value), growth: demand.keys.growth)
         }
         assumptions.append("\(Phrase.use(writeFraction)) of requests are writes, and traffic adds no data")
     }
@@ -40,7 +41,7 @@ extension InputDraft {
         let factor = demand.wantedKeys > 0 ? keys / demand.wantedKeys : nil
         if !keysFollowNewKeys {
             let count = factor.map { $0 * demand.keys.value } ?? keys
-            state("keys", AmountUnit.count.text(count), growth: demand.keys.growth)
+            setAmount("keys", AmountUnit.count.text(count), growth: demand.keys.growth)
         }
         if let factor, demand.newKeys.value > 0 {
             overrides.append("demand.newKeys=\(AmountUnit.rate.text(factor * demand.newKeys.value))")
@@ -85,8 +86,10 @@ extension SystemModel {
         return keys * bytesPerKey
     }
 
+    /// The memory that one more key takes, with even shards and without `maxmemory`.
     fileprivate var bytesPerKey: Double {
         var demand = workload?.demand ?? Demand()
+        // With few keys the fixed costs would dominate, so a million are assumed then.
         let keys = demand.wantedKeys > 1000 ? demand.wantedKeys : 1e6
         demand.hottestShard = 1
         demand.shards = []

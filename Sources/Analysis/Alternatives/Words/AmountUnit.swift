@@ -53,7 +53,9 @@ package enum AmountUnit: Sendable {
 
     /// An amount for a manifest, in which an odd size is rounded up to whole Mi.
     func manifestText(_ value: Double) -> String {
-        self == .bytes ? Self.roundSize(value) ?? text((value / 0x1p20).rounded(.up) * 0x1p20) : text(value)
+        guard self == .bytes else { return text(value) }
+        let mebibyte = 0x1p20
+        return Self.roundSize(value) ?? text((value / mebibyte).rounded(.up) * mebibyte)
     }
 
     var noun: String {

@@ -4,7 +4,8 @@ import SavedText
 import SystemModel
 import Wording
 
-/// Gives directives and the keys of `--set` the relative amounts and the units that words have.
+/// Turns the value of a directive or another key of `--set` into one that `ModelReader` takes. It resolves relative
+/// amounts (`maxmemory=2x`) and units that the key lacks (`repl-timeout=2min`).
 struct KeySetting {
     let key: String
     let today: LoadedModel
@@ -15,13 +16,14 @@ struct KeySetting {
         "min-replicas-max-lag", "tcp-keepalive",
     ]
 
-    /// Whether the readers would not take a value as it is. They take a plain number with a sign as absolute,
-    /// and so they take a rate of growth.
+    /// Whether `ModelReader` would not take a value as it is. A number such as `+5` and a growth such as `+5%` only
+    /// look relative, and need no translation.
     static func needsTranslation(_ key: String, _ value: String) -> Bool {
         if key.hasPrefix("scenario.") || Double(value) != nil { return false }
         guard let directive = RedisDirective.named(key) else {
-            return RelativeAmount(value) != nil && key != "demand.growth"
-                || value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
+            if RelativeAmount(value) != nil, key != "demand.growth" { return true }
+            // The files write minutes as `min`, not `m`.
+            return value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
         }
         let isAccepted = Engine.allCases.contains { (try? directive.value(of: [value], for: $0.version)) != nil }
         let unit: AmountUnit = inSeconds.contains(key) || key == "cluster-node-timeout" ? .duration : .bytes
@@ -54,7 +56,8 @@ struct KeySetting {
     }
 
     private func number(_ written: String, today: Double?, parse: (String) -> Double?) throws(SettingError) -> Double {
-        let correction = ["\(key)=\(key == "maxmemory" ? "1gb" : Digits.fixed(2 * (today ?? 500), 0))"]
+        let example = key == "maxmemory" ? "1gb" : Digits.fixed(2 * (today ?? 500), 0)
+        let correction = ["\(key)=\(example)"]
         var value = parse(written)
         if let relative = RelativeAmount(written) {
             guard let today else {
@@ -77,10 +80,11 @@ struct KeySetting {
         let before = today.value(of: directive)
         let isSize = normalised("1gb") == "\(1 << 30)"
         var value = written
-        if Self.needsTranslation(key, written) || written.hasPrefix("+")
-            || written.hasPrefix("-") && normalised(written) == nil
-        {
+        // A minus sign is a decrease unless the directive takes negative values.
+        let isStep = written.hasPrefix("+") || (written.hasPrefix("-") && normalised(written) == nil)
+        if Self.needsTranslation(key, written) || isStep {
             let current = before.flatMap(normalised).flatMap { Double($0) }
+            // A size of 0 means no limit, which can't be scaled.
             let amount = try number(written, today: isSize && current == 0 ? nil : current) { text in
                 if let accepted = normalised(text) { return Double(accepted) }
                 if Self.inSeconds.contains(key) { return AmountUnit.duration.parse(text).map { $0 / 1e9 } }
@@ -88,7 +92,9 @@ struct KeySetting {
             }
             value = Digits.fixed(amount, 0)
         } else if normalised(written) == nil, let isOn = Names.boolean(written) {
-            value = (isOn ? ["yes"] : ["no", ""]).first { normalised($0) != nil } ?? written
+            // Some directives, such as `save`, are turned off with an empty value.
+            let spellings = isOn ? ["yes"] : ["no", ""]
+            value = spellings.first { normalised($0) != nil } ?? written
         }
         func phrase(_ text: String) -> String {
             guard isSize, let bytes = normalised(text).flatMap({ Double($0) }) else {

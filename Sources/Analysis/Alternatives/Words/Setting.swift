@@ -2,7 +2,7 @@ package import ModelFile
 import RedisCluster
 import SavedText
 
-/// One change as it was understood, with an absolute value.
+/// One change from the command line, such as `memory=2x`, with its name resolved and its value made absolute.
 package struct Setting: Sendable {
     package let name: SettingName
     /// The value as the files write it.

@@ -59,6 +59,7 @@ package enum SettingName: Sendable {
         }
         let word = Word.all.first { word in
             let names = ([word.name, word.key ?? word.name] + word.aliases).map(Names.letters)
+            // Singular, plural and a leading "num" all match.
             return names.contains { [$0, $0 + "s", "num" + $0].contains(letters) || $0 == letters + "s" }
         }
         if let word { return [.word(word)] }

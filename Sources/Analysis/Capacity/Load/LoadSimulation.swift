@@ -128,7 +128,8 @@ struct LoadSimulation {
             servers[index].nextArrival = .max
             return false
         }
-        servers[index].nextArrival = time + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].arrivals)) / rate)
+        servers[index].nextArrival =
+            time + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].arrivals)) / rate)
         return true
     }
 
@@ -245,7 +246,8 @@ struct LoadSimulation {
     /// The first write in a second that begins at or after `time`; at the earliest when the last fsync has ended.
     private mutating func nextWrite(of index: Int, after time: Int64) -> Int64 {
         let next = max((servers[index].fsyncSecond + 1) * Self.second - servers[index].phase, time)
-        return next + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].storage)) / max(servers[index].writes, 1e-6))
+        return next
+            + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].storage)) / max(servers[index].writes, 1e-6))
     }
 
     private mutating func chunk(_ child: Int32, _ events: inout EventList<Event>) {

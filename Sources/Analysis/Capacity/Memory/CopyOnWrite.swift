@@ -87,7 +87,9 @@ package struct CopyOnWrite: Sendable {
             add(hasSeparateValue ? objectBytes : totalBytes, perKey: share, touched: share)
             if hasSeparateValue { add(allocator.string(length), perKey: share, touched: share) }
         } else if length <= KeyMemory.longestEmbeddedString {
-            add(allocator.usable(KeyMemory.object + KeyMemory.embeddedHeader + length + 1), perKey: share, touched: share)
+            add(
+                allocator.usable(KeyMemory.object + KeyMemory.embeddedHeader + length + 1), perKey: share,
+                touched: share)
         } else {
             add(allocator.usable(KeyMemory.object), perKey: share, touched: share)
             add(allocator.string(length), perKey: share, touched: share)

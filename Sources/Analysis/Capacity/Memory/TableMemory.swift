@@ -77,8 +77,12 @@ package struct TableMemory: Sendable {
             if fitThisTable - fitSmallerTable > 1e-9 {
                 // The expected key count from slots whose tables have this size.
                 let count =
-                    mean * (Self.slotFraction(upTo: capacity - 1, mean: mean) - Self.slotFraction(upTo: previousCapacity - 1, mean: mean))
-                sum += (fitThisTable - fitSmallerTable) * bytes(of: count / (fitThisTable - fitSmallerTable), buckets: buckets)
+                    mean
+                    * (Self.slotFraction(upTo: capacity - 1, mean: mean)
+                        - Self.slotFraction(upTo: previousCapacity - 1, mean: mean))
+                sum +=
+                    (fitThisTable - fitSmallerTable)
+                    * bytes(of: count / (fitThisTable - fitSmallerTable), buckets: buckets)
             }
             if fitThisTable > 1 - 1e-9 { return sum * slots }
             buckets = buckets * 2

@@ -171,7 +171,8 @@ package struct CapacityModel: Sendable {
             network.replicationIn = stream
         }
         return ServerUse(
-            server: server, keys: keys, wantedKeys: keysWithoutEviction, lastingKeys: unevictableKeys, reads: reads, writes: writes,
+            server: server, keys: keys, wantedKeys: keysWithoutEviction, lastingKeys: unevictableKeys, reads: reads,
+            writes: writes,
             memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
             thread: thread(server, reads: reads, writes: writes, connections: amounts.connections.value),

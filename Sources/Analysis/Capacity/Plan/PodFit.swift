@@ -40,12 +40,14 @@ package struct PodFit: Sendable, Equatable {
         // No more pods fit than the nodes admit, whatever the scheduler says. The spare room of assumed workers is
         // unknown.
         let hasKnownWorkers = objects.nodes.contains { !$0.isAssumed }
-        let podCapacity = hasKnownWorkers ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
+        let podCapacity =
+            hasKnownWorkers ? objects.nodes.reduce(0) { $0 + ($1.name == lost ? 0 : $1.allocatablePods) } : 0
         let present = roster.count
         // Add copies of the cluster's pods until there is one more than can fit.
         for number in present..<max(present, min(most, podCapacity + 1)) { roster.grow(like: number % present) }
         let withExistingVolumes = count(roster, present: present, objects, deployment.version, seed)
-        guard withExistingVolumes.reason != nil, roster.sets.contains(where: { !$0.volumeClaimTemplates.isEmpty }) else {
+        guard withExistingVolumes.reason != nil, roster.sets.contains(where: { !$0.volumeClaimTemplates.isEmpty })
+        else {
             return PodFit(lost: lost, pods: withExistingVolumes, podsWithVolumes: withExistingVolumes)
         }
         // Pods without claims are scheduled as if every one had a volume.

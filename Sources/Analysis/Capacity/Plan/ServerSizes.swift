@@ -62,7 +62,8 @@ package struct ServerSizes: Sendable, Equatable {
         let used = paddedUses.largest(\.memory.used)
         let neededMaxMemory = Self.rounded(used + paddedUses.largest(\.memory.keyspace.previousTables), steps: 64)
         // A cache fills any `maxmemory`, so its own is never raised.
-        maxMemory = configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
+        maxMemory =
+            configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
         let slowPeak = paddedUses.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
         memoryLimit = max(

@@ -39,7 +39,8 @@ extension CapacityModel {
     /// - Parameters:
     ///   - normalUses: every server's use with all workers present.
     ///   - lost: the workers that are gone. Their own entries mean nothing.
-    func situations(_ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse.Situation]
+    func situations(_ amounts: Demand, _ normalUses: [ServerUse], without lost: Set<Int>) -> [CapacityPlan.WorkerUse
+        .Situation]
     {
         var usesByWorker = [[ServerUse]](repeating: [], count: site.workers.count)
         for use in lost.isEmpty ? normalUses : uses(amounts, without: lost) {

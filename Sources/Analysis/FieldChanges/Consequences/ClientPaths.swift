@@ -37,7 +37,9 @@ extension VersionPair {
             let anotherServiceRemains = all.contains { $0.old != nil && $0.new.map(new.clientPorts)?.isEmpty == false }
             let givesPodsDNSNames =
                 before.isHeadless && new.deployment.roster.sets.contains { $0.serviceName == service.key.name }
-            guard givesPodsDNSNames || !anotherServiceRemains else { return .notUnderstood("it is deleted, and clients may still use it") }
+            guard givesPodsDNSNames || !anotherServiceRemains else {
+                return .notUnderstood("it is deleted, and clients may still use it")
+            }
             return .harmful(
                 .unreachableServers, "it is deleted: clients that use its name can't connect",
                 advice: "keep it until no client uses it")

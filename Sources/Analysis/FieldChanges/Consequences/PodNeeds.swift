@@ -76,7 +76,8 @@ extension VersionPair {
         return new.references.filter { !$0.isOptional }.compactMap { reference in
             let object = reference.object
             let isNew = !old.references.contains { earlier in
-                earlier.object == object && !earlier.isOptional && (reference.key == nil || reference.key == earlier.key)
+                earlier.object == object && !earlier.isOptional
+                    && (reference.key == nil || reference.key == earlier.key)
             }
             let subject = reference.key.map { "its key \(YAMLNode.shortened($0))" } ?? "it"
             let result: FieldClass

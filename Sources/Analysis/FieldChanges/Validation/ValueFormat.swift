@@ -88,7 +88,8 @@ enum ValueFormat: String {
     /// An empty string counts as an absent value.
     private func accepts(string: String) -> Bool {
         func isWord(upTo length: Int, with punctuation: Set<Character>) -> Bool {
-            let hasValidEnds = self == .fileName || punctuation.isDisjoint(with: [string.first, string.last].compactMap(\.self))
+            let hasValidEnds =
+                self == .fileName || punctuation.isDisjoint(with: [string.first, string.last].compactMap(\.self))
             return hasValidEnds && string.count <= length
                 && string.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber) || punctuation.contains($0) }
         }

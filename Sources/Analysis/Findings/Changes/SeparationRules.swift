@@ -16,15 +16,20 @@ enum SeparationRules {
 
     /// A warning for each topology in which a workload's pods are kept apart less strictly than in the other model.
     static func weaker(in model: SystemModel, than other: SystemModel) -> [Finding] {
-        guard case .kubernetes(let deployment) = model.deployment, case .kubernetes(let otherDeployment) = other.deployment else {
+        guard case .kubernetes(let deployment) = model.deployment,
+            case .kubernetes(let otherDeployment) = other.deployment
+        else {
             return []
         }
         let isSingle = deployment.roster.sets.count == 1 && otherDeployment.roster.sets.count == 1
         return deployment.roster.sets.flatMap { set -> [Finding] in
-            guard let counterpart = otherDeployment.roster.sets.first(where: { isSingle || $0.name == set.name }) else { return [] }
+            guard let counterpart = otherDeployment.roster.sets.first(where: { isSingle || $0.name == set.name }) else {
+                return []
+            }
             let current = strengths(of: set, in: deployment)
             let reference = strengths(of: counterpart, in: otherDeployment)
-            return reference.keys.sorted().filter { current[$0, default: .none] < reference[$0, default: .none] }.map { key in
+            return reference.keys.sorted().filter { current[$0, default: .none] < reference[$0, default: .none] }.map {
+                key in
                 weakerSeparation(of: set, key: key, current[key, default: .none])
             }
         }

@@ -13,7 +13,9 @@ extension ClusterState {
         let fatalWorkers = fatal(faults(of: .loseWorker))
         let fatalFaults = fatalWorkers.isEmpty ? fatal(domains.map(Fault.loseDomain)) : fatalWorkers
         guard let first = fatalFaults.first else { return [] }
-        let names = fatalFaults.count > 4 ? "any of \(fatalFaults.count) failure domains" : Phrase.list(fatalFaults.map(\.domainName), "or")
+        let names =
+            fatalFaults.count > 4
+            ? "any of \(fatalFaults.count) failure domains" : Phrase.list(fatalFaults.map(\.domainName), "or")
         let result =
             verdict(of: first).harm == .keysLost
             ? "a replica with stale data is promoted"

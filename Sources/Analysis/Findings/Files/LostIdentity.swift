@@ -14,7 +14,8 @@ extension ServerSet {
             location = "in an emptyDir in memory\(volumeSuffix): it is lost with the pod, and when its worker reboots"
         case .pod: location = "on a volume that is deleted with the pod\(volumeSuffix)"
         case .worker, .volume:
-            location = "in a directory on the worker\(volumeSuffix): a pod that moves to another worker does not find it"
+            location =
+                "in a directory on the worker\(volumeSuffix): a pod that moves to another worker does not find it"
         }
         if deployment.clusterOperator?.rejoinsServers == true {
             return [

@@ -11,7 +11,9 @@ extension CurrentPlacement {
         var findings: [Finding] = []
         for domainsOfKind in domainsByKind {
             for domain in domainsOfKind {
-                findings += domain.verdict.shardsWithoutCopy.filter { !reportedShards.contains($0) }.map { finding($0, domain) }
+                findings += domain.verdict.shardsWithoutCopy.filter { !reportedShards.contains($0) }.map {
+                    finding($0, domain)
+                }
             }
             reportedShards.formUnion(domainsOfKind.flatMap(\.verdict.shardsWithoutCopy))
         }

@@ -18,7 +18,8 @@ extension ServerSet {
     }
 
     var unpublishedNames: [Finding] {
-        guard reportsClusterFindings, deployment.peerLookup?.needsReadiness == true, container.readinessProbe != nil else {
+        guard reportsClusterFindings, deployment.peerLookup?.needsReadiness == true, container.readinessProbe != nil
+        else {
             return []
         }
         return [

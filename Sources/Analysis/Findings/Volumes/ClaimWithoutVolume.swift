@@ -8,7 +8,9 @@ extension ClusterVolumes {
         for (set, template) in sets.flatMap({ set in set.volumeClaimTemplates.map { (set, $0) } }) {
             for ordinal in 0..<set.replicas {
                 let name = set.claimName(template: template, ordinal: ordinal)
-                let existing = boundSoFar.persistentVolumeClaims.first { $0.name == name && $0.namespace == set.namespace }
+                let existing = boundSoFar.persistentVolumeClaims.first {
+                    $0.name == name && $0.namespace == set.namespace
+                }
                 var claim = existing ?? template
                 claim.name = name
                 claim.namespace = set.namespace

@@ -33,6 +33,7 @@ package struct EventGrouping {
         return result.downtime.p99.value > 0 ? .interrupted : .unaffected
     }
 
+    /// One line for each outlook that occurs, the worst first, such as "worker node1 dies" and "any other worker dies".
     package func events(_ results: [FaultResult]) -> [OverviewEvent] {
         let results = results.filter { if case .loseUnknownZone = $0.faults[0] { false } else { true } }
         let total = results.reduce(0) { $0 + $1.faults.count }
@@ -60,6 +61,9 @@ package struct EventGrouping {
 
     // MARK: Words
 
+    /// - Parameters:
+    ///   - total: the number of faults in all lines of this kind.
+    ///   - isLast: this is the last of several lines, so it can say "any other".
     private func phrase(_ faults: [Fault], _ worst: FaultResult, total: Int, isLast: Bool) -> String {
         switch faults[0] {
         case .restartAll: return "all pods restart at once"
@@ -93,10 +97,10 @@ package struct EventGrouping {
         return Set(situation.masters.compactMap { situation.workers[$0] })
     }
 
-    private func phrase(_ what: Fault.MasterFault, _ faults: [Fault], total: Int, isLast: Bool) -> String {
+    private func phrase(_ masterFault: Fault.MasterFault, _ faults: [Fault], total: Int, isLast: Bool) -> String {
         let verb = faults[0].kind.facts.verb
         guard faults.count == total else { return phrase("master", verb, faults, total: total, isLast: isLast) }
-        if what == .deletePod { return "a master's pod \(verb)" }
+        if masterFault == .deletePod { return "a master's pod \(verb)" }
         let noun = isKubernetes ? "server" : "master"
         return "\(noun) \(verb)"
     }

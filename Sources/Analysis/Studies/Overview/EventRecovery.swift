@@ -24,11 +24,12 @@ struct EventRecovery {
         guard event.subjects.count > 1 else { return worst }
         var used: [Remedies] = [worst.remedies]
         var bySubject: [Intervention.ForSubject] = instructions(worst.remedies, for: event.result)
+        // For the other workers or zones, first try the remedies of the worst one.
         for result in event.otherResults {
-            var own: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
-            if own == nil { own = try intervention(after: result) }
-            if let own, !used.contains(own.remedies) { used.append(own.remedies) }
-            bySubject += instructions(own?.remedies ?? [], for: result)
+            var found: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
+            if found == nil { found = try intervention(after: result) }
+            if let found, !used.contains(found.remedies) { used.append(found.remedies) }
+            bySubject += instructions(found?.remedies ?? [], for: result)
         }
         bySubject.sort { $0.subject < $1.subject }
         let place = Place(event.result.faults[0], in: assessment.state)
@@ -94,9 +95,10 @@ struct EventRecovery {
 
     /// A script with the commands for all subjects. It runs none of them until the user names one.
     private func script(_ bySubject: [Intervention.ForSubject], _ place: Place) -> [String] {
-        let branches: [String] = bySubject.flatMap { own -> [String] in
-            let commands: [String] = own.commands.isEmpty ? ["echo \(Phrase.shellQuoted(own.title))"] : own.commands
-            return ["\(Phrase.shellQuoted(own.subject)))"] + (commands + [";;"]).map { "    \($0)" }
+        let branches: [String] = bySubject.flatMap { entry -> [String] in
+            let commands: [String] =
+                entry.commands.isEmpty ? ["echo \(Phrase.shellQuoted(entry.title))"] : entry.commands
+            return ["\(Phrase.shellQuoted(entry.subject)))"] + (commands + [";;"]).map { "    \($0)" }
         }
         let hint: String = Phrase.shellQuoted("set AFFECTED to the \(place.noun), as this script names it")
         return ["case \"${AFFECTED:-}\" in"] + branches + ["*) echo \(hint) >&2; false ;;", "esac"]

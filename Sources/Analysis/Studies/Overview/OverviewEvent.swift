@@ -33,7 +33,7 @@ package struct OverviewEvent: Sendable {
     package let total: Int
     /// The default downtime limit, or a lower one of a gate that the event misses, ns.
     package internal(set) var limit: Double
-    /// Its downtime fails a gate.
+    /// Its downtime fails a gate, one of the user's pass-or-fail requirements.
     var missesGate: Bool = false
     /// The worker or zone whose loss becomes fatal after the event.
     package let drift: Drift?
@@ -151,8 +151,9 @@ extension [OverviewEvent] {
     /// First by whether writes resume at all, then by downtime. The order of equals is kept.
     package var worstFirst: [OverviewEvent] {
         enumerated().sorted { one, other in
-            (one.element.severity, one.element.result.downtime.p50.value, other.offset)
-                > (other.element.severity, other.element.result.downtime.p50.value, one.offset)
+            let first = (one.element.severity, one.element.result.downtime.p50.value)
+            let second = (other.element.severity, other.element.result.downtime.p50.value)
+            return first == second ? one.offset < other.offset : first > second
         }.map(\.element)
     }
 }

@@ -8,7 +8,7 @@ package struct OverviewStudy: Sendable {
     package private(set) var events: [OverviewEvent] = []
     /// The results of each kind that was simulated.
     package private(set) var results: [FaultKind: [FaultResult]] = [:]
-    /// The nearest first.
+    /// The workloads beyond which events are no longer survived, the smallest first.
     package private(set) var breakingPoints: [BreakingPoint] = []
     package let assessment: Assessment
 
@@ -59,12 +59,13 @@ package struct OverviewStudy: Sendable {
         for missed in requirements where missed.verdict == .fails(.tooSlow) {
             for (index, event) in events.enumerated()
             where event.kind == missed.kind && event.result.downtime.p99.value > missed.limit {
-                (events[index].limit, events[index].missesGate) = (min(event.limit, missed.limit), true)
+                events[index].limit = min(event.limit, missed.limit)
+                events[index].missesGate = true
             }
         }
     }
 
-    /// A search for the others would take too long in a large cluster.
+    /// The kinds of event whose breaking point is searched. In a large cluster, the others would take too long.
     package var kindsWithBreakingPoint: [FaultKind] {
         let size = SampleSize(assessment.model)
         return size.isHuge ? [.crash] : FaultKind.allCases.filter { !(size.isLarge && $0.visitsEveryPod) }
@@ -91,11 +92,8 @@ package struct OverviewStudy: Sendable {
     package mutating func findInterventions() throws(Interrupted) {
         let rescues = try assessment.effort.concurrently(events) { [self] event -> Intervention? in
             let result = event.result
-            guard result.isDown, !result.hangs, result.resyncFailure == nil,
-                !(event.kind.evictsPods && event.kind.visitsEveryPod)
-            else {
-                return nil
-            }
+            let drainsEveryWorker = event.kind.evictsPods && event.kind.visitsEveryPod
+            guard result.isDown, !result.hangs, result.resyncFailure == nil, !drainsEveryWorker else { return nil }
             return try EventRecovery(assessment: assessment).intervention(for: event)
         }
         for index in events.indices { events[index].rescue = rescues[index] }
