@@ -35,8 +35,8 @@ extension RecordingReplay {
                 ", for \(Phrase.duration(Double(duration)))"
                     + (step.action.impact == .ends(atNewAddress: true) ? ", back on a new address" : "")
             }
-            return
-                "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
+            let time = Digits.fixed(Double(step.middle) / 1e6, 3)
+            return "\(time) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
         }
     }
 

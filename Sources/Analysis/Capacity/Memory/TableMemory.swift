@@ -92,7 +92,7 @@ package struct TableMemory: Sendable {
     }
 
     /// The fraction of slots with at most `count` keys, given `mean` keys per slot (the Poisson CDF).
-    private static func slotFraction(fitThisTable count: Double, mean: Double) -> Double {
+    private static func slotFraction(upTo count: Double, mean: Double) -> Double {
         guard count >= 0 else { return 0 }
         // Above this mean the normal approximation is accurate enough.
         if mean > 60 { return 0.5 * erfc((mean - count - 0.5) / (2 * mean).squareRoot()) }

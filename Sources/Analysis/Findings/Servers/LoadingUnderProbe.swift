@@ -33,7 +33,8 @@ extension ServerSet {
         return [
             Finding(
                 .loadingUnderProbe, failsTypicalStart ? .problem : .warning, object,
-                "\(probeClause), and loading the dataset takes up to \(Self.text(slowStartSeconds)): a restarted server "
+                "\(probeClause), and loading the dataset takes up to \(Self.text(slowStartSeconds)): "
+                    + "a restarted server "
                     + (failsTypicalStart ? "never comes up" : "may have to start over several times"),
                 advice: remedy(kind, probe, seconds: slowStartSeconds))
         ]

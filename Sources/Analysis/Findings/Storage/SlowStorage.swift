@@ -17,16 +17,16 @@ extension ConfiguredCluster {
             return [
                 Finding(
                     .slowStorage, .problem, "redis.conf",
-                    "the node timeout is below the storage's tail latency: \(comparison): healthy masters will be failed "
-                        + "over",
+                    "the node timeout is below the storage's tail latency: \(comparison): "
+                        + "healthy masters will be failed over",
                     advice: "raise cluster-node-timeout well above it, or use faster storage")
             ]
         }
         return [
             Finding(
                 .slowStorage, .warning, "redis.conf",
-                "the storage's tail latency reaches half the node timeout: \(comparison); cluster bus links are dropped "
-                    + "after half the timeout",
+                "the storage's tail latency reaches half the node timeout: \(comparison); "
+                    + "cluster bus links are dropped after half the timeout",
                 advice: "raise cluster-node-timeout, or use faster storage")
         ]
     }

@@ -18,10 +18,11 @@ extension ClusterVolumes {
         let soleWorkers = Set(workersPerVolume.filter { $0.count == 1 }.joined()).sorted()
         guard !soleWorkers.isEmpty else { return [] }
         let names = soleWorkers.prefix(3).joined(separator: ", ") + (soleWorkers.count > 3 ? ", ..." : "")
+        let noun = soleWorkers.count == 1 ? "one worker" : "single workers"
         return [
             Finding(
                 .tiedToOneWorker, .warning, set.reference,
-                "volumes tie pods to \(soleWorkers.count == 1 ? "one worker" : "single workers") (\(names)): while such a "
+                "volumes tie pods to \(noun) (\(names)): while such a "
                     + "worker is drained or lost, its pods stay Pending",
                 advice: "have replicas on other workers before you drain one; zonal volumes need two workers in their "
                     + "zone")
