@@ -19,6 +19,7 @@ package enum DowntimeCause: Sendable, Hashable {
         switch self {
         case .brief(let cause): 2 * cause.index
         case .lasting(let cause): 2 * cause.index + 1
+        // These follow the two entries of each of the seven causes.
         case .secondFault: 14
         case .failback: 15
         }

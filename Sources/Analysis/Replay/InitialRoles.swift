@@ -51,8 +51,8 @@ struct InitialRoles {
             names.append(replica)
             attachments.append(number)
         }
-        guard names.count <= InitialRoles.largest else {
-            throw ReplayError("\(names.count) servers: at most \(InitialRoles.largest) can be replayed")
+        guard names.count <= Self.maxNodes else {
+            throw ReplayError("\(names.count) servers: at most \(Self.maxNodes) can be replayed")
         }
     }
 

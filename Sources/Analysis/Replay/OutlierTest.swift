@@ -2,6 +2,8 @@ import Glibc
 
 /// How unlikely one recording is, compared with runs that are each treated as a recording.
 ///
+/// A transition is one change in a server's view, such as a new PFAIL flag.
+///
 /// One fault causes many correlated transitions, so the most extreme one is compared with each run's most extreme one.
 /// That needs no assumption about their number or correlation. Many small deviations, as from a wrong node timeout, are
 /// detected the same way, by counting the transitions that lie outside all runs.

@@ -17,12 +17,12 @@ extension ServerSet {
             location =
                 "in a directory on the worker\(volumeSuffix): a pod that moves to another worker does not find it"
         }
-        let whereItIs = "\(data.identityPath), which holds a server's identity, is \(location)."
+        let opening = "\(data.identityPath), which holds a server's identity, is \(location)."
         if deployment.clusterOperator?.rejoinsServers == true {
             return [
                 Finding(
                     .rejoinedWithoutIdentity, .warning, object,
-                    "\(whereItIs) The operator rejoins a new pod "
+                    "\(opening) The operator rejoins a new pod "
                         + "with a full resync, once all pods are Ready, but a shard that loses all its pods at once "
                         + "loses its keys",
                     advice: "create the ValkeyCluster with spec.persistence, which can't be added later")
@@ -35,7 +35,7 @@ extension ServerSet {
             Finding(
                 // Only a warning for a worker's directory: the pod may be pinned to that worker.
                 .lostIdentity, data.files.identity == .worker ? .warning : .problem, object,
-                "\(whereItIs) Without it, a server starts with "
+                "\(opening) Without it, a server starts with "
                     + "a new node ID and never rejoins by itself: its shard stays one server short, and the next "
                     + "failure in that shard causes permanent downtime\(keysClause)",
                 advice: "keep it on a separate PersistentVolumeClaim for each pod (rehearse advise prints the YAML)",
