@@ -112,7 +112,7 @@ struct RecordedUptime {
         // No peer flagged the node. So it was running if its run ID stayed although its port seemed closed, or if the
         // silence lasted far longer than the node timeout.
         let keptRunID = silence.died && canCompareRunIDs(silence)
-        let wouldHaveBeenFlagged = nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false
+        var wouldHaveBeenFlagged: Bool { nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false }
         if keptRunID || wouldHaveBeenFlagged {
             judged.died = false
             judged.isRecorderFault = true

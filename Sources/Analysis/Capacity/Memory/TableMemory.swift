@@ -74,15 +74,13 @@ package struct TableMemory: Sendable {
         while true {
             let capacity = buckets * perBucket
             let fitThisTable = Self.slotFraction(upTo: capacity, mean: mean)
-            if fitThisTable - fitSmallerTable > 1e-9 {
+            let withThisSize = fitThisTable - fitSmallerTable
+            if withThisSize > 1e-9 {
                 // The expected key count from slots whose tables have this size.
-                let count =
-                    mean
-                    * (Self.slotFraction(upTo: capacity - 1, mean: mean)
-                        - Self.slotFraction(upTo: previousCapacity - 1, mean: mean))
-                sum +=
-                    (fitThisTable - fitSmallerTable)
-                    * bytes(of: count / (fitThisTable - fitSmallerTable), buckets: buckets)
+                let upper = Self.slotFraction(upTo: capacity - 1, mean: mean)
+                let lower = Self.slotFraction(upTo: previousCapacity - 1, mean: mean)
+                let count = mean * (upper - lower)
+                sum += withThisSize * bytes(of: count / withThisSize, buckets: buckets)
             }
             if fitThisTable > 1 - 1e-9 { return sum * slots }
             buckets = buckets * 2
