@@ -3,7 +3,7 @@ package import SystemModel
 
 /// A representative run, chosen by its downtime.
 package struct ExampleRun: Sendable {
-    /// `median`.
+    /// "median" or "99th percentile".
     package let name: String
     package let runNumber: Int
     /// When some slot had no master that accepted writes, ns after the fault.
@@ -19,10 +19,10 @@ package struct ExampleRun: Sendable {
         of table: OutcomeTable, _ model: SystemModel, _ scenario: Scenario, seed: UInt64,
         known: (Int) -> [Range<Int64>]? = { _ in nil }
     ) -> [ExampleRun] {
-        func outage(_ index: Int) -> Int64 { table[index].unservedAtHorizon ? .max : table[index].anySlotUnserved }
-        let order = (0..<table.count).sorted { (outage($0), $0) < (outage($1), $1) }
-        return [("median", 0.5), ("99th percentile", 0.99)].map { name, share in
-            let runNumber = order[min(Int(share * Double(order.count)), order.count - 1)]
+        func downtime(_ index: Int) -> Int64 { table[index].unservedAtHorizon ? .max : table[index].anySlotUnserved }
+        let runsByDowntime = (0..<table.count).sorted { (downtime($0), $0) < (downtime($1), $1) }
+        return [("median", 0.5), ("99th percentile", 0.99)].map { name, quantile in
+            let runNumber = runsByDowntime[min(Int(quantile * Double(runsByDowntime.count)), runsByDowntime.count - 1)]
             if let unserved = known(runNumber) {
                 return ExampleRun(name: name, runNumber: runNumber, unserved: unserved)
             }

@@ -6,13 +6,15 @@ package import Statistics
 package struct Forecast: Sendable {
     /// The number of runs counted; at least 1.
     package let runCount: Int
+    /// The runs in which some replica was promoted.
     package let promoted: Share
     /// At the horizon every slot accepts writes and every running node's cluster_state is ok.
     package let recovered: Share
-    /// It recovered, but at the horizon some master has no replica, some pod waits for a node, or a drain is still
-    /// running.
+    /// The cluster recovered, but at the horizon (the end of the run) some master has no replica.
     package let withoutReplica: Share
+    /// It recovered, but some pod still waits for a worker.
     package let withoutPod: Share
+    /// It recovered, but a drain is still running.
     package let undrained: Share
     /// Whether it recovered or not: no server has the keys of some shard any more.
     package let withoutKeys: Share
@@ -58,13 +60,14 @@ package struct Forecast: Sendable {
     }
 
     private static func obstacles(in table: OutcomeTable) -> [(obstacle: Outcome.Obstacle, share: Share)] {
-        var met: [(order: Int, obstacle: Outcome.Obstacle, share: Share)] = []
+        var found: [(order: Int, obstacle: Outcome.Obstacle, share: Share)] = []
         for (order, obstacle) in Outcome.Obstacle.allCases.enumerated() where obstacle != .none {
             let count = (0..<table.count).count { !table[$0].recovered && table[$0].obstacle == obstacle }
-            if count > 0, let share = Share(count, of: table.count) { met.append((order, obstacle, share)) }
+            if count > 0, let share = Share(count, of: table.count) { found.append((order, obstacle, share)) }
         }
-        met.sort { ($1.share.count, $0.order) < ($0.share.count, $1.order) }
-        return met.map { (obstacle: $0.obstacle, share: $0.share) }
+        // Descending by count, then ascending by declared order.
+        found.sort { ($1.share.count, $0.order) < ($0.share.count, $1.order) }
+        return found.map { (obstacle: $0.obstacle, share: $0.share) }
     }
 
     /// Over all runs; durations are ns.

@@ -38,13 +38,13 @@ package struct ObservedCheck: Sendable {
         case .counted(let event, let times, let trials):
             let statistic = Statistic.probability(event)
             guard let estimate = statistic.estimate(from: table.values(of: statistic)),
-                let seen = Proportion(times, of: trials)
+                let observed = Proportion(times, of: trials)
             else { return nil }
             prediction = .probability(estimate)
-            let least = (1 - Self.centralFraction) / 2
+            let minTailProbability = (1 - Self.centralFraction) / 2
             isPossible =
-                seen.tails(probability: estimate.interval.high).atLeast >= least
-                && seen.tails(probability: estimate.interval.low).atMost >= least
+                observed.tails(probability: estimate.interval.high).atLeast >= minTailProbability
+                && observed.tails(probability: estimate.interval.low).atMost >= minTailProbability
         }
     }
 

@@ -20,8 +20,8 @@ package final class OutcomeTable: @unchecked Sendable {
         package var obstacle: Outcome.Obstacle { Outcome.Obstacle.allCases[Int(obstacleIndex)] }
     }
 
-    private static let width = Milestone.allCases.count
-    private static let figureWidth = Figure.allCases.count
+    private static let milestoneCount = Milestone.allCases.count
+    private static let figureCount = Figure.allCases.count
 
     /// Marks a figure that an older journal did not record.
     static let unknown = -1.0
@@ -29,6 +29,7 @@ package final class OutcomeTable: @unchecked Sendable {
     /// The maximum number of rows.
     let capacity: Int
     private let rows: UnsafeMutablePointer<Row>
+    /// One value for each milestone or figure, run after run. A time of -1 means that the milestone was not reached.
     private let times: UnsafeMutablePointer<Int64>
     private let figures: UnsafeMutablePointer<Double>
     /// The number of shards out of service over time, for the first runs.
@@ -47,8 +48,8 @@ package final class OutcomeTable: @unchecked Sendable {
         shardCounts = .allocate(capacity: self.counted)
         shardCounts.initialize(repeating: [], count: self.counted)
         rows = .allocate(capacity: capacity)
-        times = .allocate(capacity: capacity * OutcomeTable.width)
-        figures = .allocate(capacity: capacity * OutcomeTable.figureWidth)
+        times = .allocate(capacity: capacity * OutcomeTable.milestoneCount)
+        figures = .allocate(capacity: capacity * OutcomeTable.figureCount)
     }
 
     deinit {
@@ -67,7 +68,7 @@ package final class OutcomeTable: @unchecked Sendable {
             obstacleIndex: UInt8(clamping: Outcome.Obstacle.allCases.firstIndex(of: outcome.obstacle) ?? 0),
             missing: outcome.missing, anySlotUnserved: outcome.anySlotUnserved,
             worstSlotUnserved: outcome.worstSlotUnserved)
-        keep(outcome.milestones, outcome.figures, of: index)
+        store(outcome.milestones, outcome.figures, of: index)
     }
 
     /// Called like the other `set`. Copies the array, which the simulation reuses.
@@ -80,13 +81,13 @@ package final class OutcomeTable: @unchecked Sendable {
         UnsafeBufferPointer(start: shardCounts, count: min(counted, count))
     }
 
-    private func keep(_ milestones: [Int64], _ values: [Double], of index: Int) {
-        precondition(milestones.count == OutcomeTable.width && values.count == OutcomeTable.figureWidth)
-        for milestone in 0..<OutcomeTable.width {
-            times[index * OutcomeTable.width + milestone] = milestones[milestone]
+    private func store(_ milestones: [Int64], _ values: [Double], of index: Int) {
+        precondition(milestones.count == OutcomeTable.milestoneCount && values.count == OutcomeTable.figureCount)
+        for milestone in 0..<OutcomeTable.milestoneCount {
+            times[index * OutcomeTable.milestoneCount + milestone] = milestones[milestone]
         }
-        for figure in 0..<OutcomeTable.figureWidth {
-            figures[index * OutcomeTable.figureWidth + figure] = values[figure]
+        for figure in 0..<OutcomeTable.figureCount {
+            figures[index * OutcomeTable.figureCount + figure] = values[figure]
         }
     }
 
@@ -98,11 +99,11 @@ package final class OutcomeTable: @unchecked Sendable {
     func append(_ row: Row, milestones: [Int64], figures: [Double]) {
         precondition(count < capacity)
         rows[count] = row
-        keep(milestones, figures, of: count)
+        store(milestones, figures, of: count)
         count += 1
     }
 
-    /// Rows 0..<count are all written.
+    /// Makes the rows 0..<count readable. Call it once all threads have written them with `set`.
     func close(count: Int) { self.count = count }
 
     package subscript(_ runNumber: Int) -> Row {
@@ -113,13 +114,13 @@ package final class OutcomeTable: @unchecked Sendable {
     /// Nanoseconds after the fault; nil if the milestone was not reached.
     package func time(of milestone: Milestone, in runNumber: Int) -> Int64? {
         precondition(runNumber < count)
-        let time = times[runNumber * OutcomeTable.width + milestone.rawValue]
+        let time = times[runNumber * OutcomeTable.milestoneCount + milestone.rawValue]
         return time < 0 ? nil : time
     }
 
     /// A number, or ns of a duration.
     package func figure(_ figure: Figure, in runNumber: Int) -> Double {
         precondition(runNumber < count)
-        return figures[runNumber * OutcomeTable.figureWidth + figure.rawValue]
+        return figures[runNumber * OutcomeTable.figureCount + figure.rawValue]
     }
 }

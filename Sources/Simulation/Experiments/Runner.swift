@@ -52,11 +52,12 @@ package struct Runner: Sendable {
         onProgress: (Int) -> Void = { _ in }
     ) {
         guard count > table.count else { return }
-        let known = table.count
+        let existingRows = table.count
         let offset = first
+        // The lowest row whose run was interrupted. The table ends before it, so that it has no gaps.
         let firstAbandoned = Atomic(count)
-        let done = ThreadPool(size: threads).forEach(
-            known..<count, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
+        let addedRows = ThreadPool(size: threads).forEach(
+            existingRows..<count, shouldStop: shouldStop, onProgress: { onProgress(existingRows + $0) },
             context: {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
                 simulation.recorder.keepsServing = onEnd != nil
@@ -75,6 +76,6 @@ package struct Runner: Sendable {
                 table.set(index, simulation.shardCounts)
                 onEnd?(simulation, outcome)
             })
-        table.close(count: min(known + done, firstAbandoned.load(ordering: .relaxed)))
+        table.close(count: min(existingRows + addedRows, firstAbandoned.load(ordering: .relaxed)))
     }
 }

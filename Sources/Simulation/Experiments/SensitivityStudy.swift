@@ -7,13 +7,14 @@ package struct SensitivityStudy: Sendable {
     private let scenario: Scenario
     private let seed: UInt64
     /// The downtime of any slot in the unchanged runs, up to the horizon, ns.
-    private let base: [Double]
+    private let baseDowntimes: [Double]
     private let basePromoted: Int
 
     /// The effect of one change.
     package struct Effect: Sendable {
         /// The difference in mean time with some slot unserved, changed minus unchanged, ns.
         package let difference: Estimate
+        /// The mean downtime with the change, ns.
         package let mean: Double
         /// The fraction of runs with a promotion.
         package let promoted: Double
@@ -25,13 +26,13 @@ package struct SensitivityStudy: Sendable {
     package init(scenario: Scenario, seed: UInt64, table: OutcomeTable, runCount: Int) {
         self.scenario = scenario
         self.seed = seed
-        base = SensitivityStudy.outages(of: table, runCount)
+        baseDowntimes = SensitivityStudy.downtimes(of: table, runCount)
         basePromoted = (0..<runCount).count { table[$0].promoted }
     }
 
-    package var runCount: Int { base.count }
-    package var baseMean: Double { base.reduce(0, +) / Double(base.count) }
-    package var basePromotedFraction: Double { Double(basePromoted) / Double(base.count) }
+    package var runCount: Int { baseDowntimes.count }
+    package var baseMean: Double { baseDowntimes.reduce(0, +) / Double(baseDowntimes.count) }
+    package var basePromotedFraction: Double { Double(basePromoted) / Double(baseDowntimes.count) }
 
     /// Nil if `shouldStop` became true before the result was known.
     package func effect(
@@ -41,15 +42,15 @@ package struct SensitivityStudy: Sendable {
         let table = Runner(model: changed, scenario: scenario, seed: seed).run(
             runCount: runCount, threads: threads, shouldStop: shouldStop, onProgress: onProgress)
         guard table.count == runCount else { return nil }
-        let outages = SensitivityStudy.outages(of: table, runCount)
-        guard let difference = PairedDifference(first: base, second: outages) else { return nil }
+        let downtimes = SensitivityStudy.downtimes(of: table, runCount)
+        guard let difference = PairedDifference(first: baseDowntimes, second: downtimes) else { return nil }
         let promoted = (0..<runCount).count { table[$0].promoted }
         return Effect(
-            difference: difference.meanEstimate(), mean: outages.reduce(0, +) / Double(outages.count),
+            difference: difference.meanEstimate(), mean: downtimes.reduce(0, +) / Double(downtimes.count),
             promoted: Double(promoted) / Double(runCount))
     }
 
-    private static func outages(of table: OutcomeTable, _ count: Int) -> [Double] {
+    private static func downtimes(of table: OutcomeTable, _ count: Int) -> [Double] {
         (0..<count).map { Double(table[$0].anySlotUnserved) }
     }
 }

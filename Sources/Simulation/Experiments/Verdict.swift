@@ -35,6 +35,3 @@ package struct Verdict: Sendable {
         return ends.contains { comparison.holds($0, limit) } ? .undecided : .missed
     }
 }
-
-extension Verdict {
-}

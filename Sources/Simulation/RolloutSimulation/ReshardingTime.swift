@@ -44,9 +44,12 @@ package struct ReshardingTime: Sendable {
         }
         // clusterManagerMoveSlot: two SETSLOTs open a slot, a GETKEYSINSLOT finds it empty, and a SETSLOT on each
         // master closes it. Each batch of keys takes a GETKEYSINSLOT, a MIGRATE, and the source's RESTOREs.
-        let opening = Double(2 + masters) * (roundTrip + save) + roundTrip + fsync
-        let calls = min(keysPerSlot, keysPerSlot / Self.keysPerCall + 0.5)
+        let secondsPerEmptySlot = Double(2 + masters) * (roundTrip + save) + roundTrip + fsync
+        // The last batch is half full on average, and there are never more batches than keys.
+        let batches = min(keysPerSlot, keysPerSlot / Self.keysPerCall + 0.5)
         let copying = bytesPerSlot * (1 / server.snapshotRate + 1 / bandwidth + 1 / server.loadRate)
-        return Double(slots) * (opening + 3 * calls * roundTrip + 3 * keysPerSlot * server.commandTime + copying)
+        let roundTrips = 3 * batches * roundTrip
+        let commands = 3 * keysPerSlot * server.commandTime
+        return Double(slots) * (secondsPerEmptySlot + roundTrips + commands + copying)
     }
 }

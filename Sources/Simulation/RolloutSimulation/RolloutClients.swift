@@ -8,9 +8,10 @@ struct RolloutClients {
     private let control: RemoteControl
     private let observer: ClientObserver
 
-    /// - Parameter named: the presets that the user has chosen, if any.
+    /// - Parameter named: the client libraries that the user has chosen, if any.
     init(watching control: RemoteControl, run: Int, named: [String]) {
         let model = control.simulation.model
+        // Each library is simulated twice: as a busy client and as a quiet one.
         let setups = LibrariesInUse(model, named: named).presets.flatMap {
             ClientSetup.busyAndQuiet($0, model.usualClientAccess)
         }
@@ -24,6 +25,7 @@ struct RolloutClients {
         let end = control.elapsedSeconds + Double(ClientObserver.patience) / 1e9
         while !observer.isSettled(control.simulation), control.elapsedSeconds < end { control.advance(seconds: 2) }
         let waits = zip(observer.setups, observer.outcomes).map { setup, outcome in
+            // From ns to seconds with one decimal. A client that never recovers has an infinite wait, stored as nil.
             let seconds = (outcome.longestWait / 1e8).rounded() / 10
             return RolloutCost.Wait(client: setup.behaviour.name, seconds: seconds.isFinite ? seconds : nil)
         }

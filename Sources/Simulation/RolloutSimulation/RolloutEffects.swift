@@ -2,7 +2,7 @@ import ClusterModel
 import Quantities
 package import Rollouts
 
-/// What one or several simulated runs of a rollout do to a cluster.
+/// The effects on a cluster of one or several simulated runs of a rollout.
 package struct RolloutEffects: Sendable {
     package var cost: RolloutCost
     /// The time in which some shard has no replica in sync, s; infinite if that is so at the end.
@@ -28,7 +28,9 @@ package struct RolloutEffects: Sendable {
 
     package init(cost: RolloutCost) { self.cost = cost }
 
-    /// Ends a run.
+    /// Finishes the controlled run, and collects its effects.
+    ///
+    /// - Parameter failure: the reason why the rollout did not finish; nil if it did.
     init(of control: RemoteControl, failure: String?, clients: RolloutClients?) {
         let seconds = control.elapsedSeconds
         let exposedSeconds = control.isExposed ? Double.infinity : control.exposedSeconds
@@ -57,8 +59,10 @@ package struct RolloutEffects: Sendable {
             losesKeys: runs.contains(where: \.cost.losesKeys), failure: runs.compactMap(\.cost.failure).first)
         let waits = runs.flatMap { $0.cost.clients ?? [] }
         cost.clients = waits.isEmpty ? nil : RolloutClients.longest(of: waits)
-        (exposure, reshardingSeconds) = (median(\.exposure).rounded(), median(\.reshardingSeconds))
-        (lostShards, emptiedReplicas) = (worst(\.lostShards), worst(\.emptiedReplicas))
+        exposure = median(\.exposure).rounded()
+        reshardingSeconds = median(\.reshardingSeconds)
+        lostShards = worst(\.lostShards)
+        emptiedReplicas = worst(\.emptiedReplicas)
         unownedSlots = worst(\.unownedSlots)
         staysDown = runs.contains(where: \.staysDown)
     }

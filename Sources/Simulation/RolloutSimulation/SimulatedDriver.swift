@@ -15,13 +15,14 @@ package final class SimulatedDriver: RolloutDriver {
     package private(set) var hasChangedObjects: Bool = false
 
     private let plan: RolloutPlan
-    private let numbers: [String: Int]
+    private let serverNumbers: [String: Int]
     private let sets: [StatefulSet]
     private let nodes: [KubernetesNode]
-    /// The settings in the files before and after the change, and those that running servers were given.
+    /// The settings in the configuration files, before and after the change.
     private var oldSettings: [String: String]
     private var newSettings: [String: String]
-    private var running: [Int: (generation: UInt32, settings: [String: String])] = [:]
+    /// By server: its settings including those of CONFIG SET. A restart changes the generation, and discards them.
+    private var liveSettings: [Int: (generation: UInt32, settings: [String: String])] = [:]
     private var memoryLimits: [Int: Int64] = [:]
     private var expandedPods: Set<Int> = []
     private var knownIDs: [NodeName: Int] = [:]
@@ -35,7 +36,8 @@ package final class SimulatedDriver: RolloutDriver {
     private var openSlot: (slot: Int, servers: [Int])?
     /// Somebody else has changed the pod templates since the rollout last wrote them.
     package private(set) var hasForeignChange: Bool = false
-    /// The pods that are outdated only because the templates name copies of their ConfigMaps.
+    /// `pinConfiguration` points the templates at copies of their ConfigMaps. These pods still use the originals, and
+    /// count as outdated for that reason alone.
     private var unpinnedPods: Set<Int> = []
 
     /// The usual duration of a call of kubectl, and of a reading of all servers; s.
@@ -45,14 +47,16 @@ package final class SimulatedDriver: RolloutDriver {
     /// - Parameter simulation: of `RemoteControl.scenario`, on a model that has all servers of the plan.
     package init(_ plan: RolloutPlan, in simulation: ClusterSimulation, run: Int) {
         let model = simulation.model
-        let numbers = Dictionary((0..<model.shape.nodes).map { (model.name(ofProcess: $0), $0) }) { $1 }
+        let serverNumbers = Dictionary((0..<model.shape.nodes).map { (model.name(ofProcess: $0), $0) }) { _, last in
+            last
+        }
         self.plan = plan
-        self.numbers = numbers
+        self.serverNumbers = serverNumbers
         sets = model.kubernetes?.roster.sets ?? []
         nodes = model.kubernetes?.objects.nodes ?? []
         control = RemoteControl(
-            simulation, run: run, absent: plan.servers.filter(\.isNew).compactMap { numbers[$0.name] })
-        var settings = Dictionary(plan.directives.map { ($0, "unchanged") }) { $1 }
+            simulation, run: run, absent: plan.servers.filter(\.isNew).compactMap { serverNumbers[$0.name] })
+        var settings = Dictionary(plan.directives.map { ($0, "unchanged") }) { _, last in last }
         settings[RolloutController.migrationBarrier] = "\(model.conf.migrationBarrier)"
         settings[RolloutController.noFailover] = model.conf.replicaNoFailover ? "yes" : "no"
         oldSettings = settings
@@ -68,21 +72,27 @@ package final class SimulatedDriver: RolloutDriver {
 
     package var now: Double { control.elapsedSeconds }
 
+    /// Stores the progress. The time since the last save counts as resharding if that step moved slots.
     package func save(_ progress: RolloutProgress) {
         switch savedProgress.flatMap({ plan.steps.dropFirst($0.step).first }) {
         case .balanceSlots, .drainShards: reshardingSeconds += now - savedAt
         default: break
         }
-        (savedProgress, savedAt) = (progress, now)
+        savedProgress = progress
+        savedAt = now
     }
 
     package func report(_ event: RolloutRunner.Event) {}
 
-    /// No step goes on while a pod restarts, so those observations are skipped.
+    /// Waits for the next poll. No step can proceed while a pod restarts, so up to 20 polls are skipped in that time.
     package func pause() {
         control.advance(seconds: 1)
-        guard let away = (0..<numbers.count).first(where: { control.pod($0)?.isReady == false }) else { return }
-        for _ in 0..<20 where control.server(away) == nil { control.advance(seconds: 1 + Self.observationSeconds) }
+        guard let restarting = (0..<serverNumbers.count).first(where: { control.pod($0)?.isReady == false }) else {
+            return
+        }
+        for _ in 0..<20 where control.server(restarting) == nil {
+            control.advance(seconds: 1 + Self.observationSeconds)
+        }
     }
 
     // MARK: Reading
@@ -101,12 +111,13 @@ package final class SimulatedDriver: RolloutDriver {
             workload.hasForeignTemplate = hasForeignChange
             return workload
         }
-        let workers = zip(nodes, withWorkers ? control.workers : []).map {
-            ObservedCluster.Worker(name: $0.name, zone: $0.zone, isCordoned: $1.isCordoned, isReady: $1.isReady)
+        let workers = zip(nodes, withWorkers ? control.workers : []).map { node, state in
+            ObservedCluster.Worker(
+                name: node.name, zone: node.zone, isCordoned: state.isCordoned, isReady: state.isReady)
         }
         let found = servers.map { name in
             let reply = Result { () throws(CallFailure) in try status(of: name) }
-            return ObservedCluster.Server(name: name, pod: numbers[name].flatMap(pod), reply: reply)
+            return ObservedCluster.Server(name: name, pod: serverNumbers[name].flatMap(pod), reply: reply)
         }
         return ObservedCluster(servers: found, workloads: workloads, workers: workers)
     }
@@ -125,15 +136,16 @@ package final class SimulatedDriver: RolloutDriver {
     }
 
     package func status(of name: String) throws(CallFailure) -> ServerStatus {
-        guard let p = numbers[name], let server = control.server(p) else {
-            let isPending = numbers[name].flatMap(control.pod).map { $0.worker == nil } == true
+        guard let p = serverNumbers[name], let server = control.server(p) else {
+            let isPending = serverNumbers[name].flatMap(control.pod).map { $0.worker == nil } == true
             throw CallFailure(isPending ? "its pod finds no worker or no volume" : "it is not running")
         }
-        if running[p]?.generation != server.generation {
-            let lost = running[p]?.settings
+        if liveSettings[p]?.generation != server.generation {
+            // The server is seen for the first time, or has restarted. It has the settings of its files.
+            let previous = liveSettings[p]?.settings
             let settings = hasChangedObjects ? newSettings : oldSettings
-            running[p] = (server.generation, settings)
-            if lost != nil, lost != settings { passSettings(to: p) }
+            liveSettings[p] = (server.generation, settings)
+            if previous != nil, previous != settings { applySettings(to: p) }
             knownIDs[server.line.id] = p
         }
         var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
@@ -143,7 +155,7 @@ package final class SimulatedDriver: RolloutDriver {
         status.offset = server.offset
         status.followsOldAddress = server.followsOldAddress && !server.isInSync
         status.hasOldOwnAddress = server.hasOldOwnAddress
-        status.settings = running[p]?.settings ?? [:]
+        status.settings = liveSettings[p]?.settings ?? [:]
         status.runID = String(server.generation)
         status.hasAOF = status.settings["appendonly"] == "yes"
         guard let resharding else { return status }
@@ -161,14 +173,15 @@ package final class SimulatedDriver: RolloutDriver {
         case .bigKeys: return Inspection.Result()
         case .foreignChanges: return Inspection.Result(hasForeignChange ? plan.workloads.map { Objection($0, $0) } : [])
         case .equality(let server, let reference):
-            let own = try status(of: server).settings
+            let actual = try status(of: server).settings
             let wanted = try status(of: reference).settings
-            let names = Set(own.keys).union(wanted.keys).filter { own[$0] != wanted[$0] }.subtracting(plan.directives)
+            let names = Set(actual.keys).union(wanted.keys).filter { actual[$0] != wanted[$0] }.subtracting(
+                plan.directives)
             return Inspection.Result(names.sorted().map { Objection($0, "\(server) has another \($0)") })
         }
     }
 
-    // MARK: Other people
+    // MARK: Changes by other people during the rollout
 
     /// A server that starts from now on has this setting.
     package func addToFiles(_ directive: String, value: String) {
@@ -186,7 +199,7 @@ package final class SimulatedDriver: RolloutDriver {
     // MARK: Changing
 
     private func number(_ name: String) throws(CallFailure) -> Int {
-        guard let p = numbers[name] else { throw CallFailure("the model has no server \(name)", isFinal: true) }
+        guard let p = serverNumbers[name] else { throw CallFailure("the model has no server \(name)", isFinal: true) }
         return p
     }
 
@@ -197,7 +210,7 @@ package final class SimulatedDriver: RolloutDriver {
     package func perform(_ action: RolloutAction) throws(CallFailure) {
         switch action {
         case .tell, .ask, .finishChange, .finishRevert, .copyFunctions: break
-        case .pinConfiguration: unpinnedPods = Set(numbers.values.filter { control.pod($0) != nil })
+        case .pinConfiguration: unpinnedPods = Set(serverNumbers.values.filter { control.pod($0) != nil })
         case .handOver(_, let replica): control.perform(.failover(try target([replica]), .plain))
         case .replicate(let server, let master):
             control.perform(.replicate(try target([server]), of: try target([master])))
@@ -206,8 +219,8 @@ package final class SimulatedDriver: RolloutDriver {
             if let p = knownIDs[id] { control.perform(.forget(.process(p), by: try target(servers))) }
         case .configure(let servers, let directive, let value):
             for p in try servers.map(number) {
-                running[p]?.settings[directive] = value
-                passSettings(to: p)
+                liveSettings[p]?.settings[directive] = value
+                applySettings(to: p)
             }
         case .deletePod(let server, _):
             let p = try number(server)
@@ -253,8 +266,8 @@ package final class SimulatedDriver: RolloutDriver {
         openSlot = count < slots.count && method == .keyByKey ? (slots[count], servers) : nil
     }
 
-    private func passSettings(to p: Int) {
-        let settings = running[p]?.settings ?? oldSettings
+    private func applySettings(to p: Int) {
+        let settings = liveSettings[p]?.settings ?? oldSettings
         control.configure(p) { conf in
             conf.migrationBarrier =
                 settings[RolloutController.migrationBarrier].flatMap { Int($0) } ?? conf.migrationBarrier

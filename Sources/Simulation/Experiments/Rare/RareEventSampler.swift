@@ -14,7 +14,8 @@ package struct WeightedRun {
     }
 }
 
-/// How often each tail of each delay is forced.
+/// The proposal distribution of importance sampling. A delay is "tilted" by forcing some of its draws into its lower or
+/// upper tail.
 package struct TailProposal: Codable, Sendable, Equatable {
     package struct Tilt: Codable, Sendable, Equatable {
         /// The fraction of draws from the lower and the upper tail.
@@ -24,6 +25,7 @@ package struct TailProposal: Codable, Sendable, Equatable {
         package var extreme = 0.0
     }
 
+    /// One for each of the sampler's `delays`.
     package var tilts: [Tilt]
 }
 
@@ -42,7 +44,7 @@ package struct RareEventSampler: Sendable {
     package let delays: [String]
     /// The event has happened if the score reaches this value.
     package let threshold: Double
-    /// Makes a thread's trial.
+    /// Creates the simulation that one thread uses for its runs.
     package let makeRun: @Sendable (TailProposal) -> WeightedRun
     /// Ends the search early.
     package let shouldStop: @Sendable () -> Bool
@@ -58,13 +60,15 @@ package struct RareEventSampler: Sendable {
     }
 
     /// The maximum number of runs over all stages.
-    package static func most(exploration: Int, maximum: Int) -> Int { pilot + maxRounds * exploration + maximum }
+    package static func most(exploration: Int, maximum: Int) -> Int { pilotRuns + maxRounds * exploration + maximum }
 
     /// The number of pilot runs, which count how often each delay is drawn.
-    private static let pilot = 50
+    private static let pilotRuns = 50
     private static let maxRounds = 8
-    /// Forced tail draws per run, over all delays: initially, at most and at least.
-    private static let (firstDraws, mostDraws, leastDraws) = (2.0, 5.0, 0.4)
+    /// The number of draws per run, over all delays, that are forced into a tail.
+    private static let initialForcedDraws = 2.0
+    private static let maxForcedDraws = 5.0
+    private static let minForcedDraws = 0.4
     /// The maximum fraction of tail draws for one delay.
     private static let maxTailFraction = 0.8
 
@@ -97,9 +101,9 @@ package struct RareEventSampler: Sendable {
     ) -> RareEventEstimate? {
         let search = search(exploration: exploration, threads: threads, onProgress: onProgress)
         return estimate(after: search, exploration: exploration, maximum: maximum, precision: precision) { range in
-            run(search.searched + range.lowerBound..<search.searched + range.upperBound, search.proposal, threads) {
-                onProgress(search.searched + range.lowerBound + $0)
-            }
+            // The estimate's runs are numbered after those of the search.
+            let first = search.searched + range.lowerBound
+            return run(first..<first + range.count, search.proposal, threads) { onProgress(first + $0) }
         }
     }
 
@@ -111,11 +115,11 @@ package struct RareEventSampler: Sendable {
             next += count
             return run(first..<next, proposal, threads) { onProgress(first + $0) }
         }
-        var proposal = firstProposal(observe(RareEventSampler.pilot, untilted))
-        for _ in 0..<RareEventSampler.maxRounds where !shouldStop() {
-            let (better, isThere) = improved(proposal, observe(exploration, proposal))
+        var proposal = firstProposal(observe(Self.pilotRuns, untilted))
+        for _ in 0..<Self.maxRounds where !shouldStop() {
+            let (better, hasConverged) = improved(proposal, observe(exploration, proposal))
             proposal = better
-            if isThere { break }
+            if hasConverged { break }
         }
         return RareSearch(proposal: proposal, searched: next)
     }
@@ -125,20 +129,22 @@ package struct RareEventSampler: Sendable {
         after search: RareSearch, exploration: Int, maximum: Int, precision: Double,
         observe: (Range<Int>) -> [Observation]
     ) -> RareEventEstimate? {
-        func found(_ counted: [Observation]) -> RareEventEstimate? {
-            RareEventEstimate(counted, self, search.proposal, searched: search.searched + counted.count)
+        func makeEstimate(_ observations: [Observation]) -> RareEventEstimate? {
+            RareEventEstimate(observations, self, search.proposal, searched: search.searched + observations.count)
         }
-        var counted: [Observation] = []
+        var observations: [Observation] = []
         var target = min(maximum, exploration)
         while !shouldStop() {
-            counted += observe(counted.count..<target)
-            guard counted.count < maximum, let known = found(counted), known.relativeHalfWidth > precision else {
+            observations += observe(observations.count..<target)
+            guard observations.count < maximum, let estimateSoFar = makeEstimate(observations),
+                estimateSoFar.relativeHalfWidth > precision
+            else {
                 break
             }
             // Grow by half, but by at least one.
-            target = min(maximum, counted.count + max(1, counted.count / 2))
+            target = min(maximum, observations.count + max(1, observations.count / 2))
         }
-        return found(counted)
+        return makeEstimate(observations)
     }
 
     // MARK: Proposals
@@ -156,11 +162,11 @@ package struct RareEventSampler: Sendable {
         }
         let tails = 2 * draws.count { $0 > 0 }
         for delay in delays.indices where draws[delay] > 0 {
-            let each = RareEventSampler.firstDraws / Double(tails)
+            let drawsPerTail = Self.initialForcedDraws / Double(tails)
             // Without a tilt, one draw in five runs is that extreme.
             let extreme = min(0.2 / draws[delay], 0.2)
-            let share = min(each / draws[delay], RareEventSampler.maxTailFraction / 2)
-            proposal.tilts[delay] = TailProposal.Tilt(lower: share, upper: share, extreme: extreme)
+            let tailFraction = min(drawsPerTail / draws[delay], Self.maxTailFraction / 2)
+            proposal.tilts[delay] = TailProposal.Tilt(lower: tailFraction, upper: tailFraction, extreme: extreme)
         }
         return proposal
     }
@@ -168,52 +174,52 @@ package struct RareEventSampler: Sendable {
     /// One round of the cross-entropy method. Also reports whether enough of the round's runs hit the event.
     private func improved(
         _ proposal: TailProposal, _ observations: [Observation]
-    ) -> (TailProposal, isThere: Bool) {
-        let ranked = observations.map(\.score).sorted()
-        guard let worst = ranked.first else { return (proposal, true) }
-        let tenth = min(threshold, ranked[ranked.count - 1 - (ranked.count - 1) / 10])
-        // If most scores are equal, as with a yes or no, all better ones form the elite; if all are equal, there is
-        // none.
-        guard let level = tenth > worst ? tenth : ranked.first(where: { $0 > worst }) else {
-            return (proposal, worst >= threshold)
+    ) -> (TailProposal, hasConverged: Bool) {
+        let scores = observations.map(\.score).sorted()
+        guard let lowestScore = scores.first else { return (proposal, true) }
+        let topDecile = min(threshold, scores[scores.count - 1 - (scores.count - 1) / 10])
+        // The elite are the runs that score at least `level`, normally the best 10 %. If most scores equal the lowest,
+        // as with a yes or no, all higher ones form the elite. If all scores are equal, there is no elite.
+        guard let level = topDecile > lowestScore ? topDecile : scores.first(where: { $0 > lowestScore }) else {
+            return (proposal, lowestScore >= threshold)
         }
         let elite = observations.filter { $0.score >= level }
         let total = elite.reduce(0) { $0 + $1.weight }
         let squares = elite.reduce(0) { $0 + $1.weight * $1.weight }
         guard total > 0, squares > 0 else { return (proposal, false) }
-        let effective = total * total / squares
+        let effectiveRuns = total * total / squares
         func mean(_ value: (Observation) -> Int) -> Double {
             elite.reduce(0) { $0 + $1.weight * Double(value($1)) } / total
         }
         var better = proposal
         let used = delays.indices.filter { proposal.tilts[$0].extreme > 0 }
-        let least = RareEventSampler.leastDraws / Double(2 * max(1, used.count))
+        let minDrawsPerTail = Self.minForcedDraws / Double(2 * max(1, used.count))
         for delay in used {
             let draws = mean { $0.tallies[delay].draws }
             guard draws > 0 else { continue }
-            let natural = draws * proposal.tilts[delay].extreme
+            let expectedExtremes = draws * proposal.tilts[delay].extreme
             // An excess of extreme draws within random noise is ignored.
-            let noise = 2 * (natural / effective).squareRoot()
-            func share(_ extremes: Double) -> Double {
-                min(max(least, extremes - natural - noise) / draws, RareEventSampler.maxTailFraction / 2)
+            let noise = 2 * (expectedExtremes / effectiveRuns).squareRoot()
+            func tailFraction(_ extremes: Double) -> Double {
+                min(max(minDrawsPerTail, extremes - expectedExtremes - noise) / draws, Self.maxTailFraction / 2)
             }
-            better.tilts[delay].lower = share(mean { $0.tallies[delay].lower })
-            better.tilts[delay].upper = share(mean { $0.tallies[delay].upper })
+            better.tilts[delay].lower = tailFraction(mean { $0.tallies[delay].lower })
+            better.tilts[delay].upper = tailFraction(mean { $0.tallies[delay].upper })
         }
-        limit(&better, observations)
-        return (better, level >= threshold && effective >= 20)
+        limitForcedDraws(&better, observations)
+        return (better, level >= threshold && effectiveRuns >= RareEventEstimate.minEffectiveHits)
     }
 
-    /// Keeps likelihood ratios in bounds.
-    private func limit(_ proposal: inout TailProposal, _ observations: [Observation]) {
+    /// Scales all tilts down to `maxForcedDraws` per run, which keeps the likelihood ratios in bounds.
+    private func limitForcedDraws(_ proposal: inout TailProposal, _ observations: [Observation]) {
         let sum = delays.indices.reduce(0) { sum, delay in
             let draws = Double(observations.reduce(0) { $0 + $1.tallies[delay].draws }) / Double(observations.count)
             return sum + draws * (proposal.tilts[delay].lower + proposal.tilts[delay].upper)
         }
-        guard sum > RareEventSampler.mostDraws else { return }
+        guard sum > Self.maxForcedDraws else { return }
         for delay in delays.indices {
-            proposal.tilts[delay].lower *= RareEventSampler.mostDraws / sum
-            proposal.tilts[delay].upper *= RareEventSampler.mostDraws / sum
+            proposal.tilts[delay].lower *= Self.maxForcedDraws / sum
+            proposal.tilts[delay].upper *= Self.maxForcedDraws / sum
         }
     }
 

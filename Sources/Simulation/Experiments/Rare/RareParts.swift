@@ -1,7 +1,7 @@
 import FoundationEssentials
 
-/// The result of the search for a tilt. The runs that follow give the estimate. Several computers can share them, since
-/// each has made the same search.
+/// The first stage of a rare-event study, which finds how often to force extreme delays (the tilt). The runs that
+/// follow give the estimate. They can be split into parts for several computers, since each makes the same search.
 struct RareSearch: Codable, Equatable, Sendable {
     var proposal: TailProposal
     /// The number of runs that the search took.
@@ -65,29 +65,31 @@ extension RareEventSampler {
         threads: Int, onProgress: (Int, Int) -> Void = { _, _ in }
     ) throws(JournalError) -> Bool {
         let size = part.size(alternatives: 1, runCount: maximum)
-        let all = RareEventSampler.most(exploration: exploration, maximum: size)
-        let search = search(exploration: exploration, threads: threads) { onProgress($0, all) }
+        let maxTotalRuns = RareEventSampler.most(exploration: exploration, maximum: size)
+        let search = search(exploration: exploration, threads: threads) { onProgress($0, maxTotalRuns) }
         if shouldStop() { return false }
         let header = RarePartHeader(
             digest: digest, replications: maximum, part: part.number, parts: part.count, command: command,
             search: search)
         let file = try LineFile(path: path)
-        var known = 0
+        var storedRuns = 0
         try file.begin(header: header) { (line, number) throws(JournalError) in
             if number > 1 {
-                known += 1
+                storedRuns += 1
             } else if (try? JSONDecoder().decode(RarePartHeader.self, from: line)) != header {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
-        for share in part.shares(alternatives: 1, runCount: maximum) {
-            var next = share.runs.lowerBound + known
-            while next < share.runs.upperBound {
-                let end = min(next + RareEventSampler.chunk, share.runs.upperBound)
+        for assigned in part.shares(alternatives: 1, runCount: maximum) {
+            var next = assigned.runs.lowerBound + storedRuns
+            while next < assigned.runs.upperBound {
+                let end = min(next + RareEventSampler.chunk, assigned.runs.upperBound)
                 let first = next
-                let before = next - share.runs.lowerBound
-                let found = run(search.searched + next..<search.searched + end, search.proposal, threads) {
-                    onProgress(search.searched + before + $0, search.searched + size)
+                let finishedRuns = next - assigned.runs.lowerBound
+                // The estimate's runs are numbered after those of the search.
+                let runNumbers = (search.searched + next)..<(search.searched + end)
+                let found = run(runNumbers, search.proposal, threads) {
+                    onProgress(search.searched + finishedRuns + $0, search.searched + size)
                 }
                 try file.append(found.enumerated().map { ObservationLine(first + $0.offset, $0.element) })
                 next += found.count
@@ -114,14 +116,14 @@ package struct RareParts: Sendable {
     let search: RareSearch
     let observations: [RareEventSampler.Observation]
 
-    package init(_ pile: PartContents) throws(JournalError) {
-        let files = try PartFiles<RarePartHeader>(pile)
+    package init(_ contents: PartContents) throws(JournalError) {
+        let files = try PartFiles<RarePartHeader>(contents)
         command = files.header.command
         digest = files.header.digest
         search = files.header.search
         var observations: [RareEventSampler.Observation] = []
         for (_, file) in files.inOrder {
-            for line in file.data[file.begin...].split(separator: 0x0A) {
+            for line in file.data[file.begin...].split(separator: LineFile.newline) {
                 guard let line = try? JSONDecoder().decode(ObservationLine.self, from: line),
                     line.replication == observations.count, let found = line.observation,
                     found.tallies.count == search.proposal.tilts.count

@@ -82,6 +82,7 @@ struct EventScore: Sendable {
     func score(of value: Double) -> Double {
         if event.holds(for: value) { return 1 }
         guard case .compares(let comparison, let limit) = event.condition, limit.value.isFinite else { return 0 }
+        // Only the order of the scores matters. The constants keep them below 1, and the divisors above 0.
         switch comparison {
         case .above, .atLeast: return value / (value + limit.value + 1)
         case .below, .atMost: return value.isFinite ? 1 / (2 + value - limit.value) : 0

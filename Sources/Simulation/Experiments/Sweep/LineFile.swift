@@ -7,6 +7,8 @@ import OperatingSystem
 /// Lines are appended whole. Lines that reached the kernel survive a kill -9, and a partly written line is removed
 /// before the next one is written. One process writes the file at a time.
 final class LineFile {
+    static let newline = UInt8(ascii: "\n")
+
     let path: String
     private let descriptor: Int32
     private let encoder = JSONEncoder()
@@ -33,10 +35,10 @@ final class LineFile {
         close(descriptor)
     }
 
-    /// Passes the existing lines with their numbers to `take`, and writes the header if the file has none.
+    /// Passes the existing lines with their numbers to `readLine`, and writes the header if the file has none.
     ///
-    /// - Parameter take: throws for a line that does not belong there; the first one is the header.
-    func begin(header: some Encodable, _ take: (Data, Int) throws(JournalError) -> Void) throws(JournalError) {
+    /// - Parameter readLine: throws for a line that does not belong there; the first one is the header.
+    func begin(header: some Encodable, _ readLine: (Data, Int) throws(JournalError) -> Void) throws(JournalError) {
         let data: Data
         do {
             data = Data(try OpenFile(duplicating: descriptor).read())
@@ -46,9 +48,9 @@ final class LineFile {
         var start = data.startIndex
         var number = 0
         // Any text after the last line feed was cut off when its writer was killed.
-        while let end = data[start...].firstIndex(of: 0x0A) {
+        while let end = data[start...].firstIndex(of: Self.newline) {
             number += 1
-            try take(data[start..<end], number)
+            try readLine(data[start..<end], number)
             start = end + 1
         }
         // A file whose writer was killed in its first line holds the beginning of that line, and nothing else.
@@ -68,7 +70,7 @@ final class LineFile {
                 throw JournalError(path, why: "a result can't be written as JSON", isOutput: true)
             }
             bytes.append(encoded)
-            bytes.append(0x0A)
+            bytes.append(Self.newline)
         }
         try append(bytes)
     }

@@ -4,12 +4,14 @@ import Quantities
 /// A run as a line of a journal: exact, so that a table read back equals the one written. Times are ns.
 struct OutcomeLine: Codable {
     let facts: Facts
-    /// By figure, each under its name beside the facts; `OutcomeTable.unknown` if the journal's version had none.
+    /// In the order of `Figure.allCases`. In JSON, each is a key of the same object as the facts. The value is
+    /// `OutcomeTable.unknown` if the version that wrote the journal did not record that figure.
     let figures: [Double]
 
     struct Facts: Codable {
         /// Index of the alternative.
         var alternative: Int
+        /// The number of the run.
         var replication: Int
         var recovered: Bool
         var unservedAtHorizon: Bool

@@ -1,6 +1,8 @@
 import FoundationEssentials
 
 /// The first line of a part's file, which identifies the job and the part.
+///
+/// With `--part 3/40`, a computer simulates one part of a long job, and writes one JSON line for each run.
 protocol PartHeading: Codable, Equatable, Sendable {
     static var currentFormat: String { get }
     var format: String { get }
@@ -21,8 +23,8 @@ struct PartFiles<Header: PartHeading> {
     /// By number, from 1.
     private let parts: [Int: Part]
 
-    /// The maximum number of parts.
-    private static var most: Int { 1_000_000 }
+    /// A header with larger numbers than these is rejected as invalid.
+    private static var maxParts: Int { 1_000_000 }
     private static var maxRuns: Int { 1_000_000_000 }
 
     struct Part {
@@ -40,33 +42,34 @@ struct PartFiles<Header: PartHeading> {
         }
     }
 
-    init(_ pile: PartContents) throws(JournalError) {
-        var found: (header: Header, path: String)?
+    init(_ contents: PartContents) throws(JournalError) {
+        var firstFile: (header: Header, path: String)?
         var parts: [Int: Part] = [:]
-        for (path, data) in pile.files {
-            guard let end = data.firstIndex(of: 0x0A),
+        for (path, data) in contents.files {
+            guard let end = data.firstIndex(of: LineFile.newline),
                 let header = try? JSONDecoder().decode(Header.self, from: data[..<end]),
-                header.format == Header.currentFormat, (1...Self.most).contains(header.parts),
+                header.format == Header.currentFormat, (1...Self.maxParts).contains(header.parts),
                 (1...header.parts).contains(header.part), (1...Self.maxRuns).contains(header.replications)
             else {
                 throw JournalError(
                     path, why: "it is not the same kind of part as the first file",
                     joinAdvice: "pass files that `--part` wrote for the same study")
             }
-            if let found, !Self.areOfSameJob(found.header, header) {
+            if let firstFile, !Self.areOfSameJob(firstFile.header, header) {
                 throw JournalError(
-                    path, why: "it belongs to a different study than \(found.path)",
+                    path, why: "it belongs to a different study than \(firstFile.path)",
                     joinAdvice: "pass only parts of the same study")
             }
-            if let twin = parts[header.part], twin.data != data {
+            if let duplicate = parts[header.part], duplicate.data != data {
                 throw JournalError(
-                    path, why: "\(twin.path) is part \(header.part) as well, and differs", joinAdvice: "leave one out")
+                    path, why: "\(duplicate.path) is part \(header.part) as well, and differs",
+                    joinAdvice: "leave one out")
             }
             parts[header.part] = Part(path: path, data: data, begin: end + 1)
-            found = found ?? (header, path)
+            firstFile = firstFile ?? (header, path)
         }
-        guard let found else { throw JournalError("", why: "no file was given", joinAdvice: "pass the part files") }
-        header = found.header
+        guard let firstFile else { throw JournalError("", why: "no file was given", joinAdvice: "pass the part files") }
+        header = firstFile.header
         self.parts = parts
         try checkComplete()
     }
@@ -80,19 +83,21 @@ struct PartFiles<Header: PartHeading> {
     private func checkComplete() throws(JournalError) {
         let missing = (1...header.parts).filter { parts[$0] == nil }
         guard missing.isEmpty else {
-            let names =
-                missing.prefix(20).map(String.init).joined(separator: ", ") + (missing.count > 20 ? ", ..." : "")
+            let maxListed = 20
+            var names = missing.prefix(maxListed).map(String.init).joined(separator: ", ")
+            if missing.count > maxListed { names += ", ..." }
+            let subject = missing.count == 1 ? "this one is" : "these are"
             throw JournalError(
                 parts.values.map(\.path).min() ?? "",
-                why: "of \(header.parts) parts \(missing.count == 1 ? "this one is" : "these are") missing: \(names)",
+                why: "of \(header.parts) parts \(subject) missing: \(names)",
                 joinAdvice: "pass them too, or run them first")
         }
         for (part, file) in inOrder {
-            let wanted = header.size(of: part)
-            let lines = file.data[file.begin...].reduce(0) { $0 + ($1 == 0x0A ? 1 : 0) }
-            if lines != wanted {
+            let expectedLines = header.size(of: part)
+            let lines = file.data[file.begin...].count { $0 == LineFile.newline }
+            if lines != expectedLines {
                 throw JournalError(
-                    file.path, why: "it has \(lines) of \(wanted) runs",
+                    file.path, why: "it has \(lines) of \(expectedLines) runs",
                     joinAdvice: "run its command again to resume it")
             }
         }
@@ -118,7 +123,7 @@ package struct PartContents {
             throw JournalError("", why: "no file was given", joinAdvice: "pass the part files")
         }
         struct Line: Codable { var format: String }
-        let end = first.data.firstIndex(of: 0x0A)
+        let end = first.data.firstIndex(of: LineFile.newline)
         let line = end.flatMap { try? JSONDecoder().decode(Line.self, from: first.data[..<$0]) }
         switch line?.format {
         case PartHeader.currentFormat: kind = .sweep

@@ -6,7 +6,7 @@ package struct PartMerger {
     package var command: [String] { files.header.command }
     private let files: PartFiles<PartHeader>
 
-    package init(_ pile: PartContents) throws(JournalError) { files = try PartFiles(pile) }
+    package init(_ contents: PartContents) throws(JournalError) { files = try PartFiles(contents) }
 
     /// Writes the journal, from which the sweep's command answers without simulating.
     package func write(to path: String) throws(JournalError) {
@@ -16,28 +16,29 @@ package struct PartMerger {
         try file.begin(header: journal) { (_, _) throws(JournalError) in
             throw JournalError(path, why: "it is not empty", joinAdvice: "specify a new file")
         }
-        for (part, lines) in files.inOrder {
-            var begin = lines.begin
-            for share in part.shares(
+        for (part, partFile) in files.inOrder {
+            var begin = partFile.begin
+            for assigned in part.shares(
                 alternatives: header.alternatives.count, runCount: header.replications)
             {
-                let end = PartMerger.end(of: share.runs.count, linesFrom: begin, in: lines.data)
-                try file.append(lines.data.subdata(in: begin..<end))
+                let end = Self.offset(afterLines: assigned.runs.count, from: begin, in: partFile.data)
+                try file.append(partFile.data.subdata(in: begin..<end))
                 begin = end
-                guard share.runs.upperBound == header.replications else { continue }
+                // The journal has an end line after the last run of each alternative.
+                guard assigned.runs.upperBound == header.replications else { continue }
                 try file.append(
-                    [AlternativeEndLine(alternative: share.alternative, replications: header.replications)])
+                    [AlternativeEndLine(alternative: assigned.alternative, replications: header.replications)])
             }
         }
         try file.sync()
     }
 
-    private static func end(of lines: Int, linesFrom begin: Int, in data: Data) -> Int {
+    private static func offset(afterLines lines: Int, from begin: Int, in data: Data) -> Int {
         var end = begin
-        var left = lines
-        while left > 0, let feed = data[end...].firstIndex(of: 0x0A) {
-            end = feed + 1
-            left -= 1
+        var remaining = lines
+        while remaining > 0, let newline = data[end...].firstIndex(of: LineFile.newline) {
+            end = newline + 1
+            remaining -= 1
         }
         return end
     }

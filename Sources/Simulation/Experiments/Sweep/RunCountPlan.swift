@@ -47,10 +47,13 @@ package struct RunCountPlan: Sendable, Equatable {
             let half = max(estimate.value - estimate.interval.low, estimate.interval.high - estimate.value)
             halfWidth = half
             relative = estimate.value == 0 ? nil : half / estimate.value.magnitude
-            isReached =
-                goal.isRelative
-                ? relative.map { $0 <= goal.halfWidth.value } ?? false
-                : half <= goal.halfWidth.value
+            if !goal.isRelative {
+                isReached = half <= goal.halfWidth.value
+            } else if let relative {
+                isReached = relative <= goal.halfWidth.value
+            } else {
+                isReached = false
+            }
         }
     }
 
@@ -79,18 +82,19 @@ extension Runner {
         _ plan: RunCountPlan, into table: OutcomeTable, threads: Int, chunk: Int,
         shouldStop: @escaping @Sendable () -> Bool, onProgress: (Int) -> Void, onRows: (Range<Int>) throws -> Void
     ) rethrows -> Bool {
-        var looked = 0
+        // The run count at which the precision is checked next.
+        var nextCheck = 0
         while true {
-            looked = plan.next(after: looked)
-            while table.count < looked {
+            nextCheck = plan.next(after: nextCheck)
+            while table.count < nextCheck {
                 let first = table.count
-                let target = min(looked, chunk < looked - first ? first + chunk : looked)
+                let target = first + min(chunk, nextCheck - first)
                 extend(table, to: target, threads: threads, shouldStop: shouldStop, onProgress: onProgress)
                 if table.count > first { try onRows(first..<table.count) }
                 if table.count < target { return false }
             }
-            guard looked < plan.maximum, let goal = plan.goal else { return true }
-            if RunCountPlan.Reached(goal, table.values(of: goal.statistic, first: looked)).isReached { return true }
+            guard nextCheck < plan.maximum, let goal = plan.goal else { return true }
+            if RunCountPlan.Reached(goal, table.values(of: goal.statistic, first: nextCheck)).isReached { return true }
         }
     }
 }

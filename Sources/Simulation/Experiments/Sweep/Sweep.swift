@@ -56,7 +56,7 @@ package struct Sweep: Sendable {
     }
 
     /// The figures that the result needs.
-    private var asked: Set<Figure> {
+    private var requiredFigures: Set<Figure> {
         let expected = alternatives.flatMap(expectations).map(\.statistic)
         let precise = [plan.goal].compactMap { $0?.statistic }
         return Set((statistics + expected + precise).compactMap(\.quantity.figure))
@@ -74,7 +74,7 @@ package struct Sweep: Sendable {
         var samples: [Samples] = []
         for (index, alternative) in alternatives.enumerated() where !shouldStop() {
             let table = OutcomeTable(capacity: plan.maximum)
-            try journal?.restore(index, into: table, asked: asked)
+            try journal?.restore(index, into: table, requiring: requiredFigures)
             let runner = Runner(model: alternative.model, scenario: alternative.scenario, seed: seed)
             let isComplete = try runner.run(
                 plan, into: table, threads: threads, chunk: journal == nil ? .max : Sweep.chunk,

@@ -8,24 +8,25 @@ import Quantities
 package final class SweepJournal {
     private let file: LineFile
     /// The rows that the file held, by alternative, until they are asked for.
-    private var known: [[OutcomeLine]]
-    private var ended: [Bool]
+    private var storedRows: [[OutcomeLine]]
+    /// By alternative: the file already has its end line.
+    private var isComplete: [Bool]
 
     /// Opens the journal of a sweep, creating it if necessary.
     ///
     /// - Parameter digest: the digest of the inputs. A file with a different digest is rejected.
     package init(path: String, digest: String, alternatives: [String]) throws(JournalError) {
-        known = Array(repeating: [], count: alternatives.count)
-        ended = Array(repeating: false, count: alternatives.count)
+        storedRows = Array(repeating: [], count: alternatives.count)
+        isComplete = Array(repeating: false, count: alternatives.count)
         file = try LineFile(path: path)
         let header = JournalHeader(digest: digest, alternatives: alternatives)
         var progress = Progress()
         let decoder = JSONDecoder()
         try file.begin(header: header) { (line, number) throws(JournalError) in
             if number == 1 {
-                try check(line, header, decoder)
+                try checkHeader(line, header, decoder)
             } else {
-                try take(line, number, &progress, decoder)
+                try readLine(line, number, &progress, decoder)
             }
         }
     }
@@ -34,30 +35,30 @@ package final class SweepJournal {
 
     /// Puts the rows of an alternative that the file holds into an empty table.
     ///
-    /// - Parameter asked: the figures needed; older versions may not have recorded them all.
-    func restore(_ alternative: Int, into table: OutcomeTable, asked: Set<Figure>) throws(JournalError) {
-        let rows = known[alternative]
+    /// - Parameter figures: the figures needed; older versions may not have recorded them all.
+    func restore(_ alternative: Int, into table: OutcomeTable, requiring figures: Set<Figure>) throws(JournalError) {
+        let rows = storedRows[alternative]
         let lacking = Figure.allCases.filter { figure in
-            asked.contains(figure) && rows.contains { !$0.knows(figure) }
+            figures.contains(figure) && rows.contains { !$0.knows(figure) }
         }
         guard lacking.isEmpty else {
             let names = lacking.map(\.name).joined(separator: " and ")
             throw JournalError(path, why: "the version that wrote it did not record \(names)")
         }
-        guard known[alternative].count <= table.capacity else {
+        guard storedRows[alternative].count <= table.capacity else {
             throw JournalError(
                 path,
                 why:
-                    "it contains \(known[alternative].count) runs of alternative \(alternative), and the plan has "
+                    "it contains \(storedRows[alternative].count) runs of alternative \(alternative), and the plan has "
                     + "\(table.capacity) at most")
         }
-        for line in known[alternative] {
+        for line in storedRows[alternative] {
             guard let row = line.row else {
                 throw JournalError(path, why: "run \(line.facts.replication) of \(alternative) is damaged")
             }
             table.append(row, milestones: line.facts.milestones, figures: line.figures)
         }
-        known[alternative] = []
+        storedRows[alternative] = []
     }
 
     func append(_ rows: Range<Int>, of alternative: Int, _ table: OutcomeTable) throws(JournalError) {
@@ -66,7 +67,7 @@ package final class SweepJournal {
 
     /// Marks the alternative as complete, and flushes it to disk.
     func end(_ alternative: Int, runCount: Int) throws(JournalError) {
-        guard !ended[alternative] else { return }
+        guard !isComplete[alternative] else { return }
         try file.append([AlternativeEndLine(alternative: alternative, replications: runCount)])
         try file.sync()
     }
@@ -79,7 +80,7 @@ package final class SweepJournal {
         var runNumber = 0
     }
 
-    private func check(_ line: Data, _ header: JournalHeader, _ decoder: JSONDecoder) throws(JournalError) {
+    private func checkHeader(_ line: Data, _ header: JournalHeader, _ decoder: JSONDecoder) throws(JournalError) {
         guard let found = try? decoder.decode(JournalHeader.self, from: line), found.format == header.format else {
             throw JournalError(path, line: 1, why: "it is not a Rehearse journal", isOutput: false)
         }
@@ -91,20 +92,20 @@ package final class SweepJournal {
         }
     }
 
-    private func take(
+    private func readLine(
         _ line: Data, _ number: Int, _ progress: inout Progress, _ decoder: JSONDecoder
     ) throws(JournalError) {
         if let row = try? decoder.decode(OutcomeLine.self, from: line),
-            row.facts.alternative == progress.alternative, known.indices.contains(progress.alternative),
+            row.facts.alternative == progress.alternative, storedRows.indices.contains(progress.alternative),
             row.facts.replication == progress.runNumber
         {
-            known[progress.alternative].append(row)
+            storedRows[progress.alternative].append(row)
             progress.runNumber += 1
         } else if let end = try? decoder.decode(AlternativeEndLine.self, from: line),
-            end.alternative == progress.alternative, known.indices.contains(end.alternative),
+            end.alternative == progress.alternative, storedRows.indices.contains(end.alternative),
             end.replications == progress.runNumber
         {
-            ended[end.alternative] = true
+            isComplete[end.alternative] = true
             progress = Progress(alternative: end.alternative + 1)
         } else {
             throw JournalError(

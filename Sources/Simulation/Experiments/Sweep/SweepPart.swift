@@ -17,15 +17,16 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     /// `3/40`
     package var description: String { "\(number)/\(count)" }
 
-    /// The part's runs, by alternative.
+    /// The part's runs, by alternative. The runs of all alternatives are laid end to end, and cut into equal parts.
     func shares(alternatives: Int, runCount: Int) -> [(alternative: Int, runs: Range<Int>)] {
         let total = alternatives * runCount
         let begin = total * (number - 1) / count
         let end = total * number / count
         return (0..<alternatives).compactMap { alternative in
             let first = alternative * runCount
-            let range = max(begin, first)..<max(begin, first, min(end, first + runCount))
-            return range.isEmpty ? nil : (alternative, range.lowerBound - first..<range.upperBound - first)
+            let lower = max(begin - first, 0)
+            let upper = min(end - first, runCount)
+            return lower < upper ? (alternative, lower..<upper) : nil
         }
     }
 
@@ -69,34 +70,34 @@ extension Sweep {
             digest: digest, alternatives: alternatives.map(\.name), replications: plan.maximum, part: part.number,
             parts: part.count, command: command)
         let file = try LineFile(path: path)
-        var known = 0
+        var storedRuns = 0
         try file.begin(header: header) { (line, number) throws(JournalError) in
             if number > 1 {
-                known += 1
+                storedRuns += 1
             } else if (try? JSONDecoder().decode(PartHeader.self, from: line)) != header {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
         let size = part.size(alternatives: alternatives.count, runCount: plan.maximum)
-        var done = known
-        var left = known
-        for share in part.shares(alternatives: alternatives.count, runCount: plan.maximum) {
-            var next = share.runs.lowerBound + min(left, share.runs.count)
-            left -= min(left, share.runs.count)
-            let alternative = alternatives[share.alternative]
-            while next < share.runs.upperBound {
-                let chunk = min(Sweep.chunk, share.runs.upperBound - next)
+        var finishedRuns = storedRuns
+        var runsToSkip = storedRuns
+        for assigned in part.shares(alternatives: alternatives.count, runCount: plan.maximum) {
+            var next = assigned.runs.lowerBound + min(runsToSkip, assigned.runs.count)
+            runsToSkip -= min(runsToSkip, assigned.runs.count)
+            let alternative = alternatives[assigned.alternative]
+            while next < assigned.runs.upperBound {
+                let chunk = min(Sweep.chunk, assigned.runs.upperBound - next)
                 let runner = Runner(model: alternative.model, scenario: alternative.scenario, seed: seed, first: next)
-                let before = done
+                let finishedBefore = finishedRuns
                 let table = runner.run(runCount: chunk, threads: threads, shouldStop: shouldStop) {
-                    onProgress(before + $0, size)
+                    onProgress(finishedBefore + $0, size)
                 }
                 try file.append(
                     (next..<next + table.count).map {
-                        OutcomeLine(alternative: share.alternative, runNumber: $0, of: table, from: next)
+                        OutcomeLine(alternative: assigned.alternative, runNumber: $0, of: table, from: next)
                     })
                 next += table.count
-                done += table.count
+                finishedRuns += table.count
                 if table.count < chunk { return false }
             }
         }
