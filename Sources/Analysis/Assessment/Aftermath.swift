@@ -18,14 +18,16 @@ package struct Aftermath: Sendable {
     ///   - hasRecovered: whether an outcome counts as recovered.
     ///   - isFinal: whether a run went on long enough to show what stays missing; by default all did.
     package init?(_ outcomes: [Outcome], hasRecovered: [Bool], isFinal: [Bool]? = nil) {
-        let final = outcomes.indices.filter { isFinal?[$0] ?? true }
-        let judged = final.isEmpty ? Array(outcomes.indices) : final
-        func share(_ holds: (Outcome) -> Bool) -> Share? {
-            Share(judged.count { hasRecovered[$0] && holds(outcomes[$0]) }, of: judged.count)
+        // A run that ended early may lack a replica or pod that would still have come back. Such runs count only if
+        // there are no others.
+        let finalRuns = outcomes.indices.filter { isFinal?[$0] ?? true }
+        let countedRuns = finalRuns.isEmpty ? Array(outcomes.indices) : finalRuns
+        func recoveredFraction(_ holds: (Outcome) -> Bool) -> Share? {
+            Share(countedRuns.count { hasRecovered[$0] && holds(outcomes[$0]) }, of: countedRuns.count)
         }
         guard let recovered = Share(hasRecovered.count(where: \.self), of: outcomes.count),
-            let withoutReplica = share({ $0.missing.contains(.replica) }),
-            let withoutPod = share({ $0.missing.contains(.pod) }),
+            let withoutReplica = recoveredFraction({ $0.missing.contains(.replica) }),
+            let withoutPod = recoveredFraction({ $0.missing.contains(.pod) }),
             let withoutKeys = Share(outcomes.count { $0.missing.contains(.keys) }, of: outcomes.count)
         else { return nil }
         self.recovered = recovered

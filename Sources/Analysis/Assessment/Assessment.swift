@@ -12,6 +12,9 @@ package import SystemModel
 ///
 /// Several threads may ask at once. No answer depends on the order of the questions, except that a kind of fault is
 /// shown with at least the runs of a gate that has judged it before.
+///
+/// A gate is a pass-or-fail requirement, as used in CI; see `judge`. Faults with the same expected result form a
+/// `FaultClass`, and share their runs. "The rules" are those of `ClusterState`, which need no simulation.
 package final class Assessment: Sendable {
     package let state: ClusterState
     package let effort: Effort
@@ -29,7 +32,7 @@ package final class Assessment: Sendable {
         self.state = state
         self.effort = effort
         ownStore = RunStore(state.model, effort)
-        sharedStores = Dictionary(uniqueKeysWithValues: others.map { ($0, $1.store(of: $0)) })
+        sharedStores = Dictionary(uniqueKeysWithValues: others.map { kind, other in (kind, other.store(of: kind)) })
     }
 
     package var model: SystemModel { state.model }
@@ -47,7 +50,7 @@ package final class Assessment: Sendable {
 
     func store(of kind: FaultKind) -> RunStore { sharedStores[kind] ?? ownStore }
 
-    private func known(_ faults: FaultClass) -> [FaultRun] {
+    private func existingRuns(_ faults: FaultClass) -> [FaultRun] {
         store(of: faults.simulated[0].kind).known(faults.simulated)
     }
 
@@ -81,14 +84,14 @@ package final class Assessment: Sendable {
     /// The results from a fixed number of runs, to compare with those of another model.
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
         try effort.concurrently(classes(of: kind)) { [self] faults in
-            let count = min(max(runs, coverage(of: faults)), maxRuns(of: faults, wanted: runs))
+            let count = min(max(runs, runsToCover(of: faults)), maxRuns(of: faults, wanted: runs))
             return try separateWithFullest(faults, faultRuns(of: faults, count: count))
         }.flatMap(\.self)
     }
 
     /// The results from the runs that exist already.
     package func knownResults(of kind: FaultKind) -> [FaultResult] {
-        classes(of: kind).flatMap { separate($0, known($0)) }
+        classes(of: kind).flatMap { separate($0, existingRuns($0)) }
     }
 
     /// The run with the median downtime, and a simulation that repeats it.
@@ -114,31 +117,32 @@ package final class Assessment: Sendable {
     // MARK: Sampling
 
     /// Runs that simulate each member once, except in huge clusters.
-    private func coverage(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
+    private func runsToCover(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
 
     private func maxRuns(of faults: FaultClass, wanted: Int) -> Int {
         switch faults.members[0].kind {
         case .rollingRestart where !effort.isFixed: min(wanted, SampleSize(model).rollingRestarts)
         case .upgradeWorkers where !effort.isFixed: min(wanted, SampleSize(model).upgrades)
-        default: max(wanted, coverage(of: faults))
+        default: max(wanted, runsToCover(of: faults))
         }
     }
 
+    /// Adds runs in up to three stages, and stops after the first stage whose result is clear.
     private func sample(_ faults: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         let size = SampleSize(model)
-        let most = maxRuns(of: faults, wanted: effort.runCount)
+        let maxCount = maxRuns(of: faults, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
-        let judged = judgedRuns.withLock { $0[kind]?[faults.simulated] } ?? 0
-        let least = max(judged, effort.isFixed ? most : coverage(of: faults))
-        var found = try faultRuns(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
-        if isSettledFailure(faults, found) { return found }
-        found = try faultRuns(of: faults, count: max(least, min(most, size.minRuns)))
-        return isPreciseEnough(found, faults.members[0].kind)
-            ? found : try faultRuns(of: faults, count: max(least, most))
+        let gateCount = judgedRuns.withLock { $0[kind]?[faults.simulated] } ?? 0
+        let minCount = max(gateCount, effort.isFixed ? maxCount : runsToCover(of: faults))
+        var runs = try faultRuns(of: faults, count: max(minCount, min(maxCount, 2 * size.pilotRuns)))
+        if isCertainFailure(faults, runs) { return runs }
+        runs = try faultRuns(of: faults, count: max(minCount, min(maxCount, size.minRuns)))
+        if isPreciseEnough(runs, faults.members[0].kind) { return runs }
+        return try faultRuns(of: faults, count: max(minCount, maxCount))
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
-    private func isSettledFailure(_ faults: FaultClass, _ runs: [FaultRun]) -> Bool {
+    private func isCertainFailure(_ faults: FaultClass, _ runs: [FaultRun]) -> Bool {
         state.situations.isKnown && state.situations.all.count == 1 && runs.allSatisfy { !$0.downtime.isFinite }
             && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
@@ -152,7 +156,8 @@ package final class Assessment: Sendable {
         guard median.value.isFinite else { return true }
         let limit = defaultLimit(of: kind)
         let isNearLimit = downtime.p99.value > 0.8 * limit && median.value < 1.1 * limit
-        return !isNearLimit && median.interval.high - median.interval.low <= 2 * max(0.5e9, 0.05 * median.value)
+        let allowedHalfWidth = max(0.5e9, 0.05 * median.value)
+        return !isNearLimit && median.interval.high - median.interval.low <= 2 * allowedHalfWidth
     }
 
     // MARK: Verdicts
@@ -170,7 +175,8 @@ package final class Assessment: Sendable {
             ?? .undecided(needs: [.moreRuns])
     }
 
-    /// Like `separate`, but an unknown dataset is also tried as full as it can be.
+    /// Like `separate`. If the size of the dataset is unknown, each harmless result is also simulated with the largest
+    /// dataset that fits, and becomes undecided if it fails then.
     private func separateWithFullest(_ faults: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult] {
         var results = separate(faults, runs)
         guard overload == nil else { return results }
@@ -185,24 +191,32 @@ package final class Assessment: Sendable {
         return results
     }
 
+    /// The problems that every run of a fault has. Faults that differ in these get separate results.
+    private struct Symptoms: Equatable {
+        var hangs = false
+        var staysDown = false
+        var strandsPod = false
+    }
+
     /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
     /// else and workers whose pods do.
     func separate(_ faults: FaultClass, _ runs: [FaultRun]) -> [FaultResult] {
-        var groups: [(traits: [Bool], members: [Fault], runs: [FaultRun])] = []
+        var groups: [(symptoms: Symptoms, members: [Fault], runs: [FaultRun])] = []
         if faults.simulated.count == faults.members.count, runs.count >= faults.members.count {
             let byFault = Dictionary(grouping: runs, by: \.fault)
             for (member, simulated) in zip(faults.members, faults.simulated) {
-                let own = byFault[simulated] ?? []
-                let traits =
-                    [own.allSatisfy { !$0.isDone }, own.allSatisfy { !$0.downtime.isFinite }]
-                    + [member.kind == .drain && own.allSatisfy { $0.outcome.missing.contains(.pod) }]
-                let index = groups.firstIndex { $0.traits == traits } ?? groups.count
-                if index == groups.count { groups.append((traits, [], [])) }
+                let memberRuns = byFault[simulated] ?? []
+                let symptoms = Symptoms(
+                    hangs: memberRuns.allSatisfy { !$0.isDone },
+                    staysDown: memberRuns.allSatisfy { !$0.downtime.isFinite },
+                    strandsPod: member.kind == .drain && memberRuns.allSatisfy { $0.outcome.missing.contains(.pod) })
+                let index = groups.firstIndex { $0.symptoms == symptoms } ?? groups.count
+                if index == groups.count { groups.append((symptoms, [], [])) }
                 groups[index].members.append(member)
-                groups[index].runs += own
+                groups[index].runs += memberRuns
             }
         }
-        if groups.count < 2 { groups = [([], faults.members, runs)] }
+        if groups.count < 2 { groups = [(Symptoms(), faults.members, runs)] }
         return groups.compactMap { group in
             let simulated = group.runs.harm.map(SimulatedResult.failed) ?? .passed
             return FaultResult(group.members, verdict(of: group.members, simulated), group.runs)
@@ -211,7 +225,7 @@ package final class Assessment: Sendable {
 }
 
 extension FaultKind {
-    /// In ns.
+    /// The downtime that is acceptable by default, ns: 1 s for planned work, and three node timeouts for a failure.
     package func defaultLimit(in model: SystemModel) -> Double {
         isPlanned ? 1e9 : 3 * Double(model.conf.nodeTimeout) * 1e6
     }

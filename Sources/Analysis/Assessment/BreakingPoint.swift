@@ -32,8 +32,10 @@ extension Assessment {
     /// nothing limits it, or if an unknown size does not change its verdict.
     package func breakingPoint(of results: [FaultResult]) throws(Interrupted) -> BreakingPoint? {
         let failsAnyway = results.contains { result in
-            result.resyncFailure == nil
-                && (result.runs.harm != nil || ![nil, .doesNotFit].contains(result.verdict.harm))
+            // A failing resync and data that does not fit depend on the workload. Any other harm does not.
+            if result.resyncFailure != nil { return false }
+            if result.runs.harm != nil { return true }
+            return result.verdict.harm != nil && result.verdict.harm != .doesNotFit
         }
         let subject = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
         guard !failsAnyway, let subject, let scale = WorkloadModel(model) else { return nil }
@@ -50,6 +52,9 @@ extension Assessment {
 
 /// Bisects the workload. The formulas give the point at which a single resync fails or the data no longer fits, and the
 /// simulation finds anything that fails before that.
+///
+/// The search follows a path: a function from a positive number, the position, to a workload that grows with it. The
+/// position is a multiple of some workload, or stands for a date.
 private struct BreakingPointSearch {
     let scale: WorkloadModel
     let ceiling: WorkloadCeiling?
@@ -59,32 +64,44 @@ private struct BreakingPointSearch {
 
     private typealias Point = (position: Double, cause: BreakingPoint.Cause)
 
+    /// A bisection by simulation ends when the ratio of its bounds is this small.
     private static let precision = 1.05
-    private static let smallest = 0.001
+    private static let coarsePrecision = 1.25
+    /// The range of multiples that is searched. A failure at the lower end counts as one with any amount of data.
+    private static let minFactor = 0.001
+    private static let maxFactor = 1000.0
+    /// The ratio between the resync limit of the formulas and the positions just below and above it.
+    private static let resyncMargin = 1.002
 
     func run(_ result: FaultResult) throws(Interrupted) -> BreakingPoint? {
         let today = scale.workload.demand
         let path: (Double) -> Demand
         let point: Point?
         if let failure = result.failureIfFull, let fullest = scale.fullest {
+            // The size of the dataset is unknown, so the position is a fraction of the largest one that fits.
             path = { fullest.holding(keys: fullest.keys.value * $0) }
-            point = try simulate(path, in: Self.smallest...1, within: 1.25) ?? (1, BreakingPoint.Cause(failure))
+            let found = try simulate(path, in: Self.minFactor...1, within: Self.coarsePrecision)
+            point = found ?? (position: 1, cause: BreakingPoint.Cause(failure))
         } else {
             guard scale.workload.isSizeKnown, today.keys.value > 0 else { return nil }
             path = today.scaled
-            let failsToday = result.resyncFailure != nil || ceiling?.factor ?? 1 < 1
-            point = try search(
-                path, in: failsToday ? Self.smallest...1 : 1...1000, ceilingAt: ceiling?.factor,
-                passesAtStart: !failsToday)
+            let isOverCeiling = (ceiling?.factor ?? 1) < 1
+            let failsToday = result.resyncFailure != nil || isOverCeiling
+            let range = failsToday ? Self.minFactor...1 : 1...Self.maxFactor
+            point = try search(path, in: range, ceilingAt: ceiling?.factor, passesAtStart: !failsToday)
         }
         guard let (position, cause) = point else { return nil }
+        var monthsLeft: Double?
+        if scale.workload.isSizeKnown, let untilFailure = try months(until: position) {
+            monthsLeft = min(untilFailure, ceiling?.months ?? untilFailure)
+        }
         return BreakingPoint(
-            kind: result.kind, factor: position > Self.smallest ? position : 0,
+            kind: result.kind, factor: position > Self.minFactor ? position : 0,
             usedMemory: scale.usedMemory(at: path(position)),
-            months: scale.workload.isSizeKnown
-                ? try months(until: position).map { min($0, ceiling?.months ?? $0) } : nil, cause: cause)
+            months: monthsLeft, cause: cause)
     }
 
+    /// The months until the stated growth reaches the breaking point at `factor`; nil if that takes over ten years.
     private func months(until factor: Double) throws(Interrupted) -> Double? {
         let today = scale.workload.demand
         guard factor > 1 else { return 0 }
@@ -96,12 +113,11 @@ private struct BreakingPointSearch {
             $0.value == 0 || $0.growth == today.keys.growth
         }
         guard growsAlike, case .compound = today.keys.growth else {
-            return try search(
-                { today.after(months: months($0)) }, in: years, ceilingAt: ceiling?.months.map { 1 + $0 / 12 },
-                passesAtStart: true
-            ).map {
-                months($0.position)
-            }
+            // The future workload is not just a multiple of today's, so it needs a search of its own.
+            let path = { (position: Double) in today.after(months: months(position)) }
+            let ceilingPosition = ceiling?.months.map { 1 + $0 / 12 }
+            let point = try search(path, in: years, ceilingAt: ceilingPosition, passesAtStart: true)
+            return point.map { months($0.position) }
         }
         return Bisection.first(in: years, within: 1.0001) {
             today.keys.after(months: months($0)) >= factor * today.keys.value
@@ -113,44 +129,54 @@ private struct BreakingPointSearch {
     private func search(
         _ path: (Double) -> Demand, in range: ClosedRange<Double>, ceilingAt limit: Double?, passesAtStart: Bool
     ) throws(Interrupted) -> Point? {
-        func first(_ holds: (Demand) -> Bool) -> Double? {
+        func firstPosition(_ holds: (Demand) -> Bool) -> Double? {
             Bisection.first(in: range, within: 1.001) { holds(path($0)) }
         }
         // Larger servers take hours of simulated time, and `capacity` advises more shards long before.
-        let largest = max(SizeBounds.serverMemory, 2 * scale.usedMemory(at: scale.workload.demand))
-        let last = first { scale.usedMemory(at: $0) > largest || scale.isTooLargeToSimulate($0) } ?? range.upperBound
-        let end = max(range.lowerBound, min(last, limit ?? last))
-        var stops = [end]
-        if let lone = first({ model(at: $0).shardLoad.resyncFailure != nil }), lone * 1.002 < end {
-            stops = [lone / 1.002, lone * 1.002, end].filter { $0 > range.lowerBound }
+        let maxMemory = max(SizeBounds.serverMemory, 2 * scale.usedMemory(at: scale.workload.demand))
+        let lastSimulable =
+            firstPosition { scale.usedMemory(at: $0) > maxMemory || scale.isTooLargeToSimulate($0) } ?? range.upperBound
+        let end = max(range.lowerBound, min(lastSimulable, limit ?? lastSimulable))
+        // The breaking point is likely where the formulas say that a resync fails, so the range is split around there.
+        var sectionEnds = [end]
+        let resyncLimit = firstPosition { model(at: $0).shardLoad.resyncFailure != nil }
+        if let resyncLimit, resyncLimit * Self.resyncMargin < end {
+            sectionEnds = [resyncLimit / Self.resyncMargin, resyncLimit * Self.resyncMargin, end]
+                .filter { $0 > range.lowerBound }
         }
         var low = range.lowerBound
-        for high in stops {
-            let isKnown = passesAtStart || low > range.lowerBound
-            if let point = try simulate(path, in: low...high, within: Self.precision, passesAtStart: isKnown) {
+        for high in sectionEnds {
+            let passesAtLow = passesAtStart || low > range.lowerBound
+            if let point = try simulate(path, in: low...high, within: Self.precision, passesAtStart: passesAtLow) {
                 return point
             }
             low = high
         }
-        return limit ?? .infinity <= last ? ceiling.map { (end, .limit($0.limit)) } : nil
+        // No simulation has failed, so only a hard limit within the searched range is a breaking point.
+        guard let limit, limit <= lastSimulable, let ceiling else { return nil }
+        return (position: end, cause: .limit(ceiling.limit))
     }
 
+    /// Bisects a range by simulation. Returns the last position that passes and the cause of the failure beyond it; nil
+    /// if nothing in the range fails.
     private func simulate(
         _ path: (Double) -> Demand, in range: ClosedRange<Double>, within ratio: Double, passesAtStart: Bool = false
     ) throws(Interrupted) -> Point? {
-        var passed: Double = range.lowerBound
+        var lastPassed: Double = range.lowerBound
         var cause: BreakingPoint.Cause? = nil
-        _ = try Bisection.first(in: range, within: size.isLarge ? 1.25 : ratio) { position throws(Interrupted) in
+        let precision = size.isLarge ? Self.coarsePrecision : ratio
+        let runCount = size.isLarge ? 1 : 2
+        _ = try Bisection.first(in: range, within: precision) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
             let store = RunStore(model(at: path(position)), effort, endsAtResyncLoop: true)
-            guard let failure = test.failure(in: try store.runs(of: test.faults, count: size.isLarge ? 1 : 2)) else {
-                passed = position
+            guard let failure = test.failure(in: try store.runs(of: test.faults, count: runCount)) else {
+                lastPassed = position
                 return false
             }
             cause = BreakingPoint.Cause(failure)
             return true
         }
-        return cause.map { (passed, $0) }
+        return cause.map { (lastPassed, $0) }
     }
 
     private func model(at amounts: Demand) -> SystemModel {

@@ -7,6 +7,7 @@ package import SystemModel
 package struct Drift: Sendable {
     /// Why the loss of a worker or zone is fatal.
     package enum Reason: Sendable, Hashable {
+        /// It has so many of all masters that the others have no quorum.
         case masters(Int, of: Int)
         /// It has every server of a shard.
         case wholeShard
@@ -24,9 +25,10 @@ package struct Drift: Sendable {
     /// The runs that still end that way after the failback job has run, or `share` if there is no such job.
     package let lasting: Share
 
-    /// In some run, no job undoes it.
+    /// In some run, the drift remains after the failback job, which periodically moves master roles back.
     package var isLasting: Bool { lasting.count > 0 }
 
+    /// A drift that the job always repairs is still reported if this fraction of the runs has it.
     private static let notableFraction = 0.2
 
     /// Nil if few runs leave a new fatal worker or zone, and a job repairs all of them.
@@ -38,13 +40,16 @@ package struct Drift: Sendable {
         self = worst
     }
 
+    /// The drift for workers or for zones; nil if no run has one.
+    ///
+    /// - Parameter runs: the placement and roles at the start and at the end of each run.
     package init?(_ runs: [(first: Situation, last: Situation?)], of kind: FaultKind, in state: ClusterState) {
         let losses = kind == .loseWorker ? state.workers.map(Fault.loseWorker) : state.domains.map(Fault.loseDomain)
-        var known: [(situation: Situation, fatal: Fault?)] = []
+        var cache: [(situation: Situation, fatal: Fault?)] = []
         func fatalLoss(in situation: Situation) -> Fault? {
-            if let same = known.first(where: { $0.situation == situation }) { return same.fatal }
-            known.append((situation, losses.first { state.harm(of: $0, in: situation) != nil }))
-            return known.last?.fatal
+            if let same = cache.first(where: { $0.situation == situation }) { return same.fatal }
+            cache.append((situation, losses.first { state.harm(of: $0, in: situation) != nil }))
+            return cache.last?.fatal
         }
         var drifted: [(loss: Fault, reason: Reason)] = []
         var lasting = 0
@@ -69,11 +74,11 @@ package struct Drift: Sendable {
 extension Drift.Reason {
     fileprivate init(_ loss: Fault, in situation: Situation) {
         let workers = loss.workers ?? []
-        let left = situation.losing { situation.workers[$0].map(workers.contains) ?? false }
-        if !left.hasMajority {
-            self = .masters(left.mastersLost.count, of: situation.shards.count)
+        let remainder = situation.losing { situation.workers[$0].map(workers.contains) ?? false }
+        if !remainder.hasMajority {
+            self = .masters(remainder.mastersLost.count, of: situation.shards.count)
         } else {
-            self = left.shardsWithoutCopy.isEmpty ? .other : .wholeShard
+            self = remainder.shardsWithoutCopy.isEmpty ? .other : .wholeShard
         }
     }
 }
@@ -82,16 +87,18 @@ extension ClusterState {
     /// The roles once the failback job has run. They are unchanged without one, or while a server is missing.
     package func afterFailback(_ drifted: Situation) -> Situation {
         guard model.environment.operations.failback != nil, allowsFailback else { return drifted }
-        let indices = drifted.workers.map { $0.flatMap(workers.firstIndex) ?? -1 }
-        guard drifted.masters.allSatisfy({ indices[$0] >= 0 }) else { return drifted }
-        let apart = model.reassignsReplicas ? Rearrangement(separating: drifted, domains: zones) : nil
-        let situation = apart?.result ?? drifted
+        // `FailbackPlan` takes indices, with -1 for a server without a worker or a worker without a zone.
+        let workerIndices = drifted.workers.map { $0.flatMap(workers.firstIndex) ?? -1 }
+        guard drifted.masters.allSatisfy({ workerIndices[$0] >= 0 }) else { return drifted }
+        let separation = model.reassignsReplicas ? Rearrangement(separating: drifted, domains: zones) : nil
+        let situation = separation?.result ?? drifted
         func canFailOver(_ replica: Int) -> Bool {
-            indices[replica] >= 0 && !servers[replica].conf.value.replicaNoFailover
+            workerIndices[replica] >= 0 && !servers[replica].conf.value.replicaNoFailover
         }
+        // A shard lists its master first.
         let shards = situation.shards.map { shard in shard.filter { $0 == shard[0] || canFailOver($0) } }
         let plan = FailbackPlan(
-            shards: shards, masters: situation.masters, workerOfServer: indices,
+            shards: shards, masters: situation.masters, workerOfServer: workerIndices,
             zoneOfWorker: workers.map { worker in zones.firstIndex { $0.workers.contains(worker) } ?? -1 })
         return plan.promotions.reduce(situation) { $0.promoting($1) }
     }

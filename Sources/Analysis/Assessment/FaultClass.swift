@@ -12,9 +12,10 @@ package struct FaultClass: Sendable {
 }
 
 extension ClusterState {
+    /// Groups the faults of one kind into classes.
     package func classes(of kind: FaultKind) -> [FaultClass] {
         let faults = faults(of: kind)
-        if case .master(let what, _) = faults.first { return classesOfMasters(what) }
+        if case .master(let masterFault, _) = faults.first { return classesOfMasters(masterFault) }
         guard situations.isKnown || faults.contains(where: \.isDomainLoss) else { return classesOfUnplaced(faults) }
         guard SampleSize(model).isHuge else {
             return grouped(faults, by: signature).map { FaultClass(members: $0, simulated: $0.map(equivalent)) }
@@ -27,6 +28,7 @@ extension ClusterState {
         }
     }
 
+    /// The groups of elements with equal keys, in the order of their first elements.
     private func grouped<Element, Key: Hashable>(_ elements: [Element], by key: (Element) -> Key) -> [[Element]] {
         var groups: [[Element]] = []
         var indices: [Key: Int] = [:]
@@ -49,13 +51,14 @@ extension ClusterState {
 
     // MARK: Workers and zones
 
+    /// The properties of a lost worker or zone that decide the result. Faults with equal signatures form a class.
     private struct DomainSignature: Hashable {
         var harm: Harm?
         /// How many of its servers have each signature.
         var servers: [ServerSignature: Int] = [:]
         var workers: [WorkerSignature: Int] = [:]
 
-        var masters: Int { servers.reduce(0) { $0 + ($1.key.isMaster ? $1.value : 0) } }
+        var masters: Int { servers.filter(\.key.isMaster).values.reduce(0, +) }
 
         /// Only the kinds of servers and workers.
         var withoutCounts: DomainSignature {
@@ -65,14 +68,14 @@ extension ClusterState {
 
     private struct WorkerSignature: Hashable {
         /// It is the NFS server or runs the control plane.
-        let isSpecial: Bool
+        let hostsSharedService: Bool
         let isCloudInstance: Bool
     }
 
     private struct ServerSignature: Hashable {
         let isMaster: Bool
-        /// The servers of its shard that are elsewhere, and their state.
-        let others: [String]
+        /// The state of each server of its shard that the fault does not hit.
+        let survivorStates: [String]
         let state: String
     }
 
@@ -80,23 +83,23 @@ extension ClusterState {
         var signature = DomainSignature(harm: likeliestHarm(of: fault))
         let hit = Set(fault.workers ?? [])
         for node in kubernetes?.objects.nodes ?? [] where hit.contains(node.name) {
-            let isSpecial = node.isControlPlane || node.name == kubernetes?.nfsServerNode
-            signature.workers[
-                WorkerSignature(isSpecial: isSpecial, isCloudInstance: node.isCloudInstance), default: 0] += 1
+            let hostsSharedService = node.isControlPlane || node.name == kubernetes?.nfsServerNode
+            let worker = WorkerSignature(hostsSharedService: hostsSharedService, isCloudInstance: node.isCloudInstance)
+            signature.workers[worker, default: 0] += 1
         }
         func isHit(_ server: Int) -> Bool { servers[server].worker.value.map(hit.contains) ?? false }
         for shard in situations.likeliest.shards {
             for server in shard where isHit(server) {
-                let own = ServerSignature(
-                    isMaster: server == shard[0], others: shard.filter { !isHit($0) }.map(state).sorted(),
+                let serverSignature = ServerSignature(
+                    isMaster: server == shard[0], survivorStates: shard.filter { !isHit($0) }.map(state).sorted(),
                     state: state(of: server))
-                signature.servers[own, default: 0] += 1
+                signature.servers[serverSignature, default: 0] += 1
             }
         }
         return signature
     }
 
-    /// The facts that set a server apart from a healthy one with the common configuration.
+    /// A grouping key, never shown: the facts that set a server apart from a healthy one with the common configuration.
     private func state(of server: Int) -> String {
         let record = model.servers[server]
         let revision = model.outdatedRevision(of: server) == nil ? "" : "outdated"
@@ -112,16 +115,22 @@ extension ClusterState {
         guard let first = faults.first else { return [] }
         guard first.workers != nil else { return [FaultClass(members: faults, simulated: faults)] }
         func best(by score: (Fault) -> Double) -> (fault: Fault, score: Double) {
-            // Sums of exact probabilities differ in their last digits.
-            faults.map { ($0, score($0)) }.max { $0.1 + 1e-9 < $1.1 } ?? (first, 0)
+            // Equal probabilities can differ by rounding errors. The first of them should still win.
+            let tolerance = 1e-9
+            let scored = faults.map { (fault: $0, score: score($0)) }
+            return scored.max { $0.score + tolerance < $1.score } ?? (first, 0)
         }
         guard !first.kind.isPlanned else {
+            // Maintenance is simulated on the worker that most likely has a master.
             let likeliest = best { fault in
-                situations.probability { way in way.masters.contains { way.workers[$0] == fault.workers?.first } }
+                situations.probability { situation in
+                    situation.masters.contains { situation.workers[$0] == fault.workers?.first }
+                }
             }
             return [FaultClass(members: faults, simulated: [likeliest.fault])]
         }
-        // A worker that is picked beforehand is often empty.
+        // A fixed worker is often empty in a drawn placement. So unless losing it is fatal in at least half of the
+        // placements, each run loses a worker that has a master in that run.
         let riskiest = best { 1 - survivalProbability(of: [$0]) }
         let simulated = riskiest.score >= 0.5 ? equivalent(riskiest.fault) : .loseWorkerOfMaster
         return [FaultClass(members: faults, simulated: [simulated])]
@@ -129,11 +138,19 @@ extension ClusterState {
 
     // MARK: Masters
 
-    private func classesOfMasters(_ what: Fault.MasterFault) -> [FaultClass] {
-        let sources = Set(servers.flatMap(\.blockingImports.value))
-        let running = situations.likeliest.shards.enumerated().filter { model.servers[$1[0]].health.value != .down }
-        let groups = grouped(running) { number, shard in shard.map(state) + ["\(sources.contains(number))"] }
-        let classes = groups.count > 1 ? groups.map { $0.map { Fault.master(what, $1[0]) } } : [[.master(what, nil)]]
+    /// Groups the running masters by the state of their shards' servers, and by whether a slot is migrating away.
+    private func classesOfMasters(_ masterFault: Fault.MasterFault) -> [FaultClass] {
+        let migrationSources = Set(servers.flatMap(\.blockingImports.value))
+        // A shard lists its master first.
+        let running = situations.likeliest.shards.enumerated().filter { _, shard in
+            model.servers[shard[0]].health.value != .down
+        }
+        let groups = grouped(running) { number, shard in shard.map(state) + ["\(migrationSources.contains(number))"] }
+        guard groups.count > 1 else {
+            let anyMaster = Fault.master(masterFault, nil)
+            return [FaultClass(members: [anyMaster], simulated: [anyMaster])]
+        }
+        let classes = groups.map { group in group.map { _, shard in Fault.master(masterFault, shard[0]) } }
         return classes.map { FaultClass(members: $0, simulated: $0) }
     }
 }

@@ -79,7 +79,7 @@ extension [FaultRun] {
 extension [FaultResult] {
     /// The result with the worst verdict, then the longest downtime.
     package var worst: FaultResult? {
-        func rank(_ result: FaultResult) -> (Int, Double, Double, Double) {
+        func rank(_ result: FaultResult) -> (severity: Int, endless: Double, p99: Double, p50: Double) {
             (result.verdict.severity, result.endless, result.downtime.p99.value, result.downtime.p50.value)
         }
         return self.max { rank($0) < rank($1) }

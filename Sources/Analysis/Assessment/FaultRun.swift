@@ -15,7 +15,7 @@ package struct FaultRun: Sendable {
     package internal(set) var restoredAt: Int64?
     /// The simulated time after the fault, ns.
     package let length: Int64
-    /// Something that matters happened after the run would normally have ended.
+    /// Waiting for Kubernetes to restart servers changed the result, after the cluster had first settled or got stuck.
     var changedLate: Bool = false
     /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.
     package let situations: (first: Situation, last: Situation?)
@@ -46,8 +46,10 @@ package struct FaultRun: Sendable {
     /// The time in which some slot had no master that accepts writes, ns; infinite if that did not end.
     package var downtime: Double { outcome.anySlotOutage }
 
-    /// The downtime that the overview compares with an event's default limit. Each handover pauses one shard for a
-    /// moment, so their sum does not count. Neither does a restart of all pods, in which no replica can take over.
+    /// The downtime that the overview compares with an event's default limit, ns.
+    ///
+    /// Maintenance pauses one shard after another for a manual failover, so only the worst shard counts, not the sum. A
+    /// restart of all pods counts as 0, because no replica could take over.
     package var avoidableDowntime: Double {
         if fault.kind == .restartAll { return 0 }
         return fault.kind.sumsHandovers ? outcome.worstSlotOutage : downtime

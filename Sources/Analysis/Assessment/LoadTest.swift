@@ -2,22 +2,28 @@ import Capacity
 import Survival
 package import SystemModel
 
-/// Decides whether more data or writes make an event worse than it is in some runs without them.
+/// Decides whether an event gets worse with more data or writes. It is created from baseline runs, and then judges runs
+/// of the same faults with another workload.
 struct LoadTest {
-    /// The faults of those runs. The other members of their class may fail for reasons of their own.
+    /// The faults of the baseline runs. Runs of other faults are ignored, because they may fail for unrelated reasons.
     let faults: [Fault]
     private let fails: (FaultRun) -> Bool
 
-    /// As the overview judges. An event that is too slow already can only get worse by doing harm.
+    /// The test for the overview: a run fails if it does a new kind of harm, or exceeds the downtime limit (ns). If the
+    /// baseline exceeds the limit already, only new harm counts.
     init(_ runs: [FaultRun], defaultLimit limit: Double) {
         let longest = runs.map(\.avoidableDowntime).max() ?? 0
-        // A run near the limit may exceed it by chance.
+        // If the baseline is near the limit, a run may exceed it by chance. So 25 % more than the baseline is allowed.
         let allowed = longest <= limit ? max(limit, 1.25 * longest) : .infinity
-        let harms = Set(runs.compactMap(\.harm))
-        self.init(runs) { run in run.harm.map { !harms.contains($0) } ?? (run.avoidableDowntime > allowed) }
+        let baselineHarms = Set(runs.compactMap(\.harm))
+        self.init(runs) { run in
+            if let harm = run.harm { return !baselineHarms.contains(harm) }
+            return run.avoidableDowntime > allowed
+        }
     }
 
-    /// As a gate judges that these runs have passed.
+    /// The test for a CI gate that the baseline has passed: a run fails if it does any harm, or if its downtime exceeds
+    /// both the limit (ns) and that of every baseline run.
     init(_ runs: [FaultRun], gateLimit limit: Double) {
         let allowed = runs.map(\.downtime).reduce(limit, max)
         self.init(runs) { $0.harm != nil || $0.downtime > allowed }
@@ -27,7 +33,9 @@ struct LoadTest {
     init(resyncsOf runs: [FaultRun]) { self.init(runs) { $0.resyncFailure != nil } }
 
     private init(_ runs: [FaultRun], fails: @escaping (FaultRun) -> Bool) {
-        faults = runs.reduce(into: []) { if !$0.contains($1.fault) { $0.append($1.fault) } }
+        var distinctFaults: [Fault] = []
+        for run in runs where !distinctFaults.contains(run.fault) { distinctFaults.append(run.fault) }
+        faults = distinctFaults
         self.fails = fails
     }
 
@@ -42,6 +50,7 @@ extension Assessment {
     /// A run that fails with as much data as fits; nil if there is none, or if the size is known or has no bound.
     func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> FaultRun? {
         guard let fullest = store(of: faults.simulated[0].kind).fullest else { return nil }
+        // If the first run fails already, the others need not be simulated.
         for count in [1, runs] {
             if let failure = test.failure(in: try fullest.runs(of: faults.simulated, count: count)) { return failure }
         }

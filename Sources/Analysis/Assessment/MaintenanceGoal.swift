@@ -8,6 +8,7 @@ package import SystemModel
 package enum Maintenance: Sendable, Equatable {
     /// Restarts all StatefulSets at once.
     case rollingRestart
+    /// Restarts one StatefulSet after another.
     case restartInTurn
     /// One worker, or all of a zone at once.
     case drain(workers: [String])
@@ -32,10 +33,10 @@ package enum Maintenance: Sendable, Equatable {
     /// The expected duration, ns: the pods' turns in sequence, at least a minute each, plus time to recover.
     package static func horizon(_ model: SystemModel) -> Int64 {
         let settling = StandardFaults(model).horizon
-        let least = settling + Int64(model.shape.nodes) * 60_000_000_000
-        guard case .kubernetes(let deployment) = model.deployment else { return least }
+        let minimum = settling + Int64(model.shape.nodes) * 60_000_000_000
+        guard case .kubernetes(let deployment) = model.deployment else { return minimum }
         let fullCopy = model.environment.process.fullCopy.quantile(0.99)
-        return max(least, settling + Int64(fullCopy) + PodReplacementTime(model, deployment).all)
+        return max(minimum, settling + Int64(fullCopy) + PodReplacementTime(model, deployment).all)
     }
 
     /// Pods that keep restarting are watched for this long, ns.
@@ -76,7 +77,8 @@ package struct MaintenanceGoal: Sendable {
         return deployment.roster.seats.indices.filter { isOn(names, $0, simulation) }
     }
 
-    /// At the horizon a restart waits for no pod, or no pod is left on the drained worker.
+    /// Whether the maintenance has finished by the end of a run: all workers are upgraded, all pods are restarted and
+    /// none is stuck, or all pods of the drained workers are evicted. `victims` lists the pods that were stopped.
     package func isReached(_ outcome: Outcome, _ simulation: ClusterSimulation) -> Bool {
         if isUpgrade { return !simulation.isUpgradingWorkers }
         guard case .drain(let names) = work else {

@@ -7,7 +7,8 @@ package struct MaintenanceObserver: WorldObserver {
     private let goal: MaintenanceGoal
     /// The pods to be replaced or moved.
     private var pods: [Int] = []
-    private var before: [PodView] = []
+    /// The state of every pod at the first poll and at the latest one.
+    private var initial: [PodView] = []
     private var latest: [PodView] = []
     /// In ns after the maintenance began; nil until it is done.
     package private(set) var doneAt: Int64?
@@ -23,9 +24,11 @@ package struct MaintenanceObserver: WorldObserver {
     private var endsAtResyncLoop = false
 
     private struct PodView: Equatable {
+        /// Changes whenever the pod's server stops or starts.
         var life: UInt32
         var worker: Int
         var isReady: Bool
+        /// How often the pod's object has been removed.
         var removals: Int32
     }
 
@@ -43,7 +46,8 @@ package struct MaintenanceObserver: WorldObserver {
         let settling = StandardFaults(model).horizon + Int64(model.environment.process.fullCopy.quantile(0.99))
         self.goal = goal
         let waiting = goal.isUpgrade ? UpgradeProcedure(model).timeBetweenDrains : 0
-        stallTimeouts = (max(settling, PodReplacementTime(model, goal.deployment).longest) + waiting, settling)
+        let working = max(settling, PodReplacementTime(model, goal.deployment).longest) + waiting
+        stallTimeouts = (working: working, settling: settling)
     }
 
     package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
@@ -54,8 +58,9 @@ package struct MaintenanceObserver: WorldObserver {
                 removals: world.removals(of: p))
         }
         guard !latest.isEmpty else {
-            before = (0..<world.processCount).map(view)
-            latest = before
+            // The first poll comes before the maintenance, which begins at time 0. It only records the baseline.
+            initial = (0..<world.processCount).map(view)
+            latest = initial
             pods = goal.pods(world)
             return max(time + 1, 0)
         }
@@ -64,27 +69,31 @@ package struct MaintenanceObserver: WorldObserver {
             changedAt = time
         }
         if world.isMovingData, !world.isInResyncLoop { changedAt = time }
-        if doneAt == nil, goal.isUpgrade ? time > 0 && !world.isUpgradingWorkers : pods.allSatisfy(isReplaced) {
-            doneAt = time
-        }
+        if doneAt == nil, isWorkDone(at: time, world) { doneAt = time }
         canStop = isOver(at: time, world)
         return time + SettlingObserver.interval
+    }
+
+    private func isWorkDone(at time: Int64, _ world: ClusterSimulation) -> Bool {
+        if goal.isUpgrade { return time > 0 && !world.isUpgradingWorkers }
+        return pods.allSatisfy(isReplaced)
     }
 
     /// kubectl drain returns when the evicted pods' objects are gone (kubectl/pkg/drain, waitForDelete). A restart is
     /// over when every replaced pod is Ready again.
     private func isReplaced(_ pod: Int) -> Bool {
-        goal.isDrain
-            ? latest[pod].removals != before[pod].removals : latest[pod].life != before[pod].life && latest[pod].isReady
+        if goal.isDrain { return latest[pod].removals != initial[pod].removals }
+        return latest[pod].life != initial[pod].life && latest[pod].isReady
     }
 
     private func isOver(at time: Int64, _ world: ClusterSimulation) -> Bool {
         guard let stallTimeouts else { return doneAt != nil }
-        // The rest can't change the verdict, but the downtime is only known while writes are accepted.
+        // A resync that keeps failing decides the verdict, so the run can end. It must end while writes are accepted,
+        // or its downtime would count as endless.
         if world.isInResyncLoop, doneAt != nil || endsAtResyncLoop, !world.refusesWrites { return true }
-        let quiet = time - changedAt
-        guard let doneAt else { return quiet >= stallTimeouts.working }
+        let timeSinceChange = time - changedAt
+        guard let doneAt else { return timeSinceChange >= stallTimeouts.working }
         if time > doneAt, world.isSettled { return true }
-        return quiet >= (world.mayRestartServers ? stallTimeouts.working : stallTimeouts.settling)
+        return timeSinceChange >= (world.mayRestartServers ? stallTimeouts.working : stallTimeouts.settling)
     }
 }

@@ -15,26 +15,28 @@ package struct PodReplacementTime: Sendable {
     /// An unschedulable pod is retried after a minute, and a refused eviction after five seconds.
     private static let retry: Int64 = 60_000_000_000
     /// An allowance for signals, sandboxes and the controller's passes.
-    private static let rest = 5 * second
+    private static let overhead = 5 * second
     /// A replica reconnects within a second, and its master then waits for the default repl-diskless-sync-delay.
     private static let syncDelay = 6 * second
 
     package init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
-        let usual = deployment.roster.seats.indices.map {
-            PodReplacementTime.time($0, model, deployment, quantile: 0.9)
+        let usualTimes = deployment.roster.seats.indices.map {
+            Self.time($0, model, deployment, quantile: 0.9)
         }
-        let late = deployment.roster.seats.indices.map {
-            PodReplacementTime.time($0, model, deployment, quantile: 0.999)
+        let slowTimes = deployment.roster.seats.indices.map {
+            Self.time($0, model, deployment, quantile: 0.999)
         }
-        all = usual.reduce(0) { PodReplacementTime.bounded(Double($0) + Double($1)) }
+        all = usualTimes.reduce(0) { Self.bounded(Double($0) + Double($1)) }
         let grace = deployment.roster.sets.map { Double($0.template.spec.terminationGraceSeconds) }.max() ?? 0
-        let stop = min(grace, 3600) * PodReplacementTime.second
-        longest = PodReplacementTime.bounded(Double(late.max() ?? 0) + stop + Double(PodReplacementTime.retry))
+        // A grace period counts for an hour at most.
+        let longestStop = min(grace, 3600) * Self.second
+        longest = Self.bounded(Double(slowTimes.max() ?? 0) + longestStop + Double(Self.retry))
     }
 
     /// No horizon needs to exceed a day.
     private static func bounded(_ time: Double) -> Int64 { Int64(min(max(time, 0), 86_400 * second)) }
 
+    /// The time to replace one pod if each step takes the given quantile of its duration, ns.
     private static func time(
         _ pod: Int, _ model: SystemModel, _ deployment: KubernetesDeployment, quantile: Double
     ) -> Int64 {
@@ -44,15 +46,15 @@ package struct PodReplacementTime: Sendable {
         let kubernetes = [
             timings.removal, timings.sandboxStop, timings.podStart, timings.controller, timings.schedule,
         ]
-        var time = rest + kubernetes.reduce(0) { $0 + $1.quantile(quantile) }
+        var time = overhead + kubernetes.reduce(0) { $0 + $1.quantile(quantile) }
         if timings.startRetryProbability > 1 - quantile { time += timings.startRetry.quantile(quantile) }
         time += process.startUp.quantile(quantile) + process.loading.quantile(quantile)
         if model.conf.savePoints { time += model.shardLoad.saveSeconds * second }
         time += min(
             Double(deployment.stop(of: pod).longestSleep), Double(set.template.spec.terminationGraceSeconds) * second)
         if let probe = deployment.container(of: pod).readinessProbe {
-            let tries = Double(probe.successThreshold) * Double(probe.periodSeconds)
-            time += (Double(probe.initialDelaySeconds) + tries) * second
+            let probingSeconds = Double(probe.successThreshold) * Double(probe.periodSeconds)
+            time += (Double(probe.initialDelaySeconds) + probingSeconds) * second
             if probe.waitsForLink { time += syncDelay + process.fullCopy.quantile(quantile) }
         }
         time += Double(deployment.availabilityRule(of: set).longestWait)

@@ -2,7 +2,8 @@ import Statistics
 package import Survival
 import Synchronization
 
-/// The result of one condition of a gate: a kind of fault must be survived within a downtime limit.
+/// The result of one condition of a gate, the pass-or-fail check for CI: a kind of fault must be survived within a
+/// downtime limit.
 package struct RequirementResult: Sendable {
     package let kind: FaultKind
     /// In ns.
@@ -32,23 +33,12 @@ extension Assessment {
     {
         let limit = limit ?? defaultLimit(of: kind)
         var results: [FaultResult] = []
-        // One class that fails decides the gate, so the rules go first.
+        // One class of faults that fails decides the gate. So the classes that look worst without simulation go first.
         let classes = classes(of: kind).map { (faults: $0, severity: verdict(of: $0.members, .passed).severity) }
         for (faults, _) in classes.sorted(by: { $0.severity > $1.severity }) {
             if results.contains(where: { $0.verdict.harm != nil }) { break }
             let mayPass = results.allSatisfy(\.verdict.isSurvival) && verdict(of: faults.members, .passed).isSurvival
-            let (faultRuns, withData) = try sample(faults, limit: limit, isThorough: mayPass, maxRuns: maxRuns)
-            judgedRuns.withLock {
-                $0[kind, default: [:]].merge([faults.simulated: faultRuns.count], uniquingKeysWith: max)
-            }
-            let test = LoadTest(faultRuns, gateLimit: limit)
-            let runs = SampleSize(model).runsWithFix
-            let failure = withData == .passed && overload == nil ? try failureIfFull(faults, test, runs: runs) : nil
-            let simulated = failure == nil ? withData : .failsIfFull
-            let members = withData == .passed ? faults.members : separate(faults, faultRuns).worst?.faults
-            let named = members ?? faults.members
-            if var result = FaultResult(named, verdict(of: faults.members, simulated), faultRuns) {
-                result.failureIfFull = failure
+            if let result = try judge(faults, of: kind, limit: limit, isThorough: mayPass, maxRuns: maxRuns) {
                 results.append(result)
             }
         }
@@ -57,29 +47,51 @@ extension Assessment {
             kind: kind, limit: limit, verdict: worst?.verdict ?? state.verdict(of: kind), worst: worst)
     }
 
+    /// Judges one class of faults. If it passes and the dataset's size is unknown, the largest dataset is tried too.
+    private func judge(
+        _ faults: FaultClass, of kind: FaultKind, limit: Double, isThorough: Bool, maxRuns: Int
+    ) throws(Interrupted) -> FaultResult? {
+        let (runs, sampled) = try sample(faults, limit: limit, isThorough: isThorough, maxRuns: maxRuns)
+        judgedRuns.withLock { $0[kind, default: [:]].merge([faults.simulated: runs.count], uniquingKeysWith: max) }
+        var reportedFaults = faults.members
+        var failure: FaultRun?
+        if sampled != .passed {
+            reportedFaults = separate(faults, runs).worst?.faults ?? faults.members
+        } else if overload == nil {
+            failure = try failureIfFull(faults, LoadTest(runs, gateLimit: limit), runs: SampleSize(model).runsWithFix)
+        }
+        let simulated = failure == nil ? sampled : .failsIfFull
+        var result = FaultResult(reportedFaults, verdict(of: faults.members, simulated), runs)
+        result?.failureIfFull = failure
+        return result
+    }
+
+    /// Adds runs in growing steps, until they show on which side of the limit the 99th percentile is. A run is "late"
+    /// if its downtime exceeds the limit.
+    ///
     /// - Parameter isThorough: false if the gate can't pass anyway, and the runs can only show that it fails.
     private func sample(
         _ faults: FaultClass, limit: Double, isThorough: Bool, maxRuns: Int
     ) throws(Interrupted) -> ([FaultRun], SimulatedResult) {
         let size = SampleSize(model)
-        let least = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
+        let minRuns = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
         let allSteps =
             size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
         let steps = allSteps.filter { $0 <= max(maxRuns, Self.runsForDecision) }
-        var found: [FaultRun] = []
+        var runs: [FaultRun] = []
         for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
-            found = try faultRuns(of: faults, count: max(count, isThorough ? least : 1))
-            if let harm = found.harm { return (found, .failed(harm)) }
-            let late = found.count { $0.downtime > limit }
-            if Self.fails(late: late, of: found.count) { return (found, .failed(.tooSlow)) }
-            if Self.passes(late: late, of: found.count) { return (found, .passed) }
+            runs = try faultRuns(of: faults, count: max(count, isThorough ? minRuns : 1))
+            if let harm = runs.harm { return (runs, .failed(harm)) }
+            let late = runs.count { $0.downtime > limit }
+            if Self.fails(late: late, of: runs.count) { return (runs, .failed(.tooSlow)) }
+            if Self.passes(late: late, of: runs.count) { return (runs, .passed) }
             // Runs of a large cluster are slow, so it gets the benefit of a wide margin.
-            if size.isLarge, found.count >= 100, found.allSatisfy({ $0.downtime < 0.9 * limit }) {
-                return (found, .passed)
+            if size.isLarge, runs.count >= 100, runs.allSatisfy({ $0.downtime < 0.9 * limit }) {
+                return (runs, .passed)
             }
-            if Self.staysUndecided(late: late, of: found.count, upTo: steps[steps.count - 1]) { break }
+            if Self.staysUndecided(late: late, of: runs.count, upTo: steps[steps.count - 1]) { break }
         }
-        return (found, isThorough ? .tooClose : .passed)
+        return (runs, isThorough ? .tooClose : .passed)
     }
 
     /// The test is repeated as runs are added, so a failure needs more confidence than a single test would.
@@ -91,11 +103,14 @@ extension Assessment {
         Proportion(late, of: runs).map { $0.clopperPearson(confidence: 0.9).high <= allowedExcess } ?? false
     }
 
-    /// The gate can't pass even if no further run is late. It would not fail either if the further runs were late at
-    /// the upper quartile of the rates that fit those so far.
-    static func staysUndecided(late: Int, of runs: Int, upTo most: Int) -> Bool {
-        guard runs < most, !passes(late: late, of: most), let rate = Proportion(late, of: runs) else { return false }
-        let further = rate.clopperPearson(confidence: 0.5).high * Double(most - runs)
-        return !fails(late: late + Int(further), of: most)
+    /// Whether more runs are pointless, because even `maxRuns` would decide nothing. That is so if the gate can't pass
+    /// even without another late run, and would not fail at a pessimistic rate of late runs: the upper quartile of the
+    /// rates that fit the runs so far.
+    static func staysUndecided(late: Int, of runs: Int, upTo maxRuns: Int) -> Bool {
+        guard runs < maxRuns, !passes(late: late, of: maxRuns), let rate = Proportion(late, of: runs) else {
+            return false
+        }
+        let furtherLateRuns = rate.clopperPearson(confidence: 0.5).high * Double(maxRuns - runs)
+        return !fails(late: late + Int(furtherLateRuns), of: maxRuns)
     }
 }

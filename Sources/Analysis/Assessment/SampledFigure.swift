@@ -11,7 +11,7 @@ package struct SampledFigure: Sendable {
         /// Of the year, or of the runs.
         case fraction
         case count
-        /// In seconds. A saving of less than 1 s counts, because that is the whole limit of maintenance.
+        /// In seconds. Even a saving below 1 s counts, because maintenance may cause only 1 s of downtime in all.
         case timeSaved
     }
 
@@ -23,7 +23,8 @@ package struct SampledFigure: Sendable {
     package init(_ value: Double, low: Double? = nil, high: Double? = nil, scale: Double = 1) {
         func finite(_ end: Double?) -> Double? { end?.isFinite == true ? end : nil }
         self.value = value * scale
-        (self.low, self.high) = ((finite(low) ?? 0.8 * value) * scale, (finite(high) ?? 1.2 * value) * scale)
+        self.low = (finite(low) ?? 0.8 * value) * scale
+        self.high = (finite(high) ?? 1.2 * value) * scale
     }
 
     package init(_ estimate: Estimate, scale: Double = 1) {
@@ -34,7 +35,8 @@ package struct SampledFigure: Sendable {
     package func isWorse(than old: SampledFigure, as kind: Kind) -> Bool {
         let minimum: Double
         switch kind {
-        // Any graceful stop, such as a handover, adds seconds to a restart of all pods.
+        // Any graceful stop, such as a failover in a preStop hook, adds seconds to a restart of all pods. That is
+        // accepted as long as the downtime stays within its limit.
         case .downtime(.restartAll?, let limit) where value <= limit: return false
         case .downtime: minimum = 1
         case .yearlyDowntime: minimum = 30

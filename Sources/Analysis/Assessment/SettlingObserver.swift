@@ -6,14 +6,14 @@ package struct SettlingObserver: WorldObserver {
     /// The polling interval, ns.
     static let interval: Int64 = 1_000_000_000
 
-    /// When the scenario's last fault is over, ns.
-    private let begins: Int64
+    /// One interval after the scenario's last fault is over, ns.
+    private let firstPoll: Int64
     /// When a cluster that has not settled counts as stuck, ns.
     private var stuckAt: Int64
     private let stallTimeout: Int64
     private let waitsForKubernetes: Bool
     /// The downtime when the run would have ended without waiting for Kubernetes; infinite if it was stuck.
-    private var firstResult: Double?
+    private var downtimeWithoutWaiting: Double?
     package private(set) var canStop = false
     /// The time of the latest poll, ns.
     private(set) var lastPoll: Int64 = 0
@@ -24,34 +24,38 @@ package struct SettlingObserver: WorldObserver {
     ///   - stallTimeout: the time after the last fault in which the protocol recovers if it can, ns.
     ///   - waitsForKubernetes: the run goes on while Kubernetes may still restart a server.
     package init(_ scenario: Scenario, stallTimeout: Int64, waitsForKubernetes: Bool) {
-        begins = (scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0) + Self.interval
-        stuckAt = begins + stallTimeout
+        firstPoll = (scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0) + Self.interval
+        stuckAt = firstPoll + stallTimeout
         self.stallTimeout = stallTimeout
         self.waitsForKubernetes = waitsForKubernetes
     }
 
     package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         lastPoll = time
-        guard time >= begins else { return begins }
+        guard time >= firstPoll else { return firstPoll }
+        // A cluster whose resyncs keep failing never settles. The run ends at a moment when writes are accepted.
         canStop = world.isInResyncLoop && !world.refusesWrites
         if canStop { return nil }
         if world.isMovingData { stuckAt = time + stallTimeout }
         let isSettled = world.isSettled
         if isSettled, world.isHealthy { restoredAt = time }
         guard isSettled || time >= stuckAt else { return time + Self.interval }
-        if firstResult == nil { firstResult = world.refusesWrites ? .infinity : Double(world.downtimeSoFar) }
+        if downtimeWithoutWaiting == nil {
+            downtimeWithoutWaiting = world.refusesWrites ? .infinity : Double(world.downtimeSoFar)
+        }
         // A server that Kubernetes has started again needs time to rejoin.
-        let isRejoining = !isSettled && firstResult != nil && world.hasRestartedServer(within: stallTimeout)
+        let isRejoining = !isSettled && downtimeWithoutWaiting != nil && world.hasRestartedServer(within: stallTimeout)
         canStop = !waitsForKubernetes || !(world.mayRestartServers || isRejoining)
         return time + Self.interval
     }
 
     /// Whether the run's result differs from the one that it would have had without waiting for Kubernetes.
     func hasChangedLate(_ outcome: Outcome) -> Bool {
-        guard waitsForKubernetes, let firstResult else { return false }
-        if firstResult.isFinite, !outcome.recovered || outcome.missing.contains(.keys) { return true }
-        return abs(min(outcome.anySlotOutage, .greatestFiniteMagnitude) - min(firstResult, .greatestFiniteMagnitude))
-            > Self.tolerance
+        guard waitsForKubernetes, let downtimeWithoutWaiting else { return false }
+        if downtimeWithoutWaiting.isFinite, !outcome.recovered || outcome.missing.contains(.keys) { return true }
+        // Two infinite downtimes are equal, but have no defined difference.
+        if outcome.anySlotOutage == downtimeWithoutWaiting { return false }
+        return abs(outcome.anySlotOutage - downtimeWithoutWaiting) > Self.tolerance
     }
 
     /// Differences in downtime below this don't count, ns.

@@ -27,8 +27,9 @@ package struct StandardFaults: Sendable {
     /// Zones and other fault domains that contain several workers.
     package var domains: [FaultDomain] { model.faultDomains }
 
-    /// Dead servers are replaced within seconds, and failed elections are repeated after four node timeouts. A cluster
-    /// that has not recovered by this horizon will not recover by itself.
+    /// The length of a run, ns: 30 s plus eight node timeouts. Dead servers are replaced within seconds, and failed
+    /// elections are repeated after four node timeouts, so a cluster that is still down then will not recover by
+    /// itself.
     package var horizon: Int64 { 30_000_000_000 + 8 * model.longestNodeTimeout * 1_000_000 }
 
     package var isKubernetes: Bool { model.kubernetes != nil }

@@ -5,7 +5,7 @@ package import SystemModel
 /// Requests and limits that let servers load their dataset faster. The gain depends on the workload, so the caller
 /// supplies the changed model.
 package struct CPUProposal: Sendable {
-    /// The CPU of the servers' containers, in millicores.
+    /// The CPU of the servers' containers before and after the change, in millicores; 0 if it is not set.
     package typealias Change = (now: Int, then: Int)
 
     let model: SystemModel
@@ -32,7 +32,7 @@ package struct CPUProposal: Sendable {
 
     private static func text(_ milli: Int) -> String { milli % 1000 == 0 ? "\(milli / 1000)" : "\(milli)m" }
 
-    /// The amounts of the simulated model.
+    /// Writes the changed model's requests and limits: in one edit if all workloads have the same, else in one each.
     private var files: FileChange {
         guard case .kubernetes(let deployment) = model.deployment else { return FileChange() }
         let edits = deployment.containers.map { container -> FileChange.Edit in

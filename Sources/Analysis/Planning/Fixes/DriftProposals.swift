@@ -5,17 +5,19 @@ import Survival
 import SystemModel
 import Wording
 
-/// Changes that keep workers and zones safe to lose while roles and pods drift.
+/// Changes that keep workers and zones safe to lose, even after failovers and drains have moved roles and pods.
 extension Proposals {
     private static let hostname = "kubernetes.io/hostname"
     static let maxAddedWorkers: Int = 6
 
-    /// Without a constraint, a round of drains in place leaves the last worker empty, and the failback job can't put a
-    /// master there. `nodeTaintsPolicy: Honor` would have the same effect, because it ignores cordoned workers.
+    /// Adds a topology spread constraint over the workers.
     ///
-    /// So cordoned, tainted and dead workers all count as empty, and `maxSkew` is then the most pods on any worker. It
-    /// is set to a worker's even share, with which every pod can always restart on its own worker. A preference keeps
-    /// the pods even within that limit.
+    /// Without one, draining the workers in turn leaves the last one empty, and the failback job can't put a master
+    /// there. `nodeTaintsPolicy: Honor` is not set, because ignoring cordoned workers would have the same effect.
+    ///
+    /// So cordoned, tainted and dead workers count as having no pods, which turns `maxSkew` into a limit on the pods of
+    /// any worker. It is set to the pods per worker, rounded up, so that every pod can restart on its own worker. A
+    /// preferred anti-affinity keeps the pods even within that limit.
     var hostnameSpread: Proposal? {
         guard let roster, let deployment = model.kubernetes, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2
@@ -29,14 +31,15 @@ extension Proposals {
             maxSkew: mustStay ? 1 : podsPerWorker, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
         var edits = [FileChange.Edit.podItem("topologySpreadConstraints", constraint.fragment)]
         let needsPreference = podsPerWorker > 1 && roster.sets.allSatisfy(\.template.spec.affinity.podAnti.isEmpty)
-        let apart = PodAffinityTerm(labelSelector: deployment.serverSelector, topologyKey: Self.hostname)
-        if needsPreference { edits.append(.pod([.init("affinity", Self.preferred(apart))])) }
+        let antiAffinity = PodAffinityTerm(labelSelector: deployment.serverSelector, topologyKey: Self.hostname)
+        if needsPreference { edits.append(.pod([.init("affinity", Self.preferred(antiAffinity))])) }
         // A control plane node would count as empty for ever, so that no pod could leave a worker that was deleted.
-        let roles = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"].filter { role in
+        let controlPlaneLabels = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"].filter {
+            role in
             deployment.objects.nodes.contains { $0.labels[role] != nil && !state.usableWorkers.contains($0.name) }
         }
         let hasAffinity = roster.sets.contains { $0.template.spec.affinity.node.required != nil }
-        let exclusion = hasAffinity ? [] : roles.map { LabelRequirement(key: $0, operator: .doesNotExist) }
+        let exclusion = hasAffinity ? [] : controlPlaneLabels.map { LabelRequirement(key: $0, operator: .doesNotExist) }
         if !exclusion.isEmpty {
             let terms: Fragment = ["nodeSelectorTerms": [LabelSelector(matchExpressions: exclusion).fragment]]
             edits.append(
@@ -44,29 +47,32 @@ extension Proposals {
         }
         let changed = model.changingSets { set in
             set.template.spec.topologySpreadConstraints.append(constraint)
-            if needsPreference { set.template.spec.affinity.podAnti.preferred = [.init(weight: 100, term: apart)] }
+            if needsPreference {
+                set.template.spec.affinity.podAnti.preferred = [.init(weight: 100, term: antiAffinity)]
+            }
             if !exclusion.isEmpty {
                 set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: exclusion)]
             }
         }
-        let waiting =
+        let fitsWithoutOneWorker = podsPerWorker * (workers - 1) >= pods
+        let warning =
             "worker-spread keeps room for an absent worker: some of its pods wait until it is back or deleted. Exclude "
             + "tainted workers with a node affinity, or pods and drains may wait for them."
         return Proposal(
             kind: .hostnameSpread, title: "Spread the pods evenly over the workers (topologySpreadConstraints)",
             layout: changed.rolledOut, files: FileChange(edits),
-            condition: podsPerWorker * (workers - 1) < pods ? waiting : nil)
+            condition: fitsWithoutOneWorker ? nil : warning)
     }
 
-    /// With one pod per worker, no assignment of roles makes a worker fatal.
+    /// Adds workers until each pod has its own. The loss of a worker is then survived whatever the roles are.
     var workerPerPod: Proposal? {
-        let missing = model.shape.nodes - state.usableWorkers.count
-        guard let placement = model.kubernetes.map(\.placement), (1...Self.maxAddedWorkers).contains(missing),
+        let missingWorkers = model.shape.nodes - state.usableWorkers.count
+        guard let placement = model.kubernetes.map(\.placement), (1...Self.maxAddedWorkers).contains(missingWorkers),
             !state.assumesWorkers
         else { return nil }
         var grown: SystemModel = model
         var names: [String] = []
-        for _ in 0..<missing {
+        for _ in 0..<missingWorkers {
             let name = newWorker(besides: names)
             names.append(name)
             grown = grown.withAnotherWorker(named: name)
@@ -76,12 +82,13 @@ extension Proposals {
             deployment.placement = placement
             grown.deployment = .kubernetes(deployment)
         }
-        guard let apart = Proposals(ClusterState(grown)).requiredAntiAffinity else { return nil }
+        guard let antiAffinity = Proposals(ClusterState(grown)).requiredAntiAffinity else { return nil }
+        let newWorkers = Phrase.count(missingWorkers, "worker")
         return Proposal(
             kind: .workerPerPod,
             title:
-                "Add \(Phrase.count(missing, "worker")) and required anti-affinity, so that each worker has one pod",
-            layout: apart.layout, files: apart.files, steps: names.map { join($0, in: grown) })
+                "Add \(newWorkers) and required anti-affinity, so that each worker has one pod",
+            layout: antiAffinity.layout, files: antiAffinity.files, steps: names.map { join($0, in: grown) })
     }
 }
 

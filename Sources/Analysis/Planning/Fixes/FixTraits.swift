@@ -12,7 +12,7 @@ package struct FixTraits: Sendable {
         case roles
         /// Added to every layout, and removed again if it is not needed.
         case setting
-        /// Tried against a particular deficit.
+        /// Tried only if a candidate plan misses its goal in a way that this fix may cure.
         case variant
         /// It helps only clients, and is added if the plan restarts the pods anyway.
         case alongRestart
@@ -30,8 +30,10 @@ package struct FixTraits: Sendable {
     /// It changes the workers, the placement or the roles, so the commands of later steps depend on it.
     let changesLayout: Bool
 
+    /// Permanent losses whose effect depends on where the servers run, such as that of a worker or zone.
     private static let losses: [FaultKind] = FaultKind.quickestFirst.filter { $0.isLasting && $0.dependsOnPlacement }
     private static let evictions: [FaultKind] = FaultKind.allCases.filter(\.evictsPods)
+    /// Planned events, in which pods stop gracefully.
     private static let stops: [FaultKind] =
         FaultKind.quickestFirst.filter { $0.isPlanned && !$0.evictsPods } + evictions
 

@@ -27,14 +27,17 @@ struct NewReplicas {
         let weight: Int
     }
 
-    /// Existing pods stay in place; `grown` adds one for each. Nil if their placement is unknown.
+    /// Nil if the cluster has replicas already, or if the placement of its pods is unknown.
+    ///
+    /// - Parameter grown: the cluster `before` with one more pod for each master. The masters come first and stay in
+    ///   place, so new replica `n` is pod `masters + n`.
     init?(of grown: SystemModel, beside before: SystemModel, domains: [FaultDomain]) {
         let masters = before.shape.masters
         guard before.shape.nodes == masters, case .kubernetes(let old) = before.deployment,
             let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
-        let (samples, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
+        let (samples, cordons) = Self.samplesAndCordons(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
             zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
@@ -84,38 +87,42 @@ struct NewReplicas {
 
     /// The new pods' possible places, with cordons if these help. The scheduler only prefers to spread a set, and a new
     /// disk can tie a pod to its place permanently.
-    private static func steered(
+    private static func samplesAndCordons(
         _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel,
         on mastersWorkers: [String?]
     ) -> (samples: [Sample], cordons: [Cordon]) {
         let masters = mastersWorkers.indices
         let roster = deployment.roster
-        let free = placements(of: grown, beside: before, cordons: [])
+        let freeSamples = placements(of: grown, beside: before, cordons: [])
         let isSetPerShard =
             roster.sets.count == masters.count
             && masters.allSatisfy { roster.seats[$0].set == roster.seats[masters.count + $0].set }
-        let mayShareWorker = free.contains { sample in
+        let mayShareWorker = freeSamples.contains { sample in
             masters.contains { master in sample.placements[masters.count + master].node == mastersWorkers[master] }
         }
-        guard isSetPerShard, mayShareWorker else { return (free, []) }
+        guard isSetPerShard, mayShareWorker else { return (freeSamples, []) }
         let occupied = Set(mastersWorkers.compactMap(\.self)).sorted()
         let usable = deployment.usableWorkers
-        let residents = occupied.map { worker in masters.filter { mastersWorkers[$0] == worker } }
+        let mastersByWorker = occupied.map { worker in masters.filter { mastersWorkers[$0] == worker } }
         // A worker that is cordoned already must stay so.
-        let ownWorkers = zip(occupied, residents).map { worker, masters in
+        let cordoningOwnWorker = zip(occupied, mastersByWorker).map { worker, masters in
             Cordon(workers: [worker].filter(usable.contains), masters: masters)
         }
-        // If room is short, the first pods could fill the others' only places. Each group then gets one uncordoned
-        // worker.
-        let inTurn = residents.indices.map { index in
-            Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])
+        // If the workers are nearly full, the first new pods could take the only places that suit the later ones. The
+        // second choice prevents that: the replicas of each worker's masters can go only to the next worker.
+        let inTurn = mastersByWorker.indices.map { index in
+            Cordon(
+                workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: mastersByWorker[index]
+            )
         }
-        let choices = occupied.count > 1 ? [ownWorkers, inTurn] : [ownWorkers]
+        let choices = occupied.count > 1 ? [cordoningOwnWorker, inTurn] : [cordoningOwnWorker]
         for cordons in choices {
-            let steered = placements(of: grown, beside: before, cordons: cordons)
-            if steered.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) { return (steered, cordons) }
+            let steeredSamples = placements(of: grown, beside: before, cordons: cordons)
+            if steeredSamples.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) {
+                return (steeredSamples, cordons)
+            }
         }
-        return (free, [])
+        return (freeSamples, [])
     }
 
     /// Where the scheduler may put the new pods: first each on the emptiest worker that its affinity prefers, as if
@@ -124,12 +131,13 @@ struct NewReplicas {
         of grown: SystemModel, beside before: SystemModel, cordons: [Cordon]
     ) -> [Sample] {
         let old = before.shape.nodes
+        // About 400 scheduling decisions in all, to bound the time in a large cluster.
         let sampleCount = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
         var random = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
         let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
-        let closed = Dictionary(
+        let cordonedWorkers = Dictionary(
             uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
-        func isOpen(_ worker: String, to pod: Int) -> Bool { closed[pod]?.contains(worker) != true }
+        func isOpen(_ worker: String, to pod: Int) -> Bool { cordonedWorkers[pod]?.contains(worker) != true }
         func emptiest(_ pod: Int, _ decision: Decision, _ placements: [Placement]) -> String? {
             var podCounts: [String: Int] = [:]
             for worker in placements.compactMap(\.node) { podCounts[worker, default: 0] += 1 }
@@ -140,6 +148,7 @@ struct NewReplicas {
             return allowed.min { rank($0) < rank($1) }?.node
         }
         let likeliest = grown.placements(beside: before, in: order, emptiest)
+        // The likeliest placement comes first, and has a third of the total weight.
         var samples = [Sample(placements: likeliest, weight: sampleCount / 2)]
         for _ in 0..<sampleCount {
             let drawn = grown.placements(beside: before, in: order) { pod, decision, placements in

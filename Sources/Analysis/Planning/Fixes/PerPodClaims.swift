@@ -21,17 +21,21 @@ struct PerPodClaims {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
     /// The sets whose pods need claims, by index, with the volume to give them and the directory under it.
-    private let needs: [(set: Int, home: DataDirectory, volume: String)]
+    private let needs: [(set: Int, dataDirectory: DataDirectory, volume: String)]
 
     /// Nil if all files are already persistent.
-    init?(_ model: SystemModel, _ homes: [DataDirectory]) {
-        guard case .kubernetes(let deployment) = model.deployment, homes.count == deployment.roster.sets.count else {
+    init?(_ model: SystemModel, _ directories: [DataDirectory]) {
+        guard case .kubernetes(let deployment) = model.deployment, directories.count == deployment.roster.sets.count
+        else {
             return nil
         }
         self.model = model
         self.deployment = deployment
-        needs = deployment.roster.sets.indices.filter { deployment.files[$0].identity < .volume }.map { index in
-            (index, homes[index], homes[index].volume ?? PerPodClaims.freeName(in: deployment.roster.sets[index]))
+        // `identity` says how durable the storage of nodes.conf is. Only a persistent volume follows a pod everywhere.
+        let setsWithoutVolume = deployment.roster.sets.indices.filter { deployment.files[$0].identity < .volume }
+        needs = setsWithoutVolume.map { index in
+            let volume = directories[index].volume ?? Self.freeName(in: deployment.roster.sets[index])
+            return (set: index, dataDirectory: directories[index], volume: volume)
         }
         if needs.isEmpty { return nil }
     }
@@ -54,9 +58,12 @@ struct PerPodClaims {
         FileChange(
             needs.flatMap { need in
                 let set = deployment.roster.sets[need.set]
-                let mount: Fragment = ["name": .string(need.volume), "mountPath": .string(need.home.directory)]
+                let mount: Fragment = [
+                    "name": .string(need.volume), "mountPath": .string(need.dataDirectory.directory),
+                ]
+                // The claim replaces the volume that is mounted there, under the same name. Otherwise it needs a mount.
                 let mounting: FileChange.Edit =
-                    need.home.volume.map { .withoutVolume($0) } ?? .containerItem("volumeMounts", mount)
+                    need.dataDirectory.volume.map { .withoutVolume($0) } ?? .containerItem("volumeMounts", mount)
                 return ([mounting] + edits(claiming: need.volume, of: set)).map { FileChange.Edit.only(set.name, $0) }
             })
     }
@@ -71,6 +78,7 @@ struct PerPodClaims {
         guard set.controller == .deployment else {
             return [.workloadItem("volumeClaimTemplates", ["metadata": ["name": .string(volume)], "spec": spec])]
         }
+        // A Deployment has no claim templates. It gets a claim object, and must stop its old pod before the new one.
         let name = Fragment.string(set.name)
         return [
             .workload([.init("strategy", ["type": "Recreate", "rollingUpdate": .plain("null")])]),

@@ -19,11 +19,12 @@ extension Proposals {
         guard var term = antiAffinity, let deployment = model.kubernetes else { return nil }
         let existing = deployment.roster.sets.flatMap(\.template.spec.affinity.podAnti.required)
         var title = "Add required anti-affinity, so that no two pods share a worker"
-        if let own = existing.first {
-            // The user's rule stays, except that it no longer applies to Jobs.
-            term.labelSelector = own.labelSelector
+        if let usersRule = existing.first {
+            // The pods have such a rule already. It needs a change only if the Helm chart has hook Jobs, which the rule
+            // should not keep off the servers' workers.
+            term.labelSelector = usersRule.labelSelector
             guard !deployment.hookJobs.isEmpty, existing.allSatisfy({ $0 == term }) else { return nil }
-            term.labelSelector = own.labelSelector?.excludingJobs
+            term.labelSelector = usersRule.labelSelector?.excludingJobs
             title = "Keep the chart's Job out of the required anti-affinity"
         }
         return Proposal(
@@ -48,7 +49,7 @@ extension Proposals {
 }
 
 extension ClusterState {
-    /// The input has neither workers nor pods.
+    /// The input shows neither the workers nor where the pods run, so the model's workers are assumptions.
     var assumesWorkers: Bool {
         let lacksPods = !situations.isKnown || (model.evidence.hasChosenRoles && !knowsPlacement)
         return lacksPods && !model.evidence.workers.isKnown

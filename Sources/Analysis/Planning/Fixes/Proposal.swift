@@ -6,6 +6,7 @@ package import SystemModel
 package struct Proposal: Sendable {
     /// The cases are in the order in which a plan applies them. The raw values appear in JSON.
     package enum Kind: String, Sendable, CaseIterable {
+        /// Any repair of a cluster that is unhealthy now.
         case connection
         // These come before any step that restarts or resyncs a server.
         case moreMemory, appendOnly
@@ -62,10 +63,12 @@ package struct Proposal: Sendable {
         }
         // The running servers need these changes before any pod restarts with the new files.
         let isLiveFirst = kind == .appendOnly || kind == .moreMemory
-        let before = steps.firstIndex { $0.role == .applyingFiles } ?? (isLiveFirst ? steps.count : 0)
-        let all =
-            steps[..<before].flatMap(\.shown) + lines(files) + steps[before...].flatMap(\.shown)
-            + lines(filesAfterSteps)
+        let defaultPosition = isLiveFirst ? steps.count : 0
+        let filesPosition = steps.firstIndex { $0.role == .applyingFiles } ?? defaultPosition
+        var all = steps[..<filesPosition].flatMap(\.shown)
+        all += lines(files)
+        all += steps[filesPosition...].flatMap(\.shown)
+        all += lines(filesAfterSteps)
         return ServerShell(model).passwordHint(for: all) + all
     }
 }

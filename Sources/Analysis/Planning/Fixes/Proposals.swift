@@ -10,6 +10,7 @@ struct Proposals {
     let state: ClusterState
     let faults: StandardFaults
     let shell: ServerShell
+    /// Where the servers of each workload keep nodes.conf.
     private let homes: [DataDirectory]
     private let processor: CPUProposal?
 
@@ -62,11 +63,13 @@ struct Proposals {
             ?? failoverAllowed ?? workingReplicas ?? finishedRollout
     }
 
+    /// The possible placements and roles of the servers.
     var situations: Situations { state.situations }
 
     var roster: PodRoster? { model.kubernetes?.roster }
 
-    /// Each server is named after the one that has its role in the situation.
+    /// A model numbers its servers by role, masters first, so new roles renumber them. Returns today's names of the
+    /// servers in the order that they have in `situation`.
     func names(in situation: Situation) -> [String] {
         situation.serversByPosition(in: model.shape).map { $0.map(faults.name(of:)) ?? "" }
     }

@@ -4,7 +4,7 @@ import Runbook
 import SystemModel
 
 extension Proposals {
-    /// Nil unless the servers know each other only by pod addresses.
+    /// A hook that reconnects servers after all pod IPs have changed. Nil unless they know each other only by those.
     ///
     /// A DNS name in `cluster-announce-ip` and a Service for each pod also recover. Neither is advised, because both
     /// change the addresses that clients are redirected to. A name must also fit into 45 characters, and stays wrong

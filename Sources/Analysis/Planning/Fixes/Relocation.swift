@@ -39,12 +39,12 @@ struct Relocation: Sendable, Equatable {
         moveCount = min(moveCount, replicas.count)
         guard moveCount > 0 else { return nil }
         var best: Relocation?
-        var seen = 0
+        var triedCount = 0
         // Visits every combination of `moveCount` replicas.
         func visit(_ chosen: [Int], from next: Int) {
-            guard seen < limit else { return }
+            guard triedCount < limit else { return }
             guard chosen.count < moveCount else {
-                seen += 1
+                triedCount += 1
                 let candidate = Relocation(
                     moving: chosen, of: situation, to: worker, among: workers, domains: domains,
                     keepsShards: keepsShards)
@@ -68,12 +68,12 @@ struct Relocation: Sendable, Equatable {
         var placement = situation.workers
         for server in moved { placement[server] = worker }
         let placed = Situation(workers: placement, shards: situation.shards)
-        let apart = keepsShards ? nil : Rearrangement(separating: placed, domains: domains)
-        let paired = apart?.result ?? placed
-        let spread = Promotions(spreading: paired, workers: workers, domains: domains)
+        let separation = keepsShards ? nil : Rearrangement(separating: placed, domains: domains)
+        let paired = separation?.result ?? placed
+        let promotions = Promotions(spreading: paired, workers: workers, domains: domains)
         self.moved = moved
-        pairs = apart?.moves ?? []
-        promoted = spread?.replicas ?? []
-        result = spread?.result ?? paired
+        pairs = separation?.moves ?? []
+        promoted = promotions?.replicas ?? []
+        result = promotions?.result ?? paired
     }
 }

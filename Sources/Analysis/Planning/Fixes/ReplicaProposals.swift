@@ -12,6 +12,7 @@ extension Proposals {
         return replicas >= 2 && model.conf.minReplicasToWrite < replicas
     }
 
+    /// Adds one replica to each master, with more workers if the new pods need them.
     var anotherReplica: Proposal? {
         guard !hasEnoughReplicas else { return nil }
         if let deployment = model.kubernetes, let resource = deployment.resource {
@@ -19,7 +20,7 @@ extension Proposals {
         }
         // A second pod of a Deployment would share the first one's claim.
         guard roster?.sets.contains(where: { $0.controller == .deployment }) != true else { return nil }
-        let (larger, workers) = withRoom(model.withAnotherReplica())
+        let (larger, workers) = addingWorkersIfNeeded(model.withAnotherReplica())
         // Nil unless these are the cluster's first replicas.
         let firstReplicas = NewReplicas(of: larger, beside: model, domains: faults.domains)
         let scheduled = firstReplicas?.model ?? larger.scheduledAlongside(model)
@@ -28,10 +29,11 @@ extension Proposals {
         // Each new server follows a master on another worker, as far as possible.
         let situation = firstReplicas?.situation ?? Situations(scheduled).likeliest
         let mayReassign = firstReplicas == nil && situations.isKnown
-        let apart = mayReassign ? model.separation(of: situation, domains: faults.domains) : nil
-        let chosen = firstReplicas?.situation ?? apart?.result
-        let changed = chosen.map(scheduled.placed) ?? scheduled
-        let shards = (chosen ?? situation).shards
+        let separation = mayReassign ? model.separation(of: situation, domains: faults.domains) : nil
+        // Nil if the new servers keep the masters that `scheduled` gives them.
+        let assignedRoles = firstReplicas?.situation ?? separation?.result
+        let changed = assignedRoles.map(scheduled.placed) ?? scheduled
+        let shards = (assignedRoles ?? situation).shards
         let pairs = newServers.enumerated().map { index, server in
             (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
@@ -39,7 +41,7 @@ extension Proposals {
         if faults.isKubernetes {
             steps += scaling(to: scheduled, pairs, firstReplicas?.cordons ?? [])
         } else {
-            steps += starting(pairs, situation, in: scheduled)
+            steps += startSteps(pairs, situation, in: scheduled)
         }
         var condition: String?
         if firstReplicas?.mayShareWithMasters == true {
@@ -53,13 +55,13 @@ extension Proposals {
                     "kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse again")
             )
         }
-        steps += shell.replicate(moves: apart?.moves.filter { !newServers.contains($0.replica) } ?? [])
+        steps += shell.replicate(moves: separation?.moves.filter { !newServers.contains($0.replica) } ?? [])
         steps += ServerShell(scheduled).awaitSync(newServers).map { $0.as(.scaling) }
         var proposal = Proposal(
             kind: .anotherReplica, title: replicaTitle(newWorkers: workers.count), layout: changed, steps: steps,
-            names: chosen.map { chosen in
+            names: assignedRoles.map { assignedRoles in
                 let faults = StandardFaults(scheduled)
-                return chosen.serversByPosition(in: scheduled.shape).map { $0.map(faults.name(of:)) ?? "" }
+                return assignedRoles.serversByPosition(in: scheduled.shape).map { $0.map(faults.name(of:)) ?? "" }
             },
             condition: condition)
         proposal.filesAfterSteps = replicaCounts(of: scheduled)
@@ -69,9 +71,9 @@ extension Proposals {
     /// The operator creates the pods, and chooses their masters.
     private func replicas(addedTo resource: ManagedResource) -> Proposal? {
         // redis-operator attaches follower N to the pod leader N, which must be a master.
-        let hasFirstRoles = (0..<model.shape.masters).allSatisfy { faults.name(of: $0).hasSuffix("-leader-\($0)") }
-        guard model.hasFixedShards || hasFirstRoles else { return nil }
-        let (larger, workers) = withRoom(model.withAnotherReplica())
+        let leadersAreMasters = (0..<model.shape.masters).allSatisfy { faults.name(of: $0).hasSuffix("-leader-\($0)") }
+        guard model.hasFixedShards || leadersAreMasters else { return nil }
+        let (larger, workers) = addingWorkersIfNeeded(model.withAnotherReplica())
         let scheduled = larger.scheduledAlongside(model)
         let shape = scheduled.shape
         let type: String
@@ -116,25 +118,25 @@ extension Proposals {
     }
 
     /// Adds workers for new pods that are unschedulable, if only workers are missing.
-    private func withRoom(_ larger: SystemModel) -> (model: SystemModel, workers: [String]) {
-        let waiting = larger.podsWithoutNode(beside: model)
-        guard waiting > 0 else { return (larger, []) }
-        var roomier = larger
+    private func addingWorkersIfNeeded(_ larger: SystemModel) -> (model: SystemModel, workers: [String]) {
+        let pendingPods = larger.podsWithoutNode(beside: model)
+        guard pendingPods > 0 else { return (larger, []) }
+        var withWorkers = larger
         var workers = [String]()
         func add(_ count: Int) {
             for _ in 0..<count {
                 workers.append(newWorker(besides: workers))
-                roomier = roomier.withAnotherWorker(named: workers[workers.count - 1])
+                withWorkers = withWorkers.withAnotherWorker(named: workers[workers.count - 1])
             }
         }
         add(1)
-        let left = roomier.podsWithoutNode(beside: model)
+        let stillPending = withWorkers.podsWithoutNode(beside: model)
         // Each new worker takes as many pods as the first one.
-        let podsPerWorker = waiting - left
+        let podsPerWorker = pendingPods - stillPending
         guard podsPerWorker > 0 else { return (larger, []) }
-        add((left + podsPerWorker - 1) / podsPerWorker)
-        guard left == 0 || roomier.podsWithoutNode(beside: model) == 0 else { return (larger, []) }
-        return (roomier, workers)
+        add((stillPending + podsPerWorker - 1) / podsPerWorker)
+        guard stillPending == 0 || withWorkers.podsWithoutNode(beside: model) == 0 else { return (larger, []) }
+        return (withWorkers, workers)
     }
 
     private func grownSets(of changed: SystemModel) -> [StatefulSet] {
@@ -147,7 +149,7 @@ extension Proposals {
     private typealias Pair = (server: Int, master: Int)
 
     /// The steps for servers without Kubernetes.
-    private func starting(_ pairs: [Pair], _ situation: Situation, in grown: SystemModel) -> [Step] {
+    private func startSteps(_ pairs: [Pair], _ situation: Situation, in grown: SystemModel) -> [Step] {
         let starts = pairs.map { server, master in
             Step.manual(
                 "start a new, empty server (\(grown.name(ofProcess: server))) "
@@ -157,6 +159,7 @@ extension Proposals {
         return starts + pairs.flatMap { ServerShell(grown).add($0.server, asReplicaOf: $0.master) }
     }
 
+    /// The steps on Kubernetes: create any volumes, scale the StatefulSets, and join each new pod to its master.
     private func scaling(to changed: SystemModel, _ pairs: [Pair], _ cordons: [NewReplicas.Cordon]) -> [Step] {
         guard let grown = changed.kubernetes else { return [] }
         let shell = ServerShell(changed)
@@ -164,7 +167,7 @@ extension Proposals {
         if !grown.objects.persistentVolumes.isEmpty, !grown.makesVolumes {
             volumes.append(.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones"))
         }
-        let steered = cordons.flatMap { cordon in
+        let cordonedScaling = cordons.flatMap { cordon in
             let scaled = cordon.masters.map { shell.scale(grown.roster.set(of: $0)) }
             let started = cordon.masters.map { shell.awaitStart(model.shape.nodes + $0) }
             return shell.cordoning(
@@ -174,7 +177,7 @@ extension Proposals {
         // One at a time and in order: under OrderedReady a pod that is not Ready until it joins holds up the next.
         let joins = pairs.sorted { grown.roster.seats[$0.server].ordinal < grown.roster.seats[$1.server].ordinal }
             .flatMap { shell.add($0.server, asReplicaOf: $0.master) }
-        var steps: [Step] = cordons.isEmpty ? grownSets(of: changed).map(shell.scale) : steered
+        var steps: [Step] = cordons.isEmpty ? grownSets(of: changed).map(shell.scale) : cordonedScaling
         steps.append(.hint("add each new pod as soon as it is Running; it may not become Ready before that"))
         steps += joins
         steps.append(

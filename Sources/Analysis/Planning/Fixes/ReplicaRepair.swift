@@ -6,34 +6,38 @@ import Wording
 
 /// Makes working replicas of the servers that can't replace a master.
 extension Proposals {
-    /// For servers that are down, except pods without a worker; nil if there is none.
+    /// Starts the servers that are down, except pods without a worker; nil if there is none.
     var runningServers: Proposal? {
         let placement = model.kubernetes?.placement
         let broken = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
         guard !broken.isEmpty else { return nil }
         var repaired = model
         for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
-        let next = "go on when all replicas are in sync"
+        let whenToContinue = "go on when all replicas are in sync"
         guard faults.isKubernetes else {
             return running(
-                broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
+                broken, in: repaired,
+                steps: [.manual("fix the errors logged by \(displayName(broken)); \(whenToContinue)")])
         }
-        let lost = WorkerRecovery(model, servers: broken)
+        let recovery = WorkerRecovery(model, servers: broken)
         if var pods = repaired.kubernetes {
-            for worker in lost.names { pods.restart(worker: worker) }
+            for worker in recovery.names { pods.restart(worker: worker) }
             repaired.deployment = .kubernetes(pods)
         }
-        let queries = broken.filter { !lost.servers.contains($0) }.map {
+        let queries = broken.filter { !recovery.servers.contains($0) }.map {
             shell.command("describe pod", [faults.name(of: $0)])
         }
-        var steps = lost.steps
-        if !queries.isEmpty { steps.append(.manual("fix the errors in the pod events; \(next)", details: queries)) }
+        var steps = recovery.steps
+        if !queries.isEmpty {
+            steps.append(.manual("fix the errors in the pod events; \(whenToContinue)", details: queries))
+        }
         // A master and its replica that get new addresses together may not find each other.
-        if lost.servers.count > 1, broken == model.servers.down { steps += shell.reconnection }
+        if recovery.servers.count > 1, broken == model.servers.down { steps += shell.reconnection }
         return running(broken, in: repaired, steps: steps)
     }
 
-    /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
+    /// The proposal to start these servers. A master that was replaced meanwhile comes back as a replica. If it is
+    /// unknown which replica took over, the one that leaves the most workers unsafe to lose is assumed.
     private func running(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
         let original = Situations(repaired).likeliest
         let outcomes = situations.all.map { possibility -> Situation in
@@ -71,29 +75,29 @@ extension Proposals {
             repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
         // Servers that are not replicas yet were assigned a master regardless of their worker.
-        let unlisted = servers(.notAdded)
-        let empty = servers(.emptyMaster)
+        let notAdded = servers(.notAdded)
+        let emptyMasters = servers(.emptyMaster)
         let situation = Situations(repaired).likeliest
-        let mayChooseMasters = !(unlisted + empty).isEmpty && situations.isKnown
-        let apart = mayChooseMasters ? model.separation(of: situation, domains: faults.domains) : nil
+        let mayChooseMasters = !(notAdded + emptyMasters).isEmpty && situations.isKnown
+        let separation = mayChooseMasters ? model.separation(of: situation, domains: faults.domains) : nil
         func master(_ server: Int) -> Int {
-            (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
+            (separation?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
         }
         var steps = servers(.outOfSync, .linkDown, .neverSynced).map {
             Step.manual("check the log of \(faults.name(of: $0)) to see why it is not in sync, and fix the cause")
         }
         steps += servers(.noFailover).map { shell.configure($0, "cluster-replica-no-failover", "no") }
         if !servers(.noFailover).isEmpty { steps.append(.manual("set the same in redis.conf, or a restart undoes it")) }
-        steps += unlisted.flatMap { shell.add($0, asReplicaOf: master($0)) }
-        let moves = (apart?.moves ?? []).filter { !(unlisted + empty).contains($0.replica) }
-        steps += (empty + servers(.chained)).map { shell.attach($0, to: master($0)) }
-        steps += shell.awaitSync(unlisted + empty + servers(.chained)) + shell.replicate(moves: moves)
+        steps += notAdded.flatMap { shell.add($0, asReplicaOf: master($0)) }
+        let moves = (separation?.moves ?? []).filter { !(notAdded + emptyMasters).contains($0.replica) }
+        steps += (emptyMasters + servers(.chained)).map { shell.attach($0, to: master($0)) }
+        steps += shell.awaitSync(notAdded + emptyMasters + servers(.chained)) + shell.replicate(moves: moves)
         let role = impaired.count == 1 ? "an eligible replica" : "eligible replicas"
         return Proposal(
             kind: .connection, title: "Make \(displayName(impaired.keys.sorted())) \(role) for failover",
-            layout: apart.map { repaired.placed($0.result) } ?? repaired,
+            layout: separation.map { repaired.placed($0.result) } ?? repaired,
             steps: steps,
-            names: apart.map { names(in: $0.result) })
+            names: separation.map { names(in: $0.result) })
     }
 
     func displayName(_ servers: [Int]) -> String {

@@ -6,37 +6,43 @@ import SystemModel
 
 /// Proposals that change roles without moving servers.
 extension Proposals {
+    /// Gives other masters to replicas that share a worker or zone with their own.
     var replicasElsewhere: Proposal? {
-        let now = situations.likeliest
-        guard situations.isKnown, let apart = model.separation(of: now, domains: faults.domains) else {
+        let current = situations.likeliest
+        guard situations.isKnown, let separation = model.separation(of: current, domains: faults.domains) else {
             return nil
         }
         return Proposal(
             kind: .replicasElsewhere,
             title:
-                "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(location(now)) (CLUSTER REPLICATE)",
-            layout: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
-            names: names(in: apart.result))
+                "Reassign \(displayName(separation.moves.map(\.replica))) to masters \(location(current)) (CLUSTER REPLICATE)",
+            layout: model.placed(separation.result), steps: shell.replicate(moves: separation.moves),
+            names: names(in: separation.result))
     }
 
+    /// Promotes replicas, so that the masters are spread over the workers and zones.
     var mastersElsewhere: Proposal? {
         guard situations.isKnown,
-            let moved = Promotions(spreading: situations.likeliest, workers: faults.occupied, domains: faults.domains)
+            let promotions = Promotions(
+                spreading: situations.likeliest, workers: faults.occupied, domains: faults.domains)
         else { return nil }
         return Proposal(
             kind: .mastersElsewhere,
-            title: "Run CLUSTER FAILOVER on \(displayName(moved.replicas)) to spread the masters",
-            layout: model.placed(moved.result), steps: moved.replicas.map(shell.promote),
-            names: names(in: moved.result))
+            title: "Run CLUSTER FAILOVER on \(displayName(promotions.replicas)) to spread the masters",
+            layout: model.placed(promotions.result), steps: promotions.replicas.map(shell.promote),
+            names: names(in: promotions.result))
     }
 
-    /// For an input without roles. If it has no pods either, a rule must keep the scheduler from crowding one worker.
+    /// If the input does not show the roles, `rehearse apply` reads and corrects them on the live cluster. That needs
+    /// pods on different workers, so their placement must be known, or a scheduling rule must spread them.
     var safeRoles: Proposal? {
         guard let roster, !state.knowsRoles, !model.evidence.hasChosenRoles,
             roster.sets.allSatisfy({ $0.controller != .deployment })
         else { return nil }
-        let isApart = roster.sets.allSatisfy { !$0.template.spec.affinity.podAnti.required.isEmpty }
-        guard situations.isKnown || isApart || isSpread(roster, over: Safeguards.hostnameKey) else { return nil }
+        let hasAntiAffinity = roster.sets.allSatisfy { !$0.template.spec.affinity.podAnti.required.isEmpty }
+        guard situations.isKnown || hasAntiAffinity || isSpread(roster, over: Safeguards.hostnameKey) else {
+            return nil
+        }
         return Proposal(
             kind: .safeRoles, title: "Let rehearse apply read the real roles and make them safe",
             layout: model.withSafeRoles,

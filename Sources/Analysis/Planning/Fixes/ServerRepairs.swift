@@ -23,9 +23,13 @@ extension Proposals {
     /// Nil unless some pods have an older revision, and the new one can take their data.
     var finishedRollout: Proposal? {
         let format = model.dataFormat
+        func keepsItsData(_ old: PodRevision) -> Bool {
+            let keepsNodesConf = old.files.identity >= .worker
+            return format.readsRDB(of: old.dataFormat) && keepsNodesConf
+        }
         guard !model.outdatedPods.isEmpty, let pods = model.kubernetes, pods.resource == nil,
             pods.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
-            model.outdatedPods.values.allSatisfy({ format.readsRDB(of: $0.dataFormat) && $0.files.identity >= .worker })
+            model.outdatedPods.values.allSatisfy(keepsItsData)
         else { return nil }
         var fix = Proposal(
             kind: .connection,

@@ -9,11 +9,11 @@ extension Proposals {
     /// Toggles min-replicas-to-write.
     var minReplicas: Proposal? {
         guard model.shape.isReplicated else { return nil }
-        let now = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
+        let current = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
         let name = "min-replicas-to-write"
-        if now == 0 { return setting(.minReplicas, name, "1", title: "\(name) 1") }
+        if current == 0 { return setting(.minReplicas, name, "1", title: "\(name) 1") }
         let warning = Step.note("a master failure may lose more acknowledged writes: see rehearse losses")
-        return setting(.minReplicas, name, "0", title: "\(name) 0 instead of \(now)", [warning])
+        return setting(.minReplicas, name, "0", title: "\(name) 0 instead of \(current)", [warning])
     }
 
     var failoverAllowed: Proposal? {
@@ -26,8 +26,8 @@ extension Proposals {
     /// A replica with many keys is unresponsive while it frees them before a full resync, unless another thread does
     /// it.
     var lazyFlush: Proposal? {
-        let time = model.environment.process.emptying.quantile(0.5)
-        guard model.shape.isReplicated, time > 1e9, !model.conf.replicaLazyFlush,
+        let freeingNanoseconds = model.environment.process.emptying.quantile(0.5)
+        guard model.shape.isReplicated, freeingNanoseconds > 1e9, !model.conf.replicaLazyFlush,
             !model.engine.rules.answersWhileEmptying
         else { return nil }
         return setting(.lazyFlush, "replica-lazy-flush", "yes", title: "replica-lazy-flush yes")
@@ -49,10 +49,11 @@ extension Proposals {
 
     /// - Parameter timeout: ms.
     func nodeTimeout(_ timeout: Int64) -> Proposal {
-        let now = model.conf.nodeTimeout
-        let phrase = "cluster-node-timeout \(timeout) instead of \(now)"
+        let current = model.conf.nodeTimeout
+        let phrase = "cluster-node-timeout \(timeout) instead of \(current)"
         return setting(
-            .nodeTimeout, "cluster-node-timeout", "\(timeout)", title: timeout < now ? phrase : "A longer \(phrase)")
+            .nodeTimeout, "cluster-node-timeout", "\(timeout)", title: timeout < current ? phrase : "A longer \(phrase)"
+        )
     }
 
     /// CONFIG SET changes the running servers, and the files keep the value after a restart.

@@ -9,7 +9,8 @@ import Wording
 extension Proposals {
     /// Adds a third worker or a worker in a third zone, or uses an empty worker, and moves replicas there.
     var anotherWorker: Proposal? {
-        // With two zones, one always holds the majority.
+        // With two zones, one always has at least half of the masters, so the new worker should open a third zone.
+        // `zone` is then one of the two, as an example of their label. It is nil if no new zone is needed.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
         // An existing worker that is empty is cheaper than a new one.
@@ -18,22 +19,22 @@ extension Proposals {
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
         let zoneSuffix = zone.map { " in a third \($0.kind)" } ?? ""
-        let join = join(name, zoneSuffix)
+        let joinStep = join(name, zoneSuffix)
         // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
-            let one = relocation(to: name, "Add worker \(name)\(zoneSuffix)", in: grown, [join])
-            guard let one, let zone, one.layout?.strandsPods == true else { return one }
+            let withOneWorker = relocation(to: name, "Add worker \(name)\(zoneSuffix)", in: grown, [joinStep])
+            guard let zone, withOneWorker?.layout?.strandsPods == true else { return withOneWorker }
             // If pods must be spread evenly, a new domain needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
-            let two = relocation(
+            let withTwoWorkers = relocation(
                 to: name, "Add workers \(name) and \(second)\(zoneSuffix)", in: larger,
-                [join, self.join(second, zoneSuffix)])
-            return two ?? one
+                [joinStep, join(second, zoneSuffix)])
+            return withTwoWorkers ?? withOneWorker
         }
         return Proposal(
             kind: .anotherWorker, title: "Add worker \(name)\(zoneSuffix) before the pods are created", layout: grown,
-            steps: [join])
+            steps: [joinStep])
     }
 
     /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
@@ -92,9 +93,9 @@ extension Proposals {
 
     /// Nil if no move of replicas to that worker makes fewer losses fatal.
     ///
-    /// - Parameter join: the steps that make the worker usable.
+    /// - Parameter preparation: the steps that make the worker usable.
     private func relocation(
-        to worker: String, _ title: String, in grown: SystemModel, _ join: [Step]
+        to worker: String, _ title: String, in grown: SystemModel, _ preparation: [Step]
     ) -> Proposal? {
         guard case .kubernetes(let deployment) = grown.deployment else { return nil }
         let now = situations.likeliest
@@ -111,7 +112,7 @@ extension Proposals {
         let others = StandardFaults(grown).workers.filter { $0 != worker }
         let pods = plan.moved.map(faults.name(of:))
         let hint = Step.hint("after each deletion, wait for master_link_status:up in that replica's INFO")
-        var steps = join
+        var steps = preparation
         steps += shell.cordoning(
             others, because: "cordon the other workers, so that deleted pods come back on \(worker)",
             [hint] + plan.moved.map(shell.recreate))
@@ -132,15 +133,17 @@ extension Proposals {
         guard let deployment = model.kubernetes, let placement = deployment.placement else { return nil }
         let study = deployment.placementStudy
         let assignment = placement.map { $0.map { Placement.node($0) } ?? .notCreated }
-        func isStranding(_ worker: String) -> Bool {
-            let left = assignment.map { $0.node == worker ? .notCreated : $0 }
+        func hasPodThatFitsNowhereElse(_ worker: String) -> Bool {
+            let withoutWorker = assignment.map { $0.node == worker ? .notCreated : $0 }
             return placement.indices.contains { pod in
                 placement[pod] == worker
-                    && !study.recreate(pod: pod, given: left).nodes.contains { $0.feasible && $0.node != worker }
+                    && !study.recreate(pod: pod, given: withoutWorker).nodes.contains {
+                        $0.feasible && $0.node != worker
+                    }
             }
         }
-        let stranding = faults.workers.filter { placement.contains($0) && isStranding($0) }
-        let fullest = stranding.max { one, other in
+        let candidates = faults.workers.filter { placement.contains($0) && hasPodThatFitsNowhereElse($0) }
+        let fullest = candidates.max { one, other in
             placement.count { $0 == one } < placement.count { $0 == other }
         }
         return fullest.flatMap(spareWorker)

@@ -8,6 +8,7 @@ import Wording
 struct WorkerRecovery {
     /// The servers whose worker is not Ready.
     private(set) var servers: [Int] = []
+    /// The names of those workers.
     private(set) var names: [String] = []
     private(set) var steps: [Step] = []
 
@@ -22,19 +23,20 @@ struct WorkerRecovery {
         names = workers
         let pods = stranded.map { Phrase.shellQuoted(model.name(ofProcess: $0)) }.joined(separator: " ")
         var commands = [ServerShell(model).kubectl("delete pod", "\(pods) --force --grace-period=0")]
-        var moved = deployment
-        var withoutNodes = deployment
-        moved.reschedule(stranded)
-        withoutNodes.remove(workers: workers)
+        var afterPodDeletion = deployment
+        var afterNodeDeletion = deployment
+        afterPodDeletion.reschedule(stranded)
+        afterNodeDeletion.remove(workers: workers)
         func placesAll(_ changed: KubernetesDeployment) -> Bool {
             stranded.allSatisfy { changed.placement?[$0] != nil }
         }
         // A spread constraint counts a dead worker as empty until its Node is deleted.
-        if !placesAll(moved), placesAll(withoutNodes) {
+        if !placesAll(afterPodDeletion), placesAll(afterNodeDeletion) {
             commands.insert("kubectl delete node \(workers.map(Phrase.shellQuoted).joined(separator: " "))", at: 0)
         }
-        let room = placesAll(withoutNodes) ? "" : " add a worker that can take the pods and their volumes,"
-        let text = "start \(Phrase.list(workers)) again; if you can't,\(room) make sure that the power is off, and run"
+        let extraStep = placesAll(afterNodeDeletion) ? "" : " add a worker that can take the pods and their volumes,"
+        let text =
+            "start \(Phrase.list(workers)) again; if you can't,\(extraStep) make sure that the power is off, and run"
         steps = [.manual(text, details: commands)]
     }
 }

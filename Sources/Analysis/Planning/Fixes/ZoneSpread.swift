@@ -9,19 +9,20 @@ extension Proposals {
 
     var zoneSpread: Proposal? {
         guard let roster, let deployment = model.kubernetes, deployment.version == .current,
-            let first = faults.domains.first, !isSpread(roster, over: first.key)
+            let domain = faults.domains.first, !isSpread(roster, over: domain.key)
         else { return nil }
         var constraint = TopologySpreadConstraint(
-            maxSkew: 1, topologyKey: first.key, labelSelector: deployment.serverSelector)
-        // A dead zone, or one with only tainted workers, must not count as empty. But if a zone has a single worker,
-        // its drain would then move the pods to other zones permanently.
+            maxSkew: 1, topologyKey: domain.key, labelSelector: deployment.serverSelector)
+        // With `Honor` (since 1.26), the scheduler ignores a zone whose workers are all dead or tainted. Otherwise that
+        // zone counts as empty, and blocks pods elsewhere. It is not set if some zone has a single worker, because a
+        // drain of that worker would then move its pods to other zones permanently.
         if deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 26),
-            faults.domains.allSatisfy({ $0.key != first.key || $0.workers.count > 1 })
+            faults.domains.allSatisfy({ $0.key != domain.key || $0.workers.count > 1 })
         {
             constraint.nodeTaintsPolicy = .honor
         }
         return Proposal(
-            kind: .zoneSpread, title: "Spread the pods evenly over the \(first.kind)s",
+            kind: .zoneSpread, title: "Spread the pods evenly over the \(domain.kind)s",
             layout: model.changingSets { $0.template.spec.topologySpreadConstraints.append(constraint) }.rolledOut,
             files: FileChange([.podItem("topologySpreadConstraints", constraint.fragment)]))
     }

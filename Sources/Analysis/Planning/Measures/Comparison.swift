@@ -12,11 +12,12 @@ struct Comparison {
     let after: Assessment
     let runs: Int
 
+    /// The survival rate, recovery rate and downtime of each of these events.
     func measures(of kinds: [FaultKind]) throws(Interrupted) -> [Measure] {
         var measures: [Measure] = []
         for kind in FaultKind.allCases where kinds.contains(kind) && EventGrouping(assessment: before).isShown(kind) {
             guard let names = names(of: kind) else { continue }
-            if let noun = names.lost {
+            if let noun = names.lostUnit {
                 let old = before.state.survival(of: kind)
                 let new = after.state.survival(of: kind)
                 measures.append(rate("any one \(noun) may be lost", old, new))
@@ -28,8 +29,9 @@ struct Comparison {
             let old = try before.results(of: kind, runs: runs)
             let new = try after.results(of: kind, runs: runs)
             guard let oldWorst = old.worst, let newWorst = new.worst else { continue }
-            // A change may make some workers safe to lose, and leave the worst one as it is.
-            if names.lost == nil {
+            // For a permanent loss, all results count, not only the worst: a change may make some workers safe to lose,
+            // and leave the worst one as it is.
+            if names.lostUnit == nil {
                 measures.append(rate(names.recovery, [oldWorst].recovery, [newWorst].recovery))
             } else {
                 measures.append(rate(names.recovery, old.recovery, new.recovery))
@@ -63,9 +65,11 @@ struct Comparison {
             + [Measure(name: name, unit: .share, before: pending(old), after: pending(new))]
     }
 
-    /// The parts of the measures' IDs in JSON, which `MeasureNames` translates for display: the event, the ID of its
-    /// recovery rate, and any permanent loss. Nil for an event without measures.
-    private func names(of kind: FaultKind) -> (event: String, recovery: String, lost: String?)? {
+    /// The phrases from which the measures' names are built; nil for an event without measures. These names are IDs in
+    /// JSON, and `MeasureNames` translates them for display.
+    ///
+    /// - Returns: the event, the name of its recovery rate, and the noun for the thing that it destroys, if any.
+    private func names(of kind: FaultKind) -> (event: String, recovery: String, lostUnit: String?)? {
         let zone = before.state.domainKindsText
         let hasPods = before.state.kubernetes != nil
         return switch kind {
@@ -94,14 +98,15 @@ struct Comparison {
             return Measure(name: name, unit: unit, dependsOn: "rates", before: before, after: after)
         }
         let hasZones = !before.state.domains.isEmpty
-        return [
-            measure("fraction of the year with a fatal worker", .share, \.workerExposure),
-            hasZones ? measure("fraction of the year with a fatal zone", .share, \.zoneExposure) : nil,
-            measure("downtime in a year", .duration) { year in
-                let interval = Interval(low: year.downtime.interval.low * 1e9, high: year.downtime.interval.high * 1e9)
-                return Estimate(value: year.downtime.value * 1e9, interval: interval)
-            },
-        ].compactMap(\.self).filter { $0.effect != .none }
+        var measures = [measure("fraction of the year with a fatal worker", .share, \.workerExposure)]
+        if hasZones { measures.append(measure("fraction of the year with a fatal zone", .share, \.zoneExposure)) }
+        let downtime = measure("downtime in a year", .duration) { year in
+            // The forecast is in seconds, and a measure in ns.
+            let interval = Interval(low: year.downtime.interval.low * 1e9, high: year.downtime.interval.high * 1e9)
+            return Estimate(value: year.downtime.value * 1e9, interval: interval)
+        }
+        measures.append(downtime)
+        return measures.compactMap(\.self).filter { $0.effect != .none }
     }
 
     /// The benefit of a fix that the downtime of events does not show.

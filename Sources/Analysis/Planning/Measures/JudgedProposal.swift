@@ -32,6 +32,7 @@ extension JudgedProposal.Verdict {
     /// No gain makes up for surviving fewer faults.
     init(_ measures: [Measure]) {
         let effects = measures.map(\.effect)
+        // The measures for which more is better are the survival and recovery rates.
         let survival = measures.filter { !$0.isBetterWhenSmaller }.map(\.effect)
         switch (effects.contains(.better), effects.contains(.worse)) {
         case (true, true) where survival.contains(.worse) && !survival.contains(.better): self = .harms
@@ -43,39 +44,44 @@ extension JudgedProposal.Verdict {
     }
 }
 
+/// A recipe is a set of fixes, and `pool[recipe]` is the cluster with these fixes applied.
 extension Planner {
     /// A step of a plan: alone on today's cluster, and as the difference that it makes to the whole plan.
     package func judge(step index: Int, of plan: Plan) throws(Interrupted) -> (
         alone: JudgedProposal, inPlan: JudgedProposal
     ) {
         let fix = plan.steps[index].fix
-        let whole = pool[plan.recipe]
+        let wholePlan = pool[plan.recipe]
         let unchanged = pool[Recipe()]
         // All other steps build on the repairs, so those are judged without them.
         let isRepair = fix.kind == .connection
-        let without = isRepair ? unchanged : pool[plan.recipe.removing(fix.kind)]
+        let withoutFix = isRepair ? unchanged : pool[plan.recipe.removing(fix.kind)]
         let alone = try judge(fix, from: unchanged, to: pool[plan.recipe.filter { $0 == fix.kind }])
-        let with = isRepair ? pool[Recipe(kinds: [.connection])] : whole
-        return (alone: alone, inPlan: try judge(fix, from: without, to: with))
+        let withFix = isRepair ? pool[Recipe(kinds: [.connection])] : wholePlan
+        return (alone: alone, inPlan: try judge(fix, from: withoutFix, to: withFix))
     }
 
     /// The changes that are no part of a plan because they have a trade-off, each judged on top of the plan.
     package func judgeOffers(of plan: Plan) throws(Interrupted) -> [JudgedProposal] {
-        let whole = pool[plan.recipe]
+        let wholePlan = pool[plan.recipe]
         var judged: [JudgedProposal] = []
-        for fix in plan.offers { judged.append(try judge(fix, from: whole, to: pool[plan.recipe.adding([fix.kind])])) }
+        for fix in plan.offers {
+            judged.append(try judge(fix, from: wholePlan, to: pool[plan.recipe.adding([fix.kind])]))
+        }
+        // Another node timeout is offered too, unless the cluster is too large for that search, or the plan has or
+        // skips that step.
         guard !SampleSize(today.model).isLarge, !plan.recipe.kinds.union(plan.goal.skipped).contains(.nodeTimeout),
-            let (timeout, now, then) = try bestTimeout()
+            let (timeout, current, proposed) = try bestTimeout()
         else { return judged }
         let changed = pool[Recipe(kinds: plan.recipe.kinds.union([.nodeTimeout]), nodeTimeout: timeout)]
         guard let fix = changed.sequence.fixes.first(where: { $0.kind == .nodeTimeout }) else { return judged }
         let measures = [
             Measure(
                 name: "outage of a master that hangs, p50", unit: .duration,
-                before: now.outage.p50, after: then.outage.p50),
+                before: current.outage.p50, after: proposed.outage.p50),
             Measure(
                 name: "false failovers a month", unit: .amount, dependsOn: "disturbances",
-                before: now.falseFailovers.total, after: then.falseFailovers.total),
+                before: current.falseFailovers.total, after: proposed.falseFailovers.total),
         ]
         return judged + [JudgedProposal(proposal: fix, measures: measures, after: changed.assessment, problems: [])]
     }
@@ -84,8 +90,8 @@ extension Planner {
         let after = new.assessment
         let comparison = Comparison(before: old.assessment, after: after, runs: SampleSize(today.model).comparisons)
         var measures = try comparison.measures(of: fix.kind.traits.cures) + comparison.otherMeasures(of: fix.kind)
-        if let now = try old.year?.forecast(), let then = try new.year?.forecast() {
-            measures += comparison.measures(from: now, to: then)
+        if let current = try old.year?.forecast(), let proposed = try new.year?.forecast() {
+            measures += comparison.measures(from: current, to: proposed)
         }
         // A repair causes no finding. It only reveals those that the outage has hidden.
         let problems = fix.kind == .connection ? [] : new.newFindings.filter { !old.newFindings.contains($0) }

@@ -8,21 +8,23 @@ extension OverviewStudy {
         setFixes(events.map { fix(of: $0, in: plan) })
     }
 
-    /// Nil unless the plan makes the event better.
+    /// The step that improves an event of today's overview, and the event's result after the plan. Nil unless the plan
+    /// makes the event better.
     private func fix(of event: OverviewEvent, in plan: Plan) -> OverviewEvent.Fix? {
-        let all = plan.events.filter { $0.kind == event.kind }
-        let own = all.filter { $0.subjects.contains(where: event.subjects.contains) }
-        // After a change of roles another worker may be the worst.
+        let eventsOfKind = plan.events.filter { $0.kind == event.kind }
+        let matchingEvents = eventsOfKind.filter { $0.subjects.contains(where: event.subjects.contains) }
+        // An event is normally compared with those that hit the same workers or servers (its subjects). The worst event
+        // of a kind, which is listed first, is compared with all: new roles may make another worker the worst.
         let isWorstOfKind = events.first { $0.kind == event.kind }?.result.faults == event.result.faults
-        let lines: [OverviewEvent] = isWorstOfKind || own.isEmpty ? all : own
-        guard let after = lines.first(where: { $0.problem() != nil }) ?? lines.first,
+        let candidates: [OverviewEvent] = isWorstOfKind || matchingEvents.isEmpty ? eventsOfKind : matchingEvents
+        guard let after = candidates.first(where: { $0.problem() != nil }) ?? candidates.first,
             let step = plan.step(curing: event.kind)
         else { return nil }
-        let now = plan.goal.problem(of: event)
-        let then = plan.goal.problem(of: after)
-        let meetsGoal = now != nil && then == nil
+        let problemBefore = plan.goal.problem(of: event)
+        let problemAfter = plan.goal.problem(of: after)
+        let meetsGoal = problemBefore != nil && problemAfter == nil
         let endsProblem = event.problem() != nil && after.problem() == nil
-        let endsDown = now?.isDown == true && then?.isDown == false
+        let endsDown = problemBefore?.isDown == true && problemAfter?.isDown == false
         guard meetsGoal || endsProblem || endsDown || after.isQuicker(than: event) else { return nil }
         return OverviewEvent.Fix(step: step, after: after)
     }

@@ -33,14 +33,16 @@ package struct ScenarioEffect {
     package static let leastRuns = 12
     private static let mostRuns = 40
 
+    /// The first of recovery, downtime and full recovery that the plan improves; the downtime if it improves none.
     package let measure: Measure
+    /// The run with the median downtime after the plan.
     package let example: BestChange.Example?
 
     /// Nil if the plan has no steps, or if interrupted.
     package init?(of plan: Plan, on scenario: Scenario, before: [End], _ effort: Effort) {
         let count = min(max(before.count, Self.leastRuns), Self.mostRuns)
         guard !plan.steps.isEmpty, let after = effort.outcomes(plan.after.model, scenario, count: count)?.map(End.init),
-            let now = Durations(before.map(\.outage)), let then = Durations(after.map(\.outage))
+            let downtimeBefore = Durations(before.map(\.outage)), let downtimeAfter = Durations(after.map(\.outage))
         else { return nil }
         func share(_ name: String, _ holds: (End) -> Bool) -> Measure? {
             guard let old = Share(before.count(where: holds), of: before.count),
@@ -50,8 +52,8 @@ package struct ScenarioEffect {
                 name: name, unit: .share, isBetterWhenSmaller: false, before: old.estimate, after: new.estimate)
         }
         let downtime = Measure(
-            name: "some slot takes no writes, p50", unit: .duration, before: now.p50,
-            after: then.p50)
+            name: "some slot takes no writes, p50", unit: .duration, before: downtimeBefore.p50,
+            after: downtimeAfter.p50)
         let measures = [
             share("all is well again", \.hasRecovered), downtime,
             share("nothing is missing at the end", \.isFullyRecovered),
@@ -60,7 +62,7 @@ package struct ScenarioEffect {
         let runsByDowntime = after.indices.sorted { after[$0].outage < after[$1].outage }
         example = BestChange.Example(
             model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
-            runNumber: runsByDowntime[runsByDowntime.count / 2], outage: then.p50.value)
+            runNumber: runsByDowntime[runsByDowntime.count / 2], outage: downtimeAfter.p50.value)
     }
 }
 
