@@ -3,6 +3,9 @@ import Randomness
 import RedisCluster
 package import SystemModel
 
+/// Stands in for a process index if there is none, as in a trace line about the whole cluster.
+let noProcess: Int = -1
+
 /// Simulates a cluster, one run at a time.
 ///
 /// It owns the clock, dispatches events and passes them between components, which are the folders beside this file.
@@ -10,11 +13,16 @@ package import SystemModel
 ///
 /// Each thread has one instance and uses it for many runs. Its storage is reused, so a run in steady state allocates
 /// nothing. A run depends only on the model, the scenario and the seed.
+///
+/// Throughout this module, times are simulated ns, and `p`, `q` and `r` are indices of processes (servers). A tick is
+/// one run of a server's serverCron. A process's generation changes when it stops or starts, which cancels the events
+/// that were scheduled for it.
 package final class ClusterSimulation {
     package let model: SystemModel
     package let scenario: Scenario?
     package let seed: UInt64
     let shape: ClusterShape
+    /// The number of processes.
     let count: Int
     /// By process.
     let initialTraits: [ServerTraits]
@@ -29,7 +37,7 @@ package final class ClusterSimulation {
     let underLoad: Bool
     let shardLoad: ShardLoad
     let writeBytesPerNanosecond: Double
-    /// Nil begins at a random moment of the cluster's life.
+    /// The recorded state from which a replay starts. If nil, a run starts at a random moment of a healthy cluster.
     package var beginning: ReplayStart?
     /// A worker upgrade continues as soon as the cluster has settled. The downtime is the same, but the run is shorter.
     package var skipsIdleUpgradeTime = false
@@ -55,7 +63,7 @@ package final class ClusterSimulation {
     /// not every tick runs clusterCron.
     package var batchesQuietTicks: Bool
 
-    // Rest
+    // Rest: shortcuts for the time in which gossip changes nothing
     var sleep = BusSleep()
     /// A buffer that `unparkServers` reuses.
     var lastRounds: [(time: Int64, process: Int)] = []
@@ -130,6 +138,14 @@ package final class ClusterSimulation {
     var processes: UnsafeMutablePointer<RedisProcess> { @inline(__always) get { servers.processes } }
     var rng: UnsafeMutablePointer<ProcessRNGs> { @inline(__always) get { servers.rng } }
 
+    /// A server's entry for itself in its node table: the `myself` line of CLUSTER NODES.
+    @inline(__always)
+    func ownEntry(of p: Int) -> Peer { nodes[p].table.peers[0] }
+
+    /// Whether a server is a master with slots in its own view. It need not be running.
+    @inline(__always)
+    func isMasterWithSlots(_ p: Int) -> Bool { nodes[p].isMaster && ownEntry(of: p).ownsSlots }
+
     // MARK: Time
 
     package var now: Int64 { events.now }
@@ -168,9 +184,9 @@ package final class ClusterSimulation {
 
     /// Like `run(until:)`, but abandons the run if `shouldStop` becomes true.
     func runUnlessStopped(until horizon: Int64) {
-        var hasArrived = false
-        while !hasArrived, !isAbandoned {
-            hasArrived = run(until: horizon, steps: stepsBetweenStopChecks)
+        var hasReachedHorizon = false
+        while !hasReachedHorizon, !isAbandoned {
+            hasReachedHorizon = run(until: horizon, steps: stepsBetweenStopChecks)
             guard eventCount >= nextStopCheck else { continue }
             nextStopCheck = eventCount + stepsBetweenStopChecks
             isAbandoned = shouldStop()
@@ -220,7 +236,10 @@ package final class ClusterSimulation {
         case .connectDone(let connection, let generation, let succeeded):
             connectDone(connection, generation, succeeded: succeeded)
         case .closed(let connection, let generation, let atAcceptor):
-            arrive(InboxItem(connection: connection, generation: generation, message: -1, toAcceptor: atAcceptor))
+            arrive(
+                InboxItem(
+                    connection: connection, generation: generation, message: InboxItem.endOfStream,
+                    toAcceptor: atAcceptor))
         case .acknowledged(let connection, let generation):
             if network.isCurrentConnection(connection, generation) {
                 network.releaseHeld(connection, at: now, &events, &bus)
@@ -233,12 +252,12 @@ package final class ClusterSimulation {
             if processes[Int(p)].generation == generation { takeOver(Int(p)) }
         case .fault, .order, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .kubernetes:
             catchUpRetries()
-            change(event)
+            dispatchReachabilityChange(event)
         }
     }
 
     /// Handles events that may change whether a process or host is reachable.
-    private func change(_ event: Event) {
+    private func dispatchReachabilityChange(_ event: Event) {
         switch event {
         case .fault(let step): inject(Int(step))
         case .order(let number): execute(Int(number))

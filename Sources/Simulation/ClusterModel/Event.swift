@@ -2,6 +2,9 @@ import RedisCluster
 
 /// Every event of the model except serverCron, for which each process has an alarm. Sixteen bytes, no references: the
 /// future event list copies it freely.
+///
+/// An `Int16` is the index of a process. An event is ignored if its process or connection has another `generation` by
+/// then, because it has been restarted or closed. A connection goes from its opener to its acceptor.
 enum Event: BitwiseCopyable {
     /// A busy process is free again and has something in its inbox.
     case wake(Int16, generation: UInt32)
@@ -17,7 +20,7 @@ enum Event: BitwiseCopyable {
     case replication(Int16, generation: UInt32, step: UInt32)
     /// A step of the scenario, by index.
     case fault(Int32)
-    /// A network partition ends.
+    /// Availability must be evaluated again: a partition ends, or a full disk begins or ceases to block writes.
     case cutEnds
     /// A process starts (again).
     case start(Int16, generation: UInt32)

@@ -5,6 +5,7 @@ import SystemModel
 
 /// The initial state of a run: a long-running cluster at a random moment.
 extension ClusterSimulation {
+    /// Resets the simulation for the run with this number, builds the running cluster, and schedules the faults.
     package func prepare(_ index: Int) {
         outcome = Outcome(runNumber: index)
         nextStopCheck = eventCount + stepsBetweenStopChecks
@@ -17,13 +18,17 @@ extension ClusterSimulation {
         }
         nameShards()
         let members = (0..<count).filter { isMember($0) }
-        for p in 0..<count { if startsUnclustered || !isMember(p) { setUpUnjoined(p) } else { fillTable(p, members) } }
+        for p in 0..<count {
+            if startsUnclustered || !isMember(p) { setUpUnjoined(p) } else { fillTable(p, members) }
+        }
         if !startsUnclustered {
             for p in members {
                 for q in members where p != q { join(p, q) }
             }
         }
-        for p in 0..<count { if isMember(p) { startRunning(p) } else { setUpNeverStarted(p) } }
+        for p in 0..<count {
+            if isMember(p) { startRunning(p) } else { setUpNeverStarted(p) }
+        }
         for p in 0..<count where traits[p].isDown { die(p, closesSockets: true) }
         servingChanged(at: 0)
         scheduleTimeline()
@@ -35,17 +40,19 @@ extension ClusterSimulation {
     /// The warm-up time before the fault, in addition to a node timeout, ns. Gossip spreads pong times in whole
     /// seconds, so nodes come to ping the same peers together. On 7.0.15 the ping phases aligned after about a minute,
     /// whatever their initial values. The fault itself strikes at a random phase.
-    package static let warmUp: Int64 = 60_000_000_000
+    package static let warmUp: Int64 = .seconds(60)
 
     /// 2022-07-04, when the reference deployment was observed; any date will do.
     static let epoch: Int64 = 1_656_911_837_000_000_000
 
+    /// Draws the wall clock within 10 s of `epoch`, and the time of the fault within 2 s after the warm-up. A replay
+    /// takes both from its recording.
     private func setClocks() {
         var clock = stream(.wallClock, 0)
         let drawn = ClusterSimulation.epoch + Int64(clock.uniform() * 1e10)
         self.clock.offset = beginning.map { $0.wallClock * 1000 } ?? drawn
         faults.reset(stream(.fault, 0), orders: stream(.creation, 1))
-        let warmUpTime = longestNodeTimeout * 1_000_000 + ClusterSimulation.warmUp
+        let warmUpTime = Int64.milliseconds(longestNodeTimeout) + ClusterSimulation.warmUp
         faultTime = beginning?.lead ?? warmUpTime + Int64(faults.rng.uniform() * 2e9)
         horizon = faultTime + (scenario?.horizon ?? 0)
     }
@@ -66,15 +73,21 @@ extension ClusterSimulation {
         recorder.reset()
     }
 
-    /// A shard's ID is the one that its master drew at its first start, right after its node ID.
+    /// Gives each slot range the shard ID of its master.
     private func nameShards() {
         var keys = [UInt64](repeating: 0, count: bus.slots.layout.parts.count)
         for p in 0..<shape.masters {
-            var names = stream(.identity, p)
-            for _ in 0..<3 { _ = names.next() }
-            if let part = model.initialState.part(ofMaster: p) { keys[part] = names.next() }
+            if let part = model.initialState.part(ofMaster: p) { keys[part] = initialShardKey(of: p) }
         }
         bus.nameShards(keys)
+    }
+
+    /// The number that stands for the shard ID which a server drew at its first start.
+    func initialShardKey(of p: Int) -> UInt64 {
+        var identity = stream(.identity, p)
+        // The first three numbers of the stream are its node ID.
+        for _ in 0..<3 { _ = identity.next() }
+        return identity.next()
     }
 
     private func initialHost(_ p: Int) -> Int {
@@ -99,24 +112,26 @@ extension ClusterSimulation {
         nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &rng[p].node, &bus)
         let time = wall(0)
+        let anHourAgo = time - 3_600_000
         var others: [Peer] = []
         for q in members where q != p {
             let contact = bus.contact(processes[q].nodeID, at: network.addresses[q])
             var peer = Peer(contact, flags: initialMaster(of: q) == nil ? .master : .replica)
             peer.link = .connected
-            // Ages as in a steady state; the first seconds before the fault make them exact.
+            // A rough age of the peer's last pong, ms. The gossip of the warm-up turns it into that of a steady state.
             let drawn = rng[p].node.gossip.uniform() * Double(min(traits[p].conf.maxPongAge, 2500))
             peer.dataReceived = time - (beginning?.pongAges[p * count + q] ?? Int64(drawn))
             peer.configEpoch = initialEpoch(q)
             others.append(peer)
         }
-        nodes[p].table.add(contentsOf: others, linkedAt: time - 3_600_000, &rng[p].node.table)
-        nodes[p].table.peers[0].configEpoch = initialMaster(of: p) == nil ? initialEpoch(p) : 0
+        nodes[p].table.add(contentsOf: others, linkedAt: anHourAgo, &rng[p].node.table)
+        nodes[p].table.peers[Int(ClusterNode.myself)].configEpoch = initialMaster(of: p) == nil ? initialEpoch(p) : 0
         nodes[p].currentEpoch = model.initialState.currentEpoch(shape)
         assignRoles(p, members)
         nodes[p].stateIsOk = true
         nodes[p].size = members.count { $0 < shape.masters && model.initialState.part(ofMaster: $0) != nil }
-        nodes[p].firstStateCall = time - 3_600_000
+        nodes[p].firstStateCall = anHourAgo
+        // clusterCron pings a random peer in every tenth run.
         nodes[p].ticksUntilRandomPing = 1 + rng[p].node.gossip.below(10)
         nodes[p].save(into: &storage.nodesConf[p], &bus)
     }
@@ -130,8 +145,8 @@ extension ClusterSimulation {
             let index = nodes[p].table.index(of: processes[q].nodeID)
             if let master = initialMaster(of: q) {
                 if q == p {
-                    nodes[p].table.peers[0].flags.remove(.master)
-                    nodes[p].table.peers[0].flags.insert(.replica)
+                    nodes[p].table.peers[Int(ClusterNode.myself)].flags.remove(.master)
+                    nodes[p].table.peers[Int(ClusterNode.myself)].flags.insert(.replica)
                 }
                 nodes[p].setMaster(of: index, to: nodes[p].table.index(of: processes[master].nodeID))
             } else if q < shape.masters {

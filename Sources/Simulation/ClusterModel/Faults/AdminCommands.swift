@@ -13,6 +13,7 @@ struct AdminCommands {
         case checkRestarts
     }
 
+    /// All commands of this run. An `Event.order` has an index into this array.
     private(set) var given: [AdminCommand] = []
     fileprivate var rng = RandomStream(key: 0)
 
@@ -30,35 +31,38 @@ struct AdminCommands {
 /// CLUSTER REPLICATE, FORGET, RESET and MEET as people and redis-cli send them: each command waits for the answer to
 /// the one before.
 extension ClusterSimulation {
-    /// - Parameter partners: the other servers involved.
+    /// Sends the commands of a scenario's step to its targets.
+    ///
+    /// - Parameter partners: the servers that the command names, such as the master to follow or the server to meet.
     func order(_ step: Int, _ action: Action, _ targets: [Int], _ partners: [Int]) {
         switch action {
         case .replicate:
-            guard let master = partners.first else { return note(-1, "there is no master to follow") }
+            guard let master = partners.first else { return note(noProcess, "there is no master to follow") }
             let id = processes[master].nodeID
             send(targets.map { .command(.replicate(id, hasKeys: hasKeys($0)), to: $0) })
-        case .forget: for gone in targets { forget(gone, by: partners.filter { $0 != gone }) }
+        case .forget: for forgotten in targets { forget(forgotten, by: partners.filter { $0 != forgotten }) }
         case .reset(_, let isHard):
             send(targets.map { .command(.reset(isHard: isHard, hasKeys: hasKeys($0)), to: $0) })
         case .meet:
-            guard let member = partners.first else { return note(-1, "there is no server to meet") }
+            guard let member = partners.first else { return note(noProcess, "there is no server to meet") }
             send(targets.flatMap { claims(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
             for p in targets { join(p) }
         case .moveSlots(_, _, _, let duration):
             guard let target = partners.first, isCovered(for: target) else {
-                return note(-1, "redis-cli refuses to reshard while a master with slots does not answer")
+                return note(noProcess, "redis-cli refuses to reshard while a master with slots does not answer")
             }
             send([.moveSlots(step: step)], after: duration)
         default: break
         }
     }
 
+    /// Schedules commands one round trip apart, the first after `wait` ns.
     func send(_ orders: [AdminCommands.AdminCommand], after wait: Int64 = 0) {
-        let way = model.environment.network.betweenHosts
+        let oneWayDelay = model.environment.network.betweenHosts
         var time = events.now + wait
         for order in orders {
             events.schedule(.order(faults.orders.add(order)), at: time)
-            time += way.sample(&faults.orders.rng) + way.sample(&faults.orders.rng)
+            time += oneWayDelay.sample(&faults.orders.rng) + oneWayDelay.sample(&faults.orders.rng)
         }
     }
 
@@ -78,32 +82,34 @@ extension ClusterSimulation {
 
     /// Masters with slots have keys, and so does a server that came back with its data but without its nodes.conf.
     func hasKeys(_ p: Int) -> Bool {
-        nodes[p].isMaster && (nodes[p].table.peers[0].ownsSlots || processes[p].isRenamed) && hasData(p)
+        nodes[p].isMaster && (ownEntry(of: p).ownsSlots || processes[p].isRenamed) && hasData(p)
     }
 
     // MARK: Forgetting and meeting
 
-    private func forget(_ gone: Int, by others: [Int]) {
-        let entries = others.map { entry(of: gone, at: $0) }
-        send(zip(entries, others).map { .command(.forget($0), to: $1) })
-        let isMember = entries.contains(processes[gone].nodeID)
-        let reachesAll = (0..<count).allSatisfy { $0 == gone || !processes[$0].isAlive || others.contains($0) }
+    /// Sends CLUSTER FORGET to the other servers. If that removes the server for good, the cluster counts as healthy
+    /// without it from now on.
+    private func forget(_ forgotten: Int, by others: [Int]) {
+        let knownIDs = others.map { entry(of: forgotten, at: $0) }
+        send(zip(knownIDs, others).map { id, other in .command(.forget(id), to: other) })
+        let forgetsCurrentID = knownIDs.contains(processes[forgotten].nodeID)
+        let reachesAll = (0..<count).allSatisfy { $0 == forgotten || !processes[$0].isAlive || others.contains($0) }
         // A dead master may still claim slots that now belong to its successor.
-        let ownsSlots = zip(entries, others).contains { entry, other in
+        let ownsSlots = zip(knownIDs, others).contains { entry, other in
             nodes[other].table.peers.contains { $0.inUse && $0.id == entry && $0.ownsSlots }
         }
-        guard isMember, reachesAll || nodes[gone].rules.gossipsForgottenNodes, !ownsSlots else { return }
-        leave(gone)
+        guard forgetsCurrentID, reachesAll || nodes[forgotten].rules.gossipsForgottenNodes, !ownsSlots else { return }
+        leave(forgotten)
     }
 
     /// The ID under which `other` knows a server. A former ID is preferred, since that is the one to forget.
-    private func entry(of gone: Int, at other: Int) -> NodeID {
+    private func entry(of forgotten: Int, at other: Int) -> NodeID {
         for index in nodes[other].table.peers.indices.dropFirst() {
             let peer = nodes[other].table.peers[index]
-            let isFormer = peer.inUse && !peer.flags.has(.handshake) && peer.id != processes[gone].nodeID
-            if isFormer, recorder.process(of: peer.id, count: count) == gone { return peer.id }
+            let isFormer = peer.inUse && !peer.flags.has(.handshake) && peer.id != processes[forgotten].nodeID
+            if isFormer, recorder.process(of: peer.id, count: count) == forgotten { return peer.id }
         }
-        return processes[gone].nodeID
+        return processes[forgotten].nodeID
     }
 
     /// A server that lost only its nodes.conf claimed the slots of its keys at startup (verifyClusterConfigWithData).

@@ -15,7 +15,7 @@ struct Creation {
     enum Phase { case slots, epochs, meetings, agreement, replicas, done }
 
     /// redis-cli sleeps for a second between the MEETs and its first check, and between checks.
-    static let checkPeriod: Int64 = 1_000_000_000
+    static let checkPeriod: Int64 = .seconds(1)
 }
 
 extension ClusterSimulation {
@@ -37,7 +37,8 @@ extension ClusterSimulation {
     func beginCreation() {
         faults.creation = Creation()
         faults.creation.rng = stream(.creation, 0)
-        // The masters act as observers; the replicas count as victims, since their synchronisation is what is measured.
+        // The outcome reports when the victims of a fault are in sync again. Marking the replicas as victims makes it
+        // report when the new cluster is complete.
         for p in shape.masters..<count { faults.setVictim(p) }
         events.schedule(.creation, at: events.now + roundTrip())
     }
@@ -73,8 +74,8 @@ extension ClusterSimulation {
     /// Advances to the next command; returns how long redis-cli sleeps before it, if at all.
     private func advance() -> Int64? {
         faults.creation.process += 1
-        let isOver = faults.creation.process >= (faults.creation.phase == .slots ? shape.masters : count)
-        guard isOver else { return nil }
+        let isPhaseOver = faults.creation.process >= (faults.creation.phase == .slots ? shape.masters : count)
+        guard isPhaseOver else { return nil }
         switch faults.creation.phase {
         case .slots:
             faults.creation.phase = .epochs
@@ -109,7 +110,7 @@ extension ClusterSimulation {
     /// Checks once; returns the time until the next check, if one is needed.
     private func checkConsistency() -> Int64? {
         guard isConfigConsistent else { return Creation.checkPeriod }
-        note(-1, "all nodes agree about the slots")
+        note(noProcess, "all nodes agree about the slots")
         faults.creation.process = shape.masters
         faults.creation.phase = faults.creation.process < count ? .replicas : .done
         return nil
@@ -121,9 +122,9 @@ extension ClusterSimulation {
             var owner = noNode
             for p in 0..<count where processes[p].state == .running {
                 let index = nodes[p].owners[part]
-                let named = index == noPeer ? noNode : nodes[p].table.peers[Int(index)].id
-                if named == noNode || (owner != noNode && named != owner) { return false }
-                owner = named
+                let listedOwner = index == noPeer ? noNode : nodes[p].table.peers[Int(index)].id
+                if listedOwner == noNode || (owner != noNode && listedOwner != owner) { return false }
+                owner = listedOwner
             }
         }
         return true

@@ -4,32 +4,36 @@ import RedisCluster
 import SystemModel
 
 /// The faults injected so far and their targets.
+///
+/// A victim is a process that a fault has hit. The milestones of a failover, such as the first PFAIL, are taken from
+/// the views of the other processes, the observers.
 struct Faults {
     var rng = RandomStream(key: 0)
     var creation = Creation()
     var orders = AdminCommands()
     var shortages = MemoryShortages()
     var restarts: ServerRestarts
-    /// The processes that each timeline step hit, and its partners.
+    /// By timeline step: the processes that it hit, and those that its command names, such as the master to follow.
     private(set) var targets: [[Int]] = []
     private(set) var partners: [[Int]] = []
     /// The slot ranges that each step's targets owned when it ran.
     private(set) var parts: [[Int]] = []
     /// By process: the period in which it refuses writes because its volume is full.
-    private var refusing: [Range<Int64>]
+    private var fullDiskPeriods: [Range<Int64>]
     /// By process: until when any AOF write would make it exit.
-    private var fatalUntil: [Int64]
+    private var exitsOnWriteUntil: [Int64]
     /// By process: hit by a fault, so it does not count as an observer.
     private var victims: [Bool]
     /// By process: it was a master when a fault hit it.
     private var wereMasters: [Bool]
-    private var hasMaster = false
+    /// Some victim was a master, or a master will be hit later.
+    private var hitsMaster = false
 
     init(processes: Int) {
         victims = Array(repeating: false, count: processes)
         wereMasters = victims
-        refusing = Array(repeating: 0..<0, count: processes)
-        fatalUntil = Array(repeating: 0, count: processes)
+        fullDiskPeriods = Array(repeating: 0..<0, count: processes)
+        exitsOnWriteUntil = Array(repeating: 0, count: processes)
         restarts = ServerRestarts(processes: processes)
     }
 
@@ -45,10 +49,10 @@ struct Faults {
         for p in victims.indices {
             victims[p] = false
             wereMasters[p] = false
-            refusing[p] = 0..<0
-            fatalUntil[p] = 0
+            fullDiskPeriods[p] = 0..<0
+            exitsOnWriteUntil[p] = 0
         }
-        hasMaster = false
+        hitsMaster = false
     }
 
     /// The timeline's first step has run.
@@ -70,31 +74,31 @@ struct Faults {
         for step in parts.indices where parts[step].contains(part) { parts[step].append(new) }
     }
 
-    mutating func refuseWrites(of p: Int, during time: Range<Int64>) { refusing[p] = time }
+    mutating func refuseWrites(of p: Int, during time: Range<Int64>) { fullDiskPeriods[p] = time }
 
-    mutating func exitOnEachWrite(of p: Int, until end: Int64) { fatalUntil[p] = end }
+    mutating func exitOnEachWrite(of p: Int, until end: Int64) { exitsOnWriteUntil[p] = end }
 
-    func exitsOnNextWrite(_ p: Int, at time: Int64) -> Bool { fatalUntil[p] > time }
+    func exitsOnNextWrite(_ p: Int, at time: Int64) -> Bool { exitsOnWriteUntil[p] > time }
 
     /// Whether it refuses writes because it could not persist the last ones.
-    func hasFullDisk(_ p: Int, at time: Int64) -> Bool { refusing[p].contains(time) }
+    func hasFullDisk(_ p: Int, at time: Int64) -> Bool { fullDiskPeriods[p].contains(time) }
 
     func isVictim(_ p: Int) -> Bool { victims[p] }
 
     mutating func setVictim(_ p: Int, _ isVictim: Bool = true, wasMaster: Bool = false) {
         victims[p] = isVictim
         wereMasters[p] = wasMaster
-        if wasMaster { hasMaster = true }
+        if wasMaster { hitsMaster = true }
     }
 
     /// Masters will be hit later, so an earlier replica failure does not count towards the failover milestones.
-    mutating func expectMasters() { hasMaster = true }
+    mutating func expectMasters() { hitsMaster = true }
 
     /// Whether the failover milestones track this process. If a master is among the victims, replica failures don't
     /// count.
-    func isTrackedVictim(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hasMaster) }
+    func isTrackedVictim(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hitsMaster) }
 
-    /// A server that was hit, or any server if none was, as in a network partition.
+    /// Whether its demotion and resync count as milestones: it is a victim, or there are no victims, as in a partition.
     func isReturning(_ p: Int) -> Bool { victims[p] || !victims.contains(true) }
 }
 
@@ -131,7 +135,7 @@ extension ClusterSimulation {
             for p in targets {
                 hit(p) {
                     die(p, closesSockets: true)
-                    restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress)
+                    restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress: newAddress)
                 }
             }
         case .terminate(_, let restart, let newAddress):
@@ -152,7 +156,7 @@ extension ClusterSimulation {
                     storage.lose(.all, of: p)
                     die(p, closesSockets: true)
                     // In a pod, the kubelet restarts the server.
-                    if pods == nil { restartLater(p, restart ?? 0, false) }
+                    if pods == nil { restartLater(p, restart ?? 0, newAddress: false) }
                 }
             }
         case .cutNode(let target, let duration):
@@ -194,12 +198,13 @@ extension ClusterSimulation {
         if pods == nil, let duration { for p in targets { scheduleStart(p, after: duration, newAddress: false) } }
     }
 
+    /// Marks a process as a victim, with the role that it has before the fault is applied.
     private func hit(_ p: Int, _ fault: () -> Void) {
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
         fault()
     }
 
-    private func restartLater(_ p: Int, _ delay: Int64?, _ newAddress: Bool) {
+    private func restartLater(_ p: Int, _ delay: Int64?, newAddress: Bool) {
         if let delay { scheduleStart(p, after: delay, newAddress: newAddress) }
     }
 
@@ -217,6 +222,7 @@ extension ClusterSimulation {
         }
     }
 
+    /// - Parameter delay: the extra latency between the two groups, ns; nil drops their packets.
     private func addNetworkFault(_ a: [Int], _ b: [Int], delay: Int64?, _ duration: Int64?, isHostWide: Bool = false) {
         for p in 0..<count { updateReplicaOffsets(of: p, at: events.now) }
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
@@ -232,7 +238,9 @@ extension ClusterSimulation {
             if let duration { events.schedule(.cutEnds, at: events.now + duration) }
             servingChanged(at: events.now)
         }
-        note(-1, delay == nil ? "packets are dropped between two groups" : "packets are delayed between two groups")
+        note(
+            noProcess,
+            delay == nil ? "packets are dropped between two groups" : "packets are delayed between two groups")
     }
 
     /// Whether servers without Kubernetes run on several hosts of one link. Pods reach each other over routes instead.

@@ -3,9 +3,10 @@ import Randomness
 import RedisCluster
 import SystemModel
 
+/// The fault that fills a server's volume.
 extension ClusterSimulation {
     /// The retry interval for a failed snapshot (CONFIG_BGSAVE_RETRY_DELAY).
-    private static let retry: Int64 = 5_000_000_000
+    private static let snapshotRetryDelay: Int64 = .seconds(5)
 
     /// A master that can't append to its AOF or save a snapshot refuses writes with -MISCONF and stays master. With
     /// `appendfsync always` it exits (aof.c, flushAppendOnlyFile). A server without persistence is unaffected.
@@ -26,9 +27,10 @@ extension ClusterSimulation {
         }
         let start = events.now + untilNextSnapshot()
         // It notices the free space at its next retry.
-        let tries = end == ClusterSimulation.never ? 0 : Int64(faults.rng.uniform() * Double(Self.retry))
+        let untilRetry =
+            end == ClusterSimulation.never ? 0 : Int64(faults.rng.uniform() * Double(Self.snapshotRetryDelay))
         guard start < end else { return note(p, "has disk space again before its next snapshot") }
-        refuseWrites(of: p, from: start, until: end + tries)
+        refuseWrites(of: p, from: start, until: end + untilRetry)
     }
 
     private func exitOnFullDisk(_ p: Int) {
@@ -52,7 +54,7 @@ extension ClusterSimulation {
 
     private func refuseWrites(of p: Int, from start: Int64, until end: Int64) {
         faults.refuseWrites(of: p, during: start..<end)
-        // Availability is re-evaluated at both times.
+        // The event `cutEnds` only makes the simulation evaluate availability again, which is needed at both times.
         if start > events.now { events.schedule(.cutEnds, at: start) }
         if end < ClusterSimulation.never { events.schedule(.cutEnds, at: end) }
         servingChanged(at: events.now)

@@ -7,25 +7,26 @@ import SystemModel
 struct MemoryShortages {
     private struct Shortage {
         var process: Int
+        /// The situation in which the memory runs out: now, after loading the dataset, or during a fork for a resync.
         var need: MemoryShortage
         var end: Int64
         /// The delay after which a supervisor such as systemd restarts a server without Kubernetes.
         var restartAfter: Int64?
     }
 
-    private var all: [Shortage] = []
+    private var shortages: [Shortage] = []
 
-    mutating func reset() { all.removeAll(keepingCapacity: true) }
+    mutating func reset() { shortages.removeAll(keepingCapacity: true) }
 
     fileprivate mutating func begin(_ p: Int, _ need: MemoryShortage, until end: Int64, restartAfter: Int64?) {
-        all.append(Shortage(process: p, need: need, end: end, restartAfter: restartAfter))
+        shortages.append(Shortage(process: p, need: need, end: end, restartAfter: restartAfter))
     }
 
     func isTriggered(_ p: Int, _ need: MemoryShortage, at time: Int64) -> Bool {
-        all.contains { $0.process == p && $0.need == need && time < $0.end }
+        shortages.contains { $0.process == p && $0.need == need && time < $0.end }
     }
 
-    fileprivate func restartDelay(of p: Int) -> Int64? { all.last { $0.process == p }?.restartAfter }
+    fileprivate func restartDelay(of p: Int) -> Int64? { shortages.last { $0.process == p }?.restartAfter }
 }
 
 /// The kernel kills a process that runs out of memory (mm/oom_kill.c), and with it all of its container

@@ -8,6 +8,7 @@ package import SystemModel
 /// At first the workloads have the templates of the model's outdated pods, so nothing is rolled out.
 package final class RemoteControl {
     package struct Server {
+        /// Its own line of CLUSTER NODES.
         package let line: ClusterView.Node
         package let isClusterOK: Bool
         package let isInSync: Bool
@@ -29,7 +30,7 @@ package final class RemoteControl {
     /// The scenario of the simulation to control. Its only step does nothing, and marks the start.
     package static let scenario = Scenario(
         name: "apply", question: "", parameters: [], timeline: [.init(at: 0, action: .uncordon(.union([])))],
-        horizon: 30 * 86_400_000_000_000)
+        horizon: .seconds(30 * 24 * 3600))
 
     package let simulation: ClusterSimulation
     private var time: Int64
@@ -71,20 +72,21 @@ package final class RemoteControl {
         if isExposed { exposedSeconds += seconds }
     }
 
+    /// Some shard has no running replica in sync.
     package var isExposed: Bool {
         let running = (0..<simulation.count).filter { simulation.processes[$0].state == .running }
         return slotCount(of: Set(running.compactMap(simulation.source))) < SlotLayout.slotCount
     }
 
     package func finish() -> Outcome {
-        arrive()
+        beginCall()
         simulation.horizon = time
         simulation.finish(at: time)
         return simulation.outcome
     }
 
     /// Brings the simulation's clock to the moment of a call, and wakes the bus.
-    private func arrive() {
+    private func beginCall() {
         time += 1
         simulation.events.schedule(.remoteCall, at: time)
         simulation.run(until: time)
@@ -93,13 +95,14 @@ package final class RemoteControl {
     // MARK: Reading
 
     private func slotCount(of servers: some Sequence<Int>) -> Int {
-        servers.filter(simulation.ownsSlotsNow).reduce(0) {
-            $0 + simulation.bus.slots.slotCount(of: simulation.nodes[$1].table.peers[0].slots)
+        servers.filter(simulation.ownsSlotsNow).reduce(0) { sum, p in
+            sum + simulation.bus.slots.slotCount(of: simulation.ownEntry(of: p).slots)
         }
     }
 
     package var unownedSlots: Int { max(0, SlotLayout.slotCount - slotCount(of: 0..<simulation.count)) }
 
+    /// The number of replicas that deleted their keys for a full resync whose RDB they could not read.
     package var emptiedReplicas: Int { (0..<simulation.count).count(where: simulation.wasEmptied) }
 
     /// It is a master with slots or a replica in sync, and its cluster_state is ok.
@@ -145,10 +148,11 @@ package final class RemoteControl {
     package func pod(_ p: Int) -> Pod? {
         guard let world = simulation.pods, world.pods[p].phase != .absent else { return nil }
         let worker = world.pods[p].worker
+        let isOutdated = world.pods[p].revision != .update || (world.pods[p].isOutdated && !world.hasOldTemplates)
         return Pod(
             worker: worker < 0 ? nil : world.workers[worker].name, isRunning: world.pods[p].container == .runs,
             isReady: world.pods[p].ready, isTerminating: world.pods[p].deletion != .none,
-            isOutdated: world.pods[p].revision != .update || world.pods[p].isOutdated && !world.hasOldTemplates)
+            isOutdated: isOutdated)
     }
 
     /// By set.
@@ -163,12 +167,12 @@ package final class RemoteControl {
 
     /// Does one step of a scenario now.
     package func perform(_ action: Action) {
-        arrive()
+        beginCall()
         simulation.inject(action, as: 0)
     }
 
     package func configure(_ p: Int, _ change: (inout RedisConf) -> Void) {
-        arrive()
+        beginCall()
         change(&simulation.nodes[p].conf)
     }
 
@@ -184,7 +188,7 @@ package final class RemoteControl {
 
     package func changeController(ofSet set: Int, _ change: (inout StatefulSetController) -> Void) {
         guard let world = simulation.pods else { return }
-        arrive()
+        beginCall()
         change(&world.controllers[set])
         world.reconcileSoon(simulation, set: set)
     }
@@ -192,8 +196,9 @@ package final class RemoteControl {
     /// Gives the workloads the model's templates, or the old ones again.
     package func useTemplates(old: Bool) {
         guard let world = simulation.pods, world.hasOldTemplates != old else { return }
-        arrive()
+        beginCall()
         world.useTemplates(old: old)
+        // `.update` always means the workload's present template, so the two revisions swap their names.
         world.brokenRevision = world.brokenRevision.map { $0 == .update ? .current : .update }
         world.reconcileSoon(simulation)
     }
@@ -213,7 +218,7 @@ package final class RemoteControl {
 
     /// The last step of a move: the source's lowest slots change their owner.
     package func assignSlots(_ count: Int, from source: Int, to target: Int) {
-        arrive()
+        beginCall()
         simulation.moveSlots(count, from: [source], to: target)
     }
 

@@ -5,6 +5,8 @@ import SystemModel
 
 /// The end of `redis-cli --cluster reshard` (clusterManagerCommandReshard of 7.0): slots whose keys have moved become
 /// another master's. The model moves them all at once; redis-cli moves them one by one.
+///
+/// Ownership is tracked by part: a range of slots with one owner. Moving some slots of a part splits it.
 extension ClusterSimulation {
     func moveSlots(_ step: Int) {
         guard case .moveSlots(_, _, let wanted, _) = scenario?.timeline[step].action else { return }
@@ -16,29 +18,31 @@ extension ClusterSimulation {
         let sources = masters.filter { $0 != target && ownsSlotsNow($0) }
         guard let target, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
-        else { return note(-1, "no slots move: the source and target masters must be running") }
+        else { return note(noProcess, "no slots move: the source and target masters must be running") }
         let key = shardKey(of: target)
         let id = processes[target].nodeID
-        var orders: [AdminCommands.AdminCommand] = []
-        let sizes = sources.map { bus.slots.slotCount(of: nodes[$0].table.peers[0].slots) }
+        var commands: [AdminCommands.AdminCommand] = []
+        let sizes = sources.map { bus.slots.slotCount(of: ownEntry(of: $0).slots) }
         let total = sizes.reduce(0, +)
-        if let wanted, wanted > total { note(-1, "only \(total) slots move: their masters have no more") }
+        if let wanted, wanted > total { note(noProcess, "only \(total) slots move: their masters have no more") }
         for (index, amount) in ReshardTable.amounts(wanted, of: sizes) where amount > 0 {
             let source = sources[index]
             if amount == sizes[index], holdsShard(source) { retireShard(of: source) }
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
-            // If the last slot moved with all the others, a server that must not migrate would follow their new owner
-            // (clusterUpdateSlotsConfigWith).
-            let leavesNone = amount > 1 && amount == sizes[index] && !nodes[source].conf.allowReplicaMigration
+            // A master that loses all its slots in one update becomes a replica of their new owner
+            // (clusterUpdateSlotsConfigWith). With cluster-allow-replica-migration no, a real one stays a master.
+            // Moving the last slot on its own gives the same result here.
+            let movesLastSlotAlone = amount > 1 && amount == sizes[index] && !nodes[source].conf.allowReplicaMigration
             var taken = SlotSets.empty
-            for amount in leavesNone ? [amount - 1, 1] : [amount] {
-                let slots = take(amount, from: source, key, after: taken)
+            let batchSizes = movesLastSlotAlone ? [amount - 1, 1] : [amount]
+            for batchSize in batchSizes {
+                let slots = take(batchSize, from: source, key, after: taken)
                 taken = slots
                 // The recipient is updated first, so that the slots always have an owner.
-                orders += ([target, source] + others).flatMap { command(.assignSlots(slots, to: id), to: $0) }
+                commands += ([target, source] + others).flatMap { command(.assignSlots(slots, to: id), to: $0) }
             }
         }
-        send(orders)
+        send(commands)
     }
 
     /// clusterManagerCheckCluster: each slot has an owner, and all owners answer.
@@ -53,30 +57,31 @@ extension ClusterSimulation {
     }
 
     func ownsSlotsNow(_ p: Int) -> Bool {
-        processes[p].state == .running && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
+        processes[p].state == .running && isMasterWithSlots(p)
     }
 
     /// If the command is replicated, replicas apply it before their master.
     private func command(_ input: Input, to master: Int) -> [AdminCommands.AdminCommand] {
-        (nodes[master].rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
-            + [.command(input, to: master)]
+        var recipients = nodes[master].rules.replicatesSlotMoves ? replicas(of: master) : []
+        recipients.append(master)
+        return recipients.map { .command(input, to: $0) }
     }
 
     /// Takes a master's first remaining slots, splitting a part if necessary.
     private func take(_ amount: Int, from source: Int, _ key: UInt64, after earlier: SlotSetID) -> SlotSetID {
-        var left = amount
+        var remaining = amount
         var set = SlotSets.empty
-        for part in bus.slots.layout.order where left > 0 && isLeft(part, at: source, earlier) {
+        for part in bus.slots.layout.order where remaining > 0 && isStillOwned(part, at: source, earlier) {
             let size = bus.slots.layout.parts[part].count
-            let taken = size > left ? cutSlots(part, first: left) : part
+            let taken = size > remaining ? cutSlots(part, first: remaining) : part
             bus.nameShard(ofPart: taken, key)
             set = bus.slots.changing(set, part: taken, to: true)
-            left -= min(size, left)
+            remaining -= min(size, remaining)
         }
         return set
     }
 
-    private func isLeft(_ part: Int, at source: Int, _ earlier: SlotSetID) -> Bool {
+    private func isStillOwned(_ part: Int, at source: Int, _ earlier: SlotSetID) -> Bool {
         nodes[source].owners[part] == ClusterNode.myself && !bus.slots.contains(earlier, part)
     }
 
@@ -89,13 +94,11 @@ extension ClusterSimulation {
         return bus.slots.layout.parts.count - 1
     }
 
-    /// The shard key of its slots, or the one that it drew when it first started.
+    /// The number that stands for a master's shard ID: that of its slots, or else the one from its first start.
     private func shardKey(of p: Int) -> UInt64 {
         if let part = nodes[p].owners.firstIndex(where: { $0 == ClusterNode.myself }) {
             return bus.shardKey(ofPart: part)
         }
-        var names = stream(.identity, p)
-        for _ in 0..<3 { _ = names.next() }
-        return names.next()
+        return initialShardKey(of: p)
     }
 }

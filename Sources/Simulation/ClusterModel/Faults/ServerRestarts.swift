@@ -19,6 +19,7 @@ struct ServerRestarts {
     fileprivate(set) var ended: Int64?
     /// Timeline steps that wait for the current rolling restart to end.
     fileprivate var queuedSteps: [Int] = []
+    /// By process, like the following arrays: the progress of its restart.
     fileprivate var turns: [Turn]
     /// When the turn began, ns.
     fileprivate var turnStarts: [Int64]
@@ -41,10 +42,10 @@ struct ServerRestarts {
         step = nil
         ended = nil
         queuedSteps = []
-        resetState()
+        resetTurns()
     }
 
-    fileprivate mutating func resetState() {
+    fileprivate mutating func resetTurns() {
         for p in turns.indices { turns[p] = .waiting }
     }
 
@@ -54,9 +55,9 @@ struct ServerRestarts {
     fileprivate func isUnderWay(_ p: Int) -> Bool { turns[p] == .handingOver || turns[p] == .restarting }
 
     /// The polling interval, ns.
-    static let pollInterval: Int64 = 1_000_000_000
+    static let pollInterval: Int64 = .seconds(1)
     /// Twice the time after which a manual failover is given up (CLUSTER_MF_TIMEOUT), ns.
-    fileprivate static let waitLimit: Int64 = 10_000_000_000
+    fileprivate static let handoverTimeout: Int64 = .seconds(10)
 }
 
 /// Follows a careful operator's script, which polls all servers once a second, or ten times a second during a
@@ -71,7 +72,7 @@ extension ClusterSimulation {
             faults.restarts.queuedSteps.append(step)
             return
         }
-        faults.restarts.resetState()
+        faults.restarts.resetTurns()
         faults.restarts.step = step
         continueRestarts()
     }
@@ -85,8 +86,8 @@ extension ClusterSimulation {
         // has one vote (clusterSendFailoverAuthIfNeeded), so most of them would fail.
         let mayStartMore = !faults.restarts.turns.contains(.handingOver)
         let underWay = (0..<count).count { faults.restarts.isUnderWay($0) }
-        let free = mayStartMore ? atOnce - underWay : 0
-        for p in serversToRestart(atMost: free) {
+        let allowance = mayStartMore ? atOnce - underWay : 0
+        for p in serversToRestart(atMost: allowance) {
             faults.expectMasters()
             faults.setVictim(p, wasMaster: nodes[p].isMaster)
             faults.restarts.turnStarts[p] = events.now
@@ -119,7 +120,7 @@ extension ClusterSimulation {
         }
         switch faults.restarts.turns[p] {
         case .handingOver:
-            let isLate = events.now - faults.restarts.turnStarts[p] >= ServerRestarts.waitLimit
+            let isLate = events.now - faults.restarts.turnStarts[p] >= ServerRestarts.handoverTimeout
             if isLate, nodes[p].isMaster { note(p, "no replica has taken over: it is stopped anyway") }
             if isLate || nodes[p].isReplica { stop(p, downtime) }
         case .restarting:
@@ -136,19 +137,19 @@ extension ClusterSimulation {
         faults.restarts.turns[p] = .restarting
         faults.restarts.stoppedGenerations[p] = processes[p].generation
         faults.restarts.lastSeenAlive[p] = events.now
-        faults.restarts.wereEmpty[p] = nodes[p].isMaster && !nodes[p].table.peers[0].ownsSlots
+        faults.restarts.wereEmpty[p] = nodes[p].isMaster && !ownEntry(of: p).ownsSlots
         terminate(p)
         scheduleReturn(p, after: downtime, newAddress: false)
     }
 
     /// The next servers to restart; masters only once no replica is waiting.
-    private func serversToRestart(atMost free: Int) -> [Int] {
+    private func serversToRestart(atMost allowance: Int) -> [Int] {
         let waiting = (0..<count).filter { faults.restarts.turns[$0] == .waiting && processes[$0].state == .running }
         let replicas = waiting.filter { nodes[$0].isReplica }
         var busyShards = (0..<count).filter { faults.restarts.isUnderWay($0) }.map(shardMaster(of:))
         var chosen: [Int] = []
         let candidates = replicas.isEmpty ? waiting : replicas
-        for p in candidates where chosen.count < free && !busyShards.contains(shardMaster(of: p)) {
+        for p in candidates where chosen.count < allowance && !busyShards.contains(shardMaster(of: p)) {
             busyShards.append(shardMaster(of: p))
             chosen.append(p)
         }
@@ -168,15 +169,15 @@ extension ClusterSimulation {
         let step = faults.restarts.step ?? 0
         faults.restarts.step = nil
         if faults.restarts.ended == nil { faults.restarts.ended = events.now - faultTime }
-        note(-1, "all servers have been restarted")
+        note(noProcess, "all servers have been restarted")
         if let next = faults.restarts.queuedSteps.first {
             faults.restarts.queuedSteps.removeFirst()
             return beginRestarts(next)
         }
         let timeline = scenario?.timeline ?? []
         guard timeline.indices.allSatisfy({ timeline[$0].at <= timeline[step].at }) else { return }
-        let last = timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0
-        let settling = 5_000_000_000 + 2 * longestNodeTimeout * 1_000_000
-        horizon = min(horizon, max(events.now, faultTime + last) + settling)
+        let lastFaultEnd = timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0
+        let settling = Int64.seconds(5) + Int64.milliseconds(2 * longestNodeTimeout)
+        horizon = min(horizon, max(events.now, faultTime + lastFaultEnd) + settling)
     }
 }

@@ -19,16 +19,16 @@ extension ClusterSimulation {
         case .process(let index): index < count ? [index] : []
         case .pod(let name): pods?.number(ofPod: name).map { [$0] } ?? []
         case .masters(let wanted):
-            draw(wanted, from: running { nodes[$0].isMaster && nodes[$0].table.peers[0].ownsSlots })
-        case .replicas(let wanted): draw(wanted, from: running { nodes[$0].isReplica })
+            draw(wanted, from: liveProcesses { isMasterWithSlots($0) })
+        case .replicas(let wanted): draw(wanted, from: liveProcesses { nodes[$0].isReplica })
         case .shard:
-            draw(1, from: running { nodes[$0].isMaster && nodes[$0].table.peers[0].ownsSlots })
+            draw(1, from: liveProcesses { isMasterWithSlots($0) })
                 .flatMap { [$0] + replicas(of: $0) }
         case .replicasOf(let other): resolve(other).flatMap { replicas(of: $0) }
         case .sameAs(let step): step < faults.targets.count ? faults.targets[step] : []
         case .successorOf(let step): successors(ofStep: step)
         case .node(let name): processes(onHost: name)
-        case .workerOf(let other): neighbours(of: resolve(other))
+        case .workerOf(let other): processesOnWorkers(of: resolve(other))
         case .all: Array(0..<count)
         case .union(let targets): ClusterSimulation.distinct(targets.map { resolve($0) })
         }
@@ -41,21 +41,22 @@ extension ClusterSimulation {
         }
     }
 
-    /// Empty if no replica has taken over yet and the old master is down.
+    /// The current masters of the slot ranges (parts) that the targets of an earlier step had. Empty if no replica has
+    /// taken over yet and the old master is down.
     private func successors(ofStep step: Int) -> [Int] {
         guard step < faults.parts.count else { return [] }
-        return ClusterSimulation.distinct([faults.parts[step].compactMap(presentMaster)])
+        return ClusterSimulation.distinct([faults.parts[step].compactMap(currentMaster)])
     }
 
     /// The master that accepts the part's writes; if there is none, the running claimant with the highest config epoch.
-    private func presentMaster(ofPart part: Int) -> Int? {
+    private func currentMaster(ofPart part: Int) -> Int? {
         if availability.servers[part] >= 0 { return availability.servers[part] }
         return (0..<count).filter { p in
             processes[p].state == .running && nodes[p].isMaster && nodes[p].owners[part] == ClusterNode.myself
-        }.max { nodes[$0].table.peers[0].configEpoch < nodes[$1].table.peers[0].configEpoch }
+        }.max { ownEntry(of: $0).configEpoch < ownEntry(of: $1).configEpoch }
     }
 
-    private func running(_ condition: (Int) -> Bool) -> [Int] {
+    private func liveProcesses(_ condition: (Int) -> Bool) -> [Int] {
         (0..<count).filter { processes[$0].isAlive && condition($0) }
     }
 
@@ -70,7 +71,7 @@ extension ClusterSimulation {
         }
     }
 
-    private func neighbours(of servers: [Int]) -> [Int] {
+    private func processesOnWorkers(of servers: [Int]) -> [Int] {
         (0..<count).filter { p in worker(of: p) >= 0 && servers.contains { worker(of: $0) == worker(of: p) } }
     }
 

@@ -5,42 +5,42 @@ import SystemModel
 /// Maps addresses to processes. A restarted server may get a new address, and its old one may be reassigned.
 struct Addresses: ~Copyable {
     /// By process; `noAddress` if it has none.
-    private let own: UnsafeMutablePointer<Address>
+    private let addressOfProcess: UnsafeMutablePointer<Address>
     private let count: Int
     /// The process at each address, or -1; indexed by Address.
     private var processAtAddress = FlatArray<Int16>()
     /// Addresses of hosts that lost power, until a process uses them again.
-    private var vanished: [Address] = []
+    private var silentAddresses: [Address] = []
 
     init(processes: Int) {
         count = processes
-        own = .allocate(capacity: processes)
-        own.initialize(repeating: noAddress, count: processes)
+        addressOfProcess = .allocate(capacity: processes)
+        addressOfProcess.initialize(repeating: noAddress, count: processes)
     }
 
-    deinit { own.deallocate() }
+    deinit { addressOfProcess.deallocate() }
 
     mutating func reset() {
-        own.update(repeating: noAddress, count: count)
+        addressOfProcess.update(repeating: noAddress, count: count)
         processAtAddress.removeAll()
         // No process is at `noAddress`.
         processAtAddress.append(-1)
-        vanished.removeAll(keepingCapacity: true)
+        silentAddresses.removeAll(keepingCapacity: true)
     }
 
     /// The address of a process.
-    subscript(_ p: Int) -> Address { @inline(__always) get { own[p] } }
+    subscript(_ p: Int) -> Address { @inline(__always) get { addressOfProcess[p] } }
 
     /// The process at an address, even if it is currently dead; -1 if there is none.
     @inline(__always)
     func resident(at address: Address) -> Int { Int(processAtAddress[Int(address)]) }
 
     /// The host at the address has no power, so connects are not even refused.
-    func isSilent(_ address: Address) -> Bool { vanished.contains(address) }
+    func isSilent(_ address: Address) -> Bool { silentAddresses.contains(address) }
 
     /// - Parameter address: the next unused address, or a known one.
     mutating func give(_ address: Address, to p: Int) {
-        own[p] = address
+        addressOfProcess[p] = address
         if Int(address) == processAtAddress.count {
             processAtAddress.append(Int16(p))
         } else {
@@ -50,43 +50,44 @@ struct Addresses: ~Copyable {
 
     /// Starts a server at its address, displacing any process that used it meanwhile.
     mutating func occupy(_ p: Int) {
-        let address = own[p]
+        let address = addressOfProcess[p]
         processAtAddress[Int(address)] = Int16(p)
-        vanished.removeAll { $0 == address }
+        silentAddresses.removeAll { $0 == address }
     }
 
     /// Frees the process's address.
     mutating func vacate(_ p: Int) {
-        processAtAddress[Int(own[p])] = -1
-        own[p] = noAddress
+        processAtAddress[Int(addressOfProcess[p])] = -1
+        addressOfProcess[p] = noAddress
     }
 
     /// The process has no address from now on; its old one may already be reassigned.
     mutating func leave(_ p: Int) {
         releaseAddress(p)
-        own[p] = noAddress
+        addressOfProcess[p] = noAddress
     }
 
     /// Its host loses power: the process keeps the address, which stops answering.
     mutating func vanish(_ p: Int) {
         releaseAddress(p)
-        vanished.append(own[p])
+        silentAddresses.append(addressOfProcess[p])
     }
 
     private mutating func releaseAddress(_ p: Int) {
-        let address = Int(own[p])
+        let address = Int(addressOfProcess[p])
         if processAtAddress[address] == Int16(p) { processAtAddress[address] = -1 }
     }
 }
 
 extension ClusterSimulation {
-    /// A new address, or the one that its host's network has for it.
+    /// Gives a process a new address. A pod that uses its worker's address gets that one again, if it is free.
     func giveAddress(to p: Int) {
         if let known = pods?.knownHostAddress(of: p), !isTaken(known) { return network.addresses.give(known, to: p) }
         let text = addressText(for: p)
         network.addresses.give(bus.register(ip: text.ip, port: text.port), to: p)
     }
 
+    /// At time 0 the cluster is being set up: its processes are not alive yet, but have their addresses.
     private func isTaken(_ address: Address) -> Bool {
         let resident = network.addresses.resident(at: address)
         return resident >= 0 && (events.now == 0 || processes[resident].isAlive)

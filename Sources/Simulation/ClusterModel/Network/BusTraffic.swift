@@ -6,17 +6,19 @@ import RedisCluster
 /// A message costs a comparison and an addition; servers are scanned only once a second.
 struct BusTraffic: ~Copyable {
     /// By process, in the present second.
-    private let sent: UnsafeMutablePointer<Int>
+    private let bytesSent: UnsafeMutablePointer<Int>
     private let count: Int
     /// Size of the extensions after the gossip section of a ping, pong or MEET.
     private let extensionBytes: Int
     /// When the present second ends.
-    private var end: Int64 = 0
+    private var secondEnd: Int64 = 0
+    /// The steady state ("at rest") lasts from this time until the fault.
     private var restBegins: Int64 = 0
     private var faultTime: Int64 = 0
     private(set) var rest = AtRest()
-    /// Peak bytes per second after the fault: of one server, and of the mean over all servers.
+    /// The most bytes that one server has sent in a second after the fault.
     private(set) var highest = 0
+    /// The mean bytes per sending server in the busiest second after the fault.
     private(set) var busiest = 0.0
 
     /// The whole seconds of the steady state before the fault.
@@ -35,11 +37,11 @@ struct BusTraffic: ~Copyable {
     init(processes: Int, rules: EngineRules) {
         count = processes
         extensionBytes = rules.pingExtensionBytes
-        sent = .allocate(capacity: processes)
-        sent.initialize(repeating: 0, count: processes)
+        bytesSent = .allocate(capacity: processes)
+        bytesSent.initialize(repeating: 0, count: processes)
     }
 
-    deinit { sent.deallocate() }
+    deinit { bytesSent.deallocate() }
 
     /// For the next run.
     ///
@@ -47,8 +49,8 @@ struct BusTraffic: ~Copyable {
     mutating func reset(restBegins: Int64, faultTime: Int64) {
         self.restBegins = restBegins
         self.faultTime = faultTime
-        end = faultTime % Self.second
-        for p in 0..<count { sent[p] = 0 }
+        secondEnd = faultTime % Self.second
+        for p in 0..<count { bytesSent[p] = 0 }
         rest = AtRest()
         highest = 0
         busiest = 0
@@ -63,31 +65,33 @@ struct BusTraffic: ~Copyable {
     /// A message leaves.
     @inline(__always)
     mutating func add(_ message: ClusterBus.MessageSize, from p: Int, at now: Int64) {
-        if now >= end { beginSecond(at: now) }
-        sent[p] &+= message.bytes &+ (message.hasGossip ? extensionBytes : 0)
+        if now >= secondEnd { beginSecond(at: now) }
+        bytesSent[p] &+= message.bytes &+ (message.hasGossip ? extensionBytes : 0)
     }
 
     /// Closes the current second. The incomplete second at the horizon is not counted.
     @inline(never)
     private mutating func beginSecond(at now: Int64) {
-        let isAtRest = end <= faultTime
-        var all = 0
-        var most = 0
+        let isAtRest = secondEnd <= faultTime
+        var totalBytes = 0
+        var maxBytes = 0
         var senders = 0
-        for p in 0..<count where sent[p] > 0 {
-            all += sent[p]
-            most = max(most, sent[p])
+        for p in 0..<count where bytesSent[p] > 0 {
+            totalBytes += bytesSent[p]
+            maxBytes = max(maxBytes, bytesSent[p])
             senders += 1
-            sent[p] = 0
+            bytesSent[p] = 0
         }
         if !isAtRest {
-            highest = max(highest, most)
-            busiest = max(busiest, Double(all) / Double(max(1, senders)))
-        } else if end - Self.second >= restBegins {
+            highest = max(highest, maxBytes)
+            busiest = max(busiest, Double(totalBytes) / Double(max(1, senders)))
+        } else if secondEnd - Self.second >= restBegins {
             rest = AtRest(
-                bytes: rest.bytes + all, serverSeconds: rest.serverSeconds + senders, highest: max(rest.highest, most))
+                bytes: rest.bytes + totalBytes, serverSeconds: rest.serverSeconds + senders,
+                highest: max(rest.highest, maxBytes))
         }
-        end += ((now - end) / Self.second + 1) * Self.second
+        // Skip any seconds without a message.
+        secondEnd += ((now - secondEnd) / Self.second + 1) * Self.second
     }
 }
 

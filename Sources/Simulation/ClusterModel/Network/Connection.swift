@@ -4,6 +4,9 @@ import RedisCluster
 ///
 /// Fits a cache line, because 2,000 servers have four million connections and each message reads one.
 struct Connection: BitwiseCopyable {
+    /// The acceptor of a connect that fails.
+    static let noAcceptor: Int16 = -1
+
     var opener: Int16 = -1
     /// -1 until accepted, which means that the connect is in progress or blackholed.
     var acceptor: Int16 = -1
@@ -29,6 +32,7 @@ struct Connection: BitwiseCopyable {
     var writtenAt: UInt32 = 0
     /// Counts uses of this slot: an event of an earlier use is ignored.
     var generation: UInt32 = 0
+    /// The address that the opener has connected to.
     var address: Address = noAddress
     /// The local address of the opener's socket.
     var openerAddress: Address = noAddress
@@ -37,6 +41,7 @@ struct Connection: BitwiseCopyable {
     var lastToOpener: Int64 = 0
     /// When the opener learns that all it sent was received.
     var unacknowledgedUntil: Int64 = 0
+    /// The opener's messages that wait for the connect to finish, or for an ACK (Nagle's algorithm).
     var held = Queues<MessageRef>.Queue()
 
     enum State: UInt8, BitwiseCopyable { case free, connecting, established }
@@ -53,7 +58,7 @@ struct Outgoing: BitwiseCopyable {
 /// All connections, in slots that are reused.
 struct ConnectionPool: ~Copyable {
     private(set) var slots: UnsafeMutablePointer<Connection>
-    /// By connection; grows on demand.
+    /// By connection: since when a partition has dropped its packets. It grows on demand.
     private var stalls = FlatArray<Stall>()
     private var capacity: Int
     private(set) var used = 0

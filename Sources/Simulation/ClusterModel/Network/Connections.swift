@@ -1,7 +1,7 @@
 import DiscreteEvent
 import RedisCluster
 
-/// The TCP connections of the cluster bus. Only this file modifies them.
+/// The TCP connections of the cluster bus, each from an opener to an acceptor. Only this file modifies them.
 struct Connections: ~Copyable {
     fileprivate(set) var pool = ConnectionPool()
     /// Outbound connection of process p to its peer i, at p * stride + i; -1 if none.
@@ -10,7 +10,7 @@ struct Connections: ~Copyable {
     private let count: Int
     /// Messages that wait on the opener's side of a connection: for the connect, or for an acknowledgement (Nagle).
     fileprivate var held = Queues<MessageRef>()
-    /// Up to 7.0, all data queued in one iteration is sent in one write (clusterWriteHandler).
+    /// False up to Redis 7.0, which sends all data queued in one iteration in one write (clusterWriteHandler).
     fileprivate let writesEachMessage: Bool
 
     init(processes: Int, writesEachMessage: Bool) {
@@ -76,7 +76,7 @@ struct Connections: ~Copyable {
 extension Network {
     /// Linux's TCP_DELACK_MIN: how long a receiver in pingpong mode waits for data to piggyback its ACK on. The
     /// acknowledgement then leaves 40 to 44 ms after the data (measured over loopback: 40.1, median 42.7, p75 43.9 ms).
-    private static let delayedAcknowledgement: Int64 = 40_000_000
+    private static let delayedAcknowledgement: Int64 = .milliseconds(40)
 
     // MARK: Receiving
 
@@ -161,13 +161,13 @@ extension Network {
             return
         }
         // Bytes arrive in order.
-        let former = connection.pointee.lastToAcceptor
-        let arrival = max(earliest, former)
+        let previousArrival = connection.pointee.lastToAcceptor
+        let arrival = max(earliest, previousArrival)
         connection.pointee.lastToAcceptor = arrival
         events.schedule(.arrive(id, generation: connection.pointee.generation, message, toAcceptor: true), at: arrival)
         guard connection.pointee.isLocal else { return }
         // An ACK that was not piggybacked within 40 ms was sent alone, which ended pingpong mode.
-        if connection.pointee.acknowledgementOwed, arrival - former > Network.delayedAcknowledgement {
+        if connection.pointee.acknowledgementOwed, arrival - previousArrival > Network.delayedAcknowledgement {
             connection.pointee.delaysAcks = false
         }
         connection.pointee.acknowledgementOwed = true
@@ -350,13 +350,13 @@ extension Network {
     /// gone; nil if it already has a new link.
     mutating func endOutbound(_ id: ConnectionID, _ bus: inout ClusterBus) -> PeerIndex? {
         let (p, peer) = (Int(connections.pool[id].opener), connections.pool[id].openerPeer)
-        let isLink = connections.outbound(p, peer) == id
-        if isLink {
+        let isCurrentLink = connections.outbound(p, peer) == id
+        if isCurrentLink {
             connections.setOutbound(p, peer, -1)
             dropHeld(id, &bus)
         }
         connections.pool.release(id)
-        return isLink ? peer : nil
+        return isCurrentLink ? peer : nil
     }
 
     private mutating func dropHeld(_ id: ConnectionID, _ bus: inout ClusterBus) {

@@ -24,7 +24,7 @@ struct Network: ~Copyable {
     private let withinHost: Distribution
     private let betweenHosts: Distribution
     private let unreachableAfter: Distribution
-    private let connects: Retransmission
+    private let synRetransmission: Retransmission
     private let delaysAcknowledgements: Bool
 
     init(model: SystemModel) {
@@ -40,7 +40,7 @@ struct Network: ~Copyable {
         withinHost = settings.withinHost
         betweenHosts = settings.betweenHosts
         unreachableAfter = settings.unreachableAfter
-        connects = .forConnects(linear: settings.linearSynTimeouts)
+        synRetransmission = .forConnects(linear: settings.linearSynTimeouts)
         delaysAcknowledgements = settings.delayedAcknowledgements
     }
 
@@ -57,7 +57,7 @@ struct Network: ~Copyable {
         reachability.removeAll()
     }
 
-    // MARK: Machines
+    // MARK: Hosts
 
     mutating func place(_ p: Int, on host: Int, _ stream: RandomStream) {
         hosts[p] = Int16(host)
@@ -111,16 +111,18 @@ struct Network: ~Copyable {
         return total
     }
 
-    /// When stream bytes that are ready at `time` are sent successfully; nil if never. After a partition, TCP's
-    /// retransmission series counts from `stalled` unless that is 0.
-    mutating func departure(_ stalled: inout Int64, _ from: Int, _ to: Int, at time: Int64) -> Int64? {
+    /// When bytes that are ready at `time` are sent successfully; nil if never.
+    ///
+    /// - Parameter stalledSince: when a partition first dropped a packet of this stream, or 0 if the stream flows.
+    ///   TCP's retransmissions count from then.
+    mutating func departure(_ stalledSince: inout Int64, _ from: Int, _ to: Int, at time: Int64) -> Int64? {
         guard let end = cutUntil(from, to, at: time) else {
-            stalled = 0
+            stalledSince = 0
             return time
         }
         guard end < ClusterSimulation.never else { return nil }
-        if stalled == 0 { stalled = time }
-        return nextAttempt(.forData, of: from, after: end, since: stalled)
+        if stalledSince == 0 { stalledSince = time }
+        return nextAttempt(.forData, of: from, after: end, since: stalledSince)
     }
 
     /// When bytes that are ready at `time` are sent successfully; `never` if a partition is permanent.
@@ -145,6 +147,7 @@ struct Network: ~Copyable {
     private mutating func nextAttempt(
         _ series: Retransmission, of p: Int, after end: Int64, since start: Int64
     ) -> Int64 {
+        // The factor is arbitrary. It only gives each host another uptime.
         let uptime = bootAge + Int64(hosts[p]) * 1_234_567_891
         return series.attempt(after: end + uptime, since: start + uptime) - uptime
     }
@@ -161,19 +164,21 @@ struct Network: ~Copyable {
     mutating func synOutcome(from p: Int, to q: Int, at time: Int64) -> SynOutcome {
         guard let end = cutUntil(p, q, at: time) else { return .arrives(time) }
         let isEndless = end >= ClusterSimulation.never
-        let next = isEndless ? end : nextAttempt(connects, of: p, after: end, since: time)
-        let forgotten = areOnOneHost(p, q) ? ClusterSimulation.never : reachability.forgottenAt(p, q, at: time)
+        let nextSyn = isEndless ? end : nextAttempt(synRetransmission, of: p, after: end, since: time)
+        let arpExpiry = areOnOneHost(p, q) ? ClusterSimulation.never : reachability.forgottenAt(p, q, at: time)
         // The first SYN that finds no ARP entry.
-        let asked = nextAttempt(connects, of: p, after: forgotten, since: time)
-        guard asked < next else { return isEndless ? .lost : .arrives(next) }
-        let failed = asked + unreachableAfter.sample(&rng[p])
+        let firstARPRequest = nextAttempt(synRetransmission, of: p, after: arpExpiry, since: time)
+        guard firstARPRequest < nextSyn else { return isEndless ? .lost : .arrives(nextSyn) }
+        let failsAt = firstARPRequest + unreachableAfter.sample(&rng[p])
         let interval = Network.arpInterval
-        let answered = isEndless ? end : asked + (max(0, end - asked) + interval - 1) / interval * interval
-        return answered < failed ? .arrives(answered) : .unreachable(failed)
+        // The first ARP request at or after the end of the partition.
+        let arpAnswer =
+            isEndless ? end : firstARPRequest + (max(0, end - firstARPRequest) + interval - 1) / interval * interval
+        return arpAnswer < failsAt ? .arrives(arpAnswer) : .unreachable(failsAt)
     }
 
     /// The interval between ARP requests (net.ipv4.neigh.default.retrans_time_ms).
-    private static let arpInterval: Int64 = 1_000_000_000
+    private static let arpInterval: Int64 = .seconds(1)
 }
 
 /// The outcome of a connection attempt between hosts.

@@ -48,7 +48,7 @@ struct Reachability {
     func isHostCutOff(_ p: Int, at time: Int64) -> Bool? {
         var answer: Bool?
         for fault in faults where fault.isHostWide && fault.delay == nil && fault.from <= time && time < fault.until {
-            answer = answer ?? false || fault.left[p]
+            answer = answer == true || fault.left[p]
         }
         return answer
     }
@@ -63,6 +63,8 @@ struct Reachability {
     }
 
     func extraDelay(_ a: Int, _ b: Int, at time: Int64) -> Int64 {
-        faults.reduce(0) { total, fault in total + (fault.parts(a, b, at: time) ? fault.delay ?? 0 : 0) }
+        var total: Int64 = 0
+        for fault in faults where fault.parts(a, b, at: time) { total += fault.delay ?? 0 }
+        return total
     }
 }

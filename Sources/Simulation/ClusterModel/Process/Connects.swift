@@ -10,6 +10,7 @@ extension ClusterSimulation {
         let address = nodes[p].address(of: peer)
         guard address != noAddress else { return deliver(.connectFailedSynchronously(peer), p, at: time) }
         let answer = connectAnswer(p, address, at: time)
+        // A connect that fails before the next serverCron needs no event; see `Refusal`.
         if let answer, answer.acceptor < 0, answer.at < time + cronPeriods.period {
             scheduleRefusal(p, of: peer, at: answer.at)
             return
@@ -18,51 +19,53 @@ extension ClusterSimulation {
         network.connect(p, peer, to: address, answer: answer, &events)
     }
 
-    /// The acceptor of a SYN to an address and the time of the answer; nil if there is no answer.
+    /// The process that accepts a SYN to an address, or `noAcceptor` if the connect fails, and when `p` learns of that.
+    /// Nil if there is no answer.
     func connectAnswer(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         let q = network.addresses.resident(at: address)
-        guard q >= 0 else { return silence(p, address, at: time) }
+        guard q >= 0 else { return answerOfUnusedAddress(p, address, at: time) }
         if pods?.isAddressCurrent(of: q, at: time) == false {
-            return (-1, time + Int64(model.environment.network.unreachableAfter.mean))
+            return (acceptor: Connection.noAcceptor, at: time + Int64(model.environment.network.unreachableAfter.mean))
         }
         var sent = time
         if !network.isFaultFree {
             switch network.synOutcome(from: p, to: q, at: time) {
             case .arrives(let arrival): sent = arrival
-            case .unreachable(let end): return (-1, end)
+            case .unreachable(let end): return (acceptor: Connection.noAcceptor, at: end)
             case .lost: return nil
             }
         }
         let listens = processes[q].isAlive || processes[q].portOpenUntil > sent
         // On one host, the connecting process's own kernel refuses at once.
         if !listens, network.areOnOneHost(p, q) {
-            return (-1, sent + 2 * network.reachability.extraDelay(p, q, at: sent))
+            return (acceptor: Connection.noAcceptor, at: sent + 2 * network.reachability.extraDelay(p, q, at: sent))
         }
         let roundTrip = network.latency(p, q, at: sent) + network.latency(p, q, at: sent)
-        return (listens ? Int16(q) : -1, sent + roundTrip)
+        return (acceptor: listens ? Int16(q) : Connection.noAcceptor, at: sent + roundTrip)
     }
 
     /// The result of a connect to an address without a process; nil if there is no answer.
-    private func silence(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
+    private func answerOfUnusedAddress(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         if let pods { return pods.answerOfDeadAddress(p, address, at: time) }
         // Without Kubernetes, a running host refuses connects to a dead process; one without power does not respond.
-        return network.addresses.isSilent(address) ? nil : (-1, time + 100_000)
+        return network.addresses.isSilent(address)
+            ? nil : (acceptor: Connection.noAcceptor, at: time + .microseconds(100))
     }
 
     func connectDone(_ id: ConnectionID, _ generation: UInt32, succeeded: Bool) {
         guard network.isCurrentConnection(id, generation) else { return }
         let p = Int(network.connections[id].opener)
         guard succeeded else {
-            refuse(p, id)
+            handleFailedConnect(p, id)
             return
         }
         processes[p].awaitsConnect = false
         network.establish(id, isTaken: processes[Int(network.connections[id].acceptor)].isAlive)
-        arriveConnect(p, id)
+        handleConnected(p, id)
     }
 
     /// The opener's loop handles the writable socket; a busy or frozen one does so when it can.
-    private func arriveConnect(_ p: Int, _ id: ConnectionID) {
+    private func handleConnected(_ p: Int, _ id: ConnectionID) {
         guard processes[p].state == .running, var time = nextTurn(p) else { return }
         network.releaseHeld(id, at: time, &events, &bus)
         perform(.connected(network.connections[id].openerPeer), p, &time)
@@ -70,7 +73,7 @@ extension ClusterSimulation {
     }
 
     /// ECONNREFUSED or EHOSTUNREACH through the write event: the link is gone, ping_sent is left as it is.
-    private func refuse(_ p: Int, _ id: ConnectionID) {
+    private func handleFailedConnect(_ p: Int, _ id: ConnectionID) {
         guard let peer = network.endOutbound(id, &bus), processes[p].isAlive, var time = nextTurn(p)
         else { return }
         time += costs.packet.sample(&rng[p].loop)
@@ -104,7 +107,7 @@ extension ClusterSimulation {
 
     /// Bytes for a socket that is closed. Only a live process at that address answers with a reset.
     func arriveAtClosedSocket(_ item: InboxItem, _ p: Int) {
-        if item.message >= 0 { bus.release(item.message) }
+        if item.hasMessage { bus.release(item.message) }
         guard processes[p].isAlive, network.canReset(item, by: p) else { return }
         passQuietTicks(p, until: events.now)
         network.reset(item.connection, by: p, &events)

@@ -5,6 +5,9 @@ import RedisCluster
 ///
 /// An iteration reads what is ready, runs the timer if it is due, and runs clusterBeforeSleep. Bytes queued in an
 /// iteration are sent in the next, after any save of nodes.conf. A save blocks everything.
+///
+/// A tick is one run of serverCron, and a quiet tick is one with nothing to do; see `passQuietTicks`. The `time` of an
+/// iteration advances with the work that it does, and so may be ahead of `events.now`.
 extension ClusterSimulation {
     /// A time beyond every horizon. Adding durations to it does not overflow.
     static let never = Int64.max / 4
@@ -13,7 +16,7 @@ extension ClusterSimulation {
     @inline(__always)
     func arrive(_ item: InboxItem) {
         guard network.isCurrentConnection(item.connection, item.generation) else {
-            if item.message >= 0 { bus.release(item.message) }
+            if item.hasMessage { bus.release(item.message) }
             return
         }
         let p = network.receiver(of: item)
@@ -21,7 +24,7 @@ extension ClusterSimulation {
             arriveAtClosedSocket(item, p)
             return
         }
-        if item.message >= 0, !item.toAcceptor { network.replyArrived(item.connection, &events, &bus) }
+        if item.hasMessage, !item.toAcceptor { network.replyArrived(item.connection, &events, &bus) }
         let time = events.now
         let process = processes + p
         passQuietTicks(p, until: time)
@@ -61,7 +64,7 @@ extension ClusterSimulation {
         processes[p].wakePending = false
         // A tick may have read, or written, everything at this very instant.
         guard processes[p].state == .running,
-            processes[p].inboxCount > 0 || storage.appends && storage.isWritePostponed(p)
+            processes[p].inboxCount > 0 || (storage.appends && storage.isWritePostponed(p))
         else { return }
         passRefusals(p, until: events.now)
         if processes[p].busyUntil > events.now {
@@ -74,10 +77,10 @@ extension ClusterSimulation {
     /// Runs one loop iteration, and further ones while there is something to write.
     func iterate(_ p: Int, at start: Int64) {
         var time = start
-        let reads = processes[p].inboxCount > 0
-        if reads { readInbox(p, &time) }
+        let hasInput = processes[p].inboxCount > 0
+        if hasInput { readInbox(p, &time) }
         finishIteration(p, time)
-        if reads { processes[p].readUntil = processes[p].busyUntil }
+        if hasInput { processes[p].readUntil = processes[p].busyUntil }
     }
 
     /// An iteration that reads no sockets. Stopping and continuing a process ends its epoll_wait with EINTR, which ae.c
@@ -89,15 +92,15 @@ extension ClusterSimulation {
         let process = processes + p
         var time = start
         guard process.pointee.state == .running else { return }
-        let ticks = time >= process.pointee.timerDue
-        if ticks { serverCron(p, &time) }
+        let isTickDue = time >= process.pointee.timerDue
+        if isTickDue { serverCron(p, &time) }
         guard process.pointee.state == .running else { return }
         // Up to 7.0 epoll's timeout is computed before beforeSleep runs: a save in there postpones the tick by its
         // length.
-        var computed: Int64
+        var timeoutComputedAt: Int64
         while true {
-            computed = time
-            // The stored word is read in place: a computed property would copy the node.
+            timeoutComputedAt = time
+            // `todo` has the flags for clusterBeforeSleep. Reading `rawValue` avoids a copy of the whole node.
             if nodes[p].todo.rawValue != 0, !isLoadingRDB(p) { perform(.beforeSleep, p, &time) }
             if storage.appends { flushAppendOnly(p, &time) }
             if queues.outgoing.isEmpty { break }
@@ -105,10 +108,10 @@ extension ClusterSimulation {
         }
         process.pointee.busyUntil = time
         if watch.isOn { observe(p, at: time) }
-        let planned = process.pointee.tickAt
-        setTick(process, computedAt: computed, time)
+        let plannedTick = process.pointee.tickAt
+        setTick(process, computedAt: timeoutComputedAt, time)
         if process.pointee.inboxCount > 0 { scheduleWake(p) }
-        if ticks || process.pointee.tickAt < planned || !isAlarmValid(p) { ensureTick(p) }
+        if isTickDue || process.pointee.tickAt < plannedTick || !isAlarmValid(p) { ensureTick(p) }
     }
 
     /// When the timer ends a wait that begins at `time`: every round of the loop recomputes its timeout.
@@ -117,8 +120,9 @@ extension ClusterSimulation {
     @inline(__always)
     func setTick(_ process: UnsafeMutablePointer<RedisProcess>, computedAt before: Int64, _ time: Int64) {
         let due = process.pointee.timerDue
-        let computed = nodes[process - processes].rules.computesTimeoutLast ? time : before
-        process.pointee.tickAt = due <= computed ? time : roundedUp(due - computed) + time + process.pointee.wakeUp
+        let timeoutComputedAt = nodes[process - processes].rules.computesTimeoutLast ? time : before
+        process.pointee.tickAt =
+            due <= timeoutComputedAt ? time : roundedUp(due - timeoutComputedAt) + time + process.pointee.wakeUp
     }
 
     /// epoll_wait takes whole milliseconds, rounded up.
@@ -161,7 +165,7 @@ extension ClusterSimulation {
             // Unread data is lost if the server itself has closed the socket.
             if network.isCurrentConnection(connection, item.generation), network.isOpen(for: item) {
                 read(p, item, &time)
-            } else if item.message >= 0 {
+            } else if item.hasMessage {
                 bus.release(item.message)
             }
         }
@@ -171,7 +175,7 @@ extension ClusterSimulation {
     func dropInbox(of p: Int) {
         while let item = queues.inboxes.popFirst(&processes[p].inbox) {
             network.connections.pool.setWaits(item, false)
-            if item.message >= 0 { bus.release(item.message) }
+            if item.hasMessage { bus.release(item.message) }
         }
         processes[p].inboxCount = 0
         processes[p].inboxRepeats = false
@@ -179,7 +183,7 @@ extension ClusterSimulation {
 
     @inline(__always)
     private func read(_ p: Int, _ item: InboxItem, _ time: inout Int64) {
-        guard item.message >= 0 else {
+        guard item.hasMessage else {
             // A closed socket is removed from epoll's lists.
             processes[p].lastRead = -1
             endOfStream(p, item)
@@ -198,7 +202,7 @@ extension ClusterSimulation {
                 queues.effects.removeAll()
                 queue(message, connection, toAcceptor: false)
             } else {
-                interpret(p, &time)
+                performEffects(p, &time)
             }
         }
         bus.release(item.message)
@@ -217,7 +221,7 @@ extension ClusterSimulation {
         }
         processes[p].untilReplicationCron -= 1
         if sleep.isAsleep { return skipToReplicationCron(p, at: time) }
-        // Whether a tick is quiet is decided at its start, as in makeUpTicks.
+        // Whether a tick is quiet is decided at its start, as in `catchUpTicks`.
         let isClusterTick = isClusterTick(p)
         let isQuiet = isClusterTick && nodes[p].passQuietTick(at: wall(time))
         let tick = servers.ticks.next(p).pointee
@@ -241,7 +245,7 @@ extension ClusterSimulation {
     private func clusterCron(_ p: Int, _ time: inout Int64) {
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
         nodes[p].cron(wall(time), &rng[p].node, &bus, &queues.effects)
-        if !queues.effects.isEmpty { interpret(p, &time) }
+        if !queues.effects.isEmpty { performEffects(p, &time) }
     }
 
     // MARK: Node inputs and effects
@@ -264,16 +268,16 @@ extension ClusterSimulation {
     /// Ends an iteration that an event other than a packet or a tick began.
     func finishSideIteration(_ p: Int, _ start: Int64) {
         var time = start
-        var computed: Int64
+        var timeoutComputedAt: Int64
         repeat {
             flush(p, at: time)
-            computed = time
+            timeoutComputedAt = time
             if underLoad || nodes[p].todo.rawValue != 0 { perform(.beforeSleep, p, &time) }
         } while !queues.outgoing.isEmpty
         processes[p].busyUntil = max(processes[p].busyUntil, time)
         if watch.isOn { observe(p, at: time) }
         guard processes[p].state == .running else { return }
-        setTick(processes + p, computedAt: computed, time)
+        setTick(processes + p, computedAt: timeoutComputedAt, time)
         ensureTick(p)
     }
 
@@ -281,7 +285,7 @@ extension ClusterSimulation {
     func perform(_ input: Input, _ p: Int, _ time: inout Int64) {
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
         deliver(input, p, at: time)
-        if !queues.effects.isEmpty { interpret(p, &time) }
+        if !queues.effects.isEmpty { performEffects(p, &time) }
     }
 
     /// Lets the node handle one input; the caller executes the effects.
@@ -289,7 +293,7 @@ extension ClusterSimulation {
         nodes[p].handle(input, at: wall(time), rng: &rng[p].node, bus: &bus, effects: &queues.effects)
     }
 
-    private func interpret(_ p: Int, _ time: inout Int64) {
+    private func performEffects(_ p: Int, _ time: inout Int64) {
         var position = 0
         var mayServe = false
         while position < queues.effects.count {

@@ -16,7 +16,7 @@ extension ClusterSimulation {
         updateOffset(p, at: time)
         leaveUnwritten(p, workerIsLost: !closesSockets, isCleanShutdown: isCleanShutdown, at: time)
         if isCleanShutdown, processes[p].state == .running, nodes[p].conf.savePoints { saveSnapshot(p) }
-        let closing = closesSockets ? flushAtDeath(p) : time
+        let socketsCloseAt = closesSockets ? flushAtDeath(p) : time
         processes[p].state = .absent
         processes[p].generation &+= 1
         processes[p].shutdownRequested = false
@@ -24,10 +24,13 @@ extension ClusterSimulation {
         dropDeferred(of: p)
         dropInbox(of: p)
         network.closeAll(
-            of: p, closesSockets: closesSockets && closing < ClusterSimulation.never, at: closing, &events, &bus)
-        replicationLost(p, closesSockets: closesSockets && closing - time < ClusterSimulation.longWait, at: closing)
+            of: p, closesSockets: closesSockets && socketsCloseAt < ClusterSimulation.never, at: socketsCloseAt,
+            &events, &bus)
+        // If the last flush hangs on storage, the replicas see a silent master, not a closed connection.
+        let closesPromptly = closesSockets && socketsCloseAt - time < ClusterSimulation.longWait
+        replicationLost(p, closesSockets: closesPromptly, at: socketsCloseAt)
         if closesSockets {
-            if !lingerOnStorage(p, at: closing) { pods?.processEnded(self, p) }
+            if !lingerOnStorage(p, at: socketsCloseAt) { pods?.processEnded(self, p) }
         } else {
             storage.abandonVolume(p, stillRuns: false, at: events.now)
         }
@@ -95,21 +98,22 @@ extension ClusterSimulation {
         storage.resetAOF(p)
         note(p, "process starts at \(bus.addresses[Int(network.addresses[p])].ip)")
         watch.note(.loading, p, events.now - faultTime)
-        let dataset =
+        let datasetLoading =
             storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&rng[p].dataset)
         loadConfig(p)
         let opened = storage.openEnd(p, at: events.now, now: events.now)
-        let loading = model.environment.process.startUp.sample(&rng[p].loop) + clockCalibration(p) + dataset
+        let loading = model.environment.process.startUp.sample(&rng[p].loop) + clockCalibration(p) + datasetLoading
         events.schedule(.loaded(Int16(p), generation: processes[p].generation), at: opened + loading)
     }
 
-    /// Sleeps of 10 ms, each of which ends late.
+    /// The time that some versions spend calibrating their clock at startup: sleeps of 10 ms, each of which ends late.
     private func clockCalibration(_ p: Int) -> Int64 {
         (0..<nodes[p].rules.clockCalibrations).reduce(0) { sum, _ in
-            sum + 10_000_000 + costs.wakeUp.sample(&rng[p].loop)
+            sum + .milliseconds(10) + costs.wakeUp.sample(&rng[p].loop)
         }
     }
 
+    /// Starts the node from its nodes.conf, or with a new ID if that file is lost.
     private func loadConfig(_ p: Int) {
         let lost = storage.beginFiles(of: p)
         pods?.keepFiles(p)
@@ -142,7 +146,7 @@ extension ClusterSimulation {
         processes[p].state = .running
         watch.note(.answers, p, events.now - faultTime)
         processes[p].timerDue = events.now
-        processes[p].tickAt = events.now + 500_000
+        processes[p].tickAt = events.now + .microseconds(500)
         alarms.set(p, at: .max)
         processes[p].untilReplicationCron = 0
         processes[p].untilClusterCron = 0
@@ -160,7 +164,7 @@ extension ClusterSimulation {
         passQuietTicks(p, until: events.now)
         processes[p].shutdownRequested = true
         note(p, "SIGTERM")
-        if processes[p].state == .loading || processes[p].state == .running && isLoadingRDB(p) {
+        if processes[p].state == .loading || (processes[p].state == .running && isLoadingRDB(p)) {
             // Redis checks for a shutdown every 2 MB of loading, and saves nothing (whileBlockedCron,
             // sigShutdownHandler).
             events.schedule(.exit(Int16(p), generation: processes[p].generation), at: events.now)
@@ -184,14 +188,17 @@ extension ClusterSimulation {
         if delay >= 0 { scheduleStart(p, after: delay, newAddress: processes[p].returnsElsewhere) }
     }
 
+    /// The length of `REPLCONF GETACK *` in the replication stream.
+    private static let getAckBytes: Int64 = 37
+
     /// prepareForShutdown, at a serverCron: wait for replicas that lag, then save and exit. True if the tick ends here.
     func shutdownStep(_ p: Int, _ time: inout Int64) -> Bool {
-        let limit = nodes[p].conf.shutdownTimeoutSeconds * 1_000_000_000
+        let limit = Int64.seconds(nodes[p].conf.shutdownTimeoutSeconds)
         if nodes[p].rules.waitsForReplicas, limit > 0, replicaLags(p, at: time) {
             if processes[p].shutdownWaitSince == 0 {
                 processes[p].shutdownWaitSince = time
                 // REPLCONF GETACK itself moves the offset, so only the replica's next periodic ACK ends the wait.
-                advanceOffset(p, by: 37, at: time)
+                advanceOffset(p, by: Self.getAckBytes, at: time)
                 processes[p].writesPausedUntil = ClusterSimulation.never
                 servingChanged(at: time)
             }

@@ -2,16 +2,17 @@ import RedisCluster
 
 /// Whether operators intend a server to be a member of the cluster.
 extension ClusterSimulation {
-    /// Marks it as a member after it was told to meet one.
+    /// Counts a server as a member again, after it was told to meet or replicate one. A new node ID (`isRenamed`) is
+    /// then no longer a problem.
     func join(_ p: Int) {
         processes[p].isNonMember = false
         processes[p].isRenamed = false
     }
 
-    /// The cluster counts as healthy without it.
+    /// Marks a server as removed on purpose, so that the cluster counts as healthy without it.
     func leave(_ p: Int) { processes[p].isNonMember = true }
 
-    /// After CLUSTER RESET it is alone, empty, and after a hard one has a new ID.
+    /// Applies CLUSTER RESET: the server leaves the cluster and drops its keys. After a hard reset it has a new ID.
     func resetState(_ p: Int) {
         leave(p)
         processes[p].isRenamed = false

@@ -25,7 +25,7 @@ extension ClusterSimulation {
 
     /// Prefetches the next message in the inbox of `p`.
     func prefetchNextMessage(to p: Int) {
-        if let next = queues.inboxes.first(of: processes[p].inbox), next.message >= 0 {
+        if let next = queues.inboxes.first(of: processes[p].inbox), next.hasMessage {
             prefetchGossip(of: next.message)
         }
     }
@@ -39,9 +39,10 @@ extension ClusterSimulation {
 /// Prefetches bytes that will be read soon.
 @inline(__always)
 func prefetch(_ start: UnsafeRawPointer, byteCount: Int) {
+    let cacheLineBytes = 64
     var offset = 0
     while offset < byteCount {
         prefetch(start + offset)
-        offset &+= 64
+        offset &+= cacheLineBytes
     }
 }

@@ -1,9 +1,12 @@
 import RedisCluster
 
 /// One redis-server process: a `ClusterNode` behind a single-threaded event loop. Times are simulated ns.
+///
+/// A tick is one run of serverCron.
 struct RedisProcess: BitwiseCopyable {
     // The fields that every message reads come first, for cache locality.
     var state = State.absent
+    /// An `Event.wake` is scheduled for the moment at which it is no longer busy.
     var wakePending = false
     /// Some items in its inbox may be from the same socket.
     var inboxRepeats = false
@@ -21,16 +24,18 @@ struct RedisProcess: BitwiseCopyable {
     var timerDue: Int64 = 0
     /// The delay from the timeout to the handler, drawn once per tick.
     var wakeUp: Int64 = 0
-    /// The node's `quietUntil` and `linksLost` when its alarm was set; see `Ticks`.
+    /// The node's `quietUntil` and `linksLost` when its next busy tick was predicted. If they change, that tick may
+    /// come sooner; see `isAlarmValid`.
     var alarmQuietUntil: Int64 = 0
     var alarmLinksLost: UInt32 = 0
     /// The number of items in its socket buffers, and the items themselves.
     var inboxCount: Int32 = 0
     var inbox = Queues<InboxItem>.Queue()
-    /// The socket that was read last, and when that loop iteration ended.
+    /// The socket that was read last; -1 if there is none.
     var lastRead: ConnectionID = -1
     /// Ticks until the next replicationCron.
     var untilReplicationCron: Int32 = 0
+    /// The end of the last loop iteration that read a socket; -1 if there was none.
     var readUntil: Int64 = -1
 
     var nodeID: NodeID = noNode
@@ -38,9 +43,9 @@ struct RedisProcess: BitwiseCopyable {
     var refusals = Queues<Refusal>.Queue()
     /// Ticks until the next clusterCron, if not every tick runs it.
     var untilClusterCron: Int32 = 0
-    /// The ticks before the next one that a sleeping bus skips.
+    /// The ticks before the next one that are left out while idle gossip is not simulated; see `BusSleep`.
     var skippedTicks: Int32 = 0
-    /// While the server is parked: when its next replicationCron was due.
+    /// Set while none of its ticks are simulated (see `park`): when its next replicationCron was due.
     var parkedTimer: Int64?
     /// The number of replicationCron runs so far.
     var secondsRun: Int64 = 0
@@ -61,12 +66,13 @@ struct RedisProcess: BitwiseCopyable {
     var hasStalled = false
     /// The delay from the exit after SIGTERM to the restart; -1 for no restart.
     var returnDelay: Int64 = -1
+    /// It gets a new address at that restart.
     var returnsElsewhere = false
     /// A dying process's files are still being closed: its bus port answers until then.
     var portOpenUntil: Int64 = 0
 
     enum State: UInt8, BitwiseCopyable {
-        /// Not running. Its address refuses connects, or does not respond, according to `vanished` or `PodWorld`.
+        /// Not running. Its address refuses connects, or does not respond, according to `Addresses` or `PodWorld`.
         case absent
         /// Loading: connects succeed, nothing is answered.
         case loading
@@ -80,9 +86,13 @@ struct RedisProcess: BitwiseCopyable {
 
 /// Something that waits in a busy process's socket buffers.
 struct InboxItem: BitwiseCopyable {
+    static let endOfStream: MessageRef = -1
+
     var connection: ConnectionID
     var generation: UInt32
-    /// The message, or -1 for the end of the stream.
+    /// The message, or `endOfStream`.
     var message: MessageRef
     var toAcceptor: Bool
+
+    var hasMessage: Bool { @inline(__always) get { message >= 0 } }
 }

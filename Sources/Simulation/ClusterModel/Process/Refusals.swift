@@ -9,11 +9,11 @@ struct Refusal: BitwiseCopyable {
     var time: Int64
 }
 
-/// Refused connects: one per tick for each dead peer.
+/// Refused connects. A server tries to reconnect to each dead peer in every tick (run of serverCron).
 ///
-/// A refused connect is invisible outside the process, which does not react before its next tick. So a refusal has no
-/// event and no connection record: like a quiet tick, it is processed lazily when the process is next accessed. The
-/// tick that reconnects has no event either, as long as the connect is certain to be refused.
+/// A refusal is invisible outside the process, which does not react before its next tick. So it has no event and no
+/// connection record, and is processed lazily when the process is next accessed. The tick that reconnects has no event
+/// either, as long as the connect is certain to be refused.
 extension ClusterSimulation {
     func scheduleRefusal(_ p: Int, of peer: PeerIndex, at time: Int64) {
         network.skipConnection(p, peer)
@@ -22,8 +22,7 @@ extension ClusterSimulation {
         processes[p].refusedAt = min(processes[p].refusedAt, time)
     }
 
-    /// ECONNREFUSED or EHOSTUNREACH through the write event, up to `time`: the link is gone, ping_sent is left as it
-    /// is.
+    /// Processes the connects that have failed by `time`. Each frees its link, and leaves ping_sent as it is.
     @inline(__always)
     func passRefusals(_ p: Int, until time: Int64) {
         if processes[p].refusedAt <= time { catchUpRefusals(p, until: time) }

@@ -1,21 +1,24 @@
 import RedisCluster
 import SystemModel
 
-/// A server's record in the form that the simulation needs. It holds until its pod gets another revision.
+/// A server's version, settings and known problems, from the model. They hold until its pod gets another revision.
 struct ServerTraits {
     private(set) var conf: RedisConf
     let engine: Engine
     private(set) var format: DataFormat
     /// It has lost the settings of CONFIG SET.
     private(set) var hasRestarted: Bool = false
+    /// Its pod runs an older revision than the template.
     let isOutdated: Bool
+    /// It is down before the run begins.
     let isDown: Bool
     /// It is a replica that never gets a link to its master.
     private(set) var hasNoLink = false
+    /// It is a replica that has never synchronised.
     private(set) var hasNoData = false
     /// As a master it answers every write with an error.
     let refusesWrites: Bool
-    /// Masters, by process, whose failover makes this one refuse writes.
+    /// The masters, by process, from which it is importing a slot. Their failover makes it refuse writes.
     let importsFrom: [Int]
 
     /// - Parameter isUpdated: its pod has the current template, even if the model says that it is outdated.
@@ -29,6 +32,7 @@ struct ServerTraits {
         isDown = record.health.value == .down
         refusesWrites = model.writeRefusal(of: server) != nil
         importsFrom = model.blockingImports(of: server)
+        // The rest applies only to replicas, which are numbered after the masters.
         guard case .cannotTakeOver(let replicaProblem) = record.health.value, server >= model.shape.masters else {
             return
         }
@@ -37,6 +41,7 @@ struct ServerTraits {
         if !replicaProblem.isOnlyStaleData { conf.replicaNoFailover = true }
     }
 
+    /// Applies a restart, which replaces the values of CONFIG SET with those of the configuration files.
     mutating func takeSettingsFromFiles(of model: SystemModel) {
         for (name, value) in model.restartDirectives { _ = RedisDirective.named(name)?.take(&conf, value) }
         format = DataFormat(engine.version, conf: conf, options: model.formatOptions)

@@ -27,14 +27,14 @@ struct Servers: ~Copyable {
             (nodes + p).initialize(to: ClusterNode(conf: model.conf, rules: model.engine.rules))
         }
         // Leave room for new nodes; a table that outgrows it is reallocated.
-        let room = count + 16
-        tableSize = NodeTable.byteCount(room)
-        pingSize = NodeTable.pingByteCount(room)
+        let tableCapacity = count + 16
+        tableSize = NodeTable.byteCount(tableCapacity)
+        pingSize = NodeTable.pingByteCount(tableCapacity)
         let size = count * tableSize
         tables = LargePages.allocateIfWorthwhile(size)
         exceedsCache = size >= Self.cpuCacheBytes
         var slab = Slab(tables, byteCount: size)
-        for p in 0..<count { nodes[p].table.reserve(room, in: &slab) }
+        for p in 0..<count { nodes[p].table.reserve(tableCapacity, in: &slab) }
         processes = .allocate(capacity: count)
         processes.initialize(repeating: RedisProcess(), count: count)
         rng = .allocate(capacity: count)
@@ -158,14 +158,16 @@ extension ClusterSimulation {
         processes[p].state = .running
         processes[p].timerDue = firstTick(p)
         processes[p].tickAt = processes[p].timerDue
-        // Both count from the process's first tick, and the random ping happens in every tenth clusterCron.
+        // replicationCron and the random ping both count from the process's first tick, so their phases are linked. The
+        // random ping happens in every tenth clusterCron.
         let untilNextRound =
             Int(cronPeriods.cluster) * nodes[p].ticksUntilRandomPing + Int(processes[p].untilClusterCron)
         processes[p].untilReplicationCron = Int32(untilNextRound % Int(cronPeriods.replication))
+        // A random uptime gives its replication pings a random phase.
         processes[p].secondsRun = Int64(rng[p].loop.below(1000))
     }
 
-    /// A random phase, or the phase reached since the last known tick, which ran clusterCron.
+    /// The time of the server's first serverCron: random, or in a replay continued from the last recorded clusterCron.
     private func firstTick(_ p: Int) -> Int64 {
         guard let age = beginning?.tickAges[p] else {
             if cronPeriods.cluster > 1 {

@@ -1,8 +1,10 @@
 import RedisCluster
 
-/// While the bus sleeps, a server has only the ticks that run replicationCron.
+/// While gossip can't change anything, it is not simulated: the cluster bus "sleeps" (see `BusSleep`). Of a server's
+/// ticks (runs of serverCron), only the one per second that runs replicationCron is then left.
 extension ClusterSimulation {
-    /// Ends a tick of a sleeping bus. The next one is the tick of the next replicationCron.
+    /// Ends a tick while the bus sleeps: counts the ticks up to the next replicationCron as done, and moves the timer
+    /// there.
     func skipToReplicationCron(_ p: Int, at time: Int64) {
         let skipped = processes[p].untilReplicationCron
         nodes[p].skipTicks(Int(skipped) + 1)
@@ -13,14 +15,14 @@ extension ClusterSimulation {
         if sleep.parksServers { park(p) }
     }
 
-    /// Schedules the ticks again that were skipped, but whose time has not come yet.
+    /// Called when the bus wakes. Undoes `skipToReplicationCron` for the ticks that are still in the future.
     func restoreSkippedTicks(_ p: Int) {
-        let ahead = min(Int64(processes[p].skippedTicks), (processes[p].timerDue - now) / costs.meanTickInterval)
+        let futureTicks = min(Int64(processes[p].skippedTicks), (processes[p].timerDue - now) / costs.meanTickInterval)
         processes[p].skippedTicks = 0
-        guard ahead > 0 else { return }
-        processes[p].timerDue -= ahead * costs.meanTickInterval
-        processes[p].tickAt -= ahead * costs.meanTickInterval
-        processes[p].untilReplicationCron += Int32(ahead)
-        nodes[p].skipTicks(-Int(ahead))
+        guard futureTicks > 0 else { return }
+        processes[p].timerDue -= futureTicks * costs.meanTickInterval
+        processes[p].tickAt -= futureTicks * costs.meanTickInterval
+        processes[p].untilReplicationCron += Int32(futureTicks)
+        nodes[p].skipTicks(-Int(futureTicks))
     }
 }

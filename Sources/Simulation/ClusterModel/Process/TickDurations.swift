@@ -13,9 +13,9 @@ struct TickDurations: ~Copyable {
         var since: Int64 = 0
     }
 
-    /// The lookahead in ticks: the longest possible series of quiet ticks, plus one.
+    /// The lookahead in ticks. Every tenth tick has work, because it pings a random peer, so ten and one more suffice.
     static let ahead = 11
-    private static let room = 64
+    private static let storedPerProcess = 64
 
     private let ticks: UnsafeMutablePointer<Tick>
     /// By process: which of its stored ticks comes next.
@@ -30,8 +30,8 @@ struct TickDurations: ~Copyable {
         self.cost = cost
         self.wakeUp = wakeUp
         self.period = period
-        ticks = .allocate(capacity: processes * Self.room)
-        ticks.initialize(repeating: Tick(), count: processes * Self.room)
+        ticks = .allocate(capacity: processes * Self.storedPerProcess)
+        ticks.initialize(repeating: Tick(), count: processes * Self.storedPerProcess)
         positions = .allocate(capacity: processes)
         positions.initialize(repeating: 0, count: processes)
         streams = .allocate(capacity: processes)
@@ -53,37 +53,38 @@ struct TickDurations: ~Copyable {
 
     /// The next tick of a process and those after it, `ahead` in all.
     @inline(__always)
-    func next(_ p: Int) -> UnsafeMutablePointer<Tick> { ticks + (p &* Self.room &+ positions[p]) }
+    func next(_ p: Int) -> UnsafeMutablePointer<Tick> { ticks + (p &* Self.storedPerProcess &+ positions[p]) }
 
     /// Advances by `passed` ticks, at most `ahead`.
     @inline(__always)
     func pass(_ p: Int, _ passed: Int) {
         positions[p] &+= passed
-        if positions[p] > Self.room - Self.ahead { refill(p) }
+        if positions[p] > Self.storedPerProcess - Self.ahead { refill(p) }
     }
 
+    /// Moves the unused ticks to the front of the process's buffer, and draws new ones behind them.
     @inline(never)
     private func refill(_ p: Int) {
-        let stored = ticks + p * Self.room
-        let left = Self.room - positions[p]
+        let stored = ticks + p * Self.storedPerProcess
+        let remaining = Self.storedPerProcess - positions[p]
         let passed = stored[positions[p]].since
-        for index in 0..<left {
+        for index in 0..<remaining {
             stored[index] = stored[positions[p] + index]
             stored[index].since -= passed
         }
         positions[p] = 0
-        draw(p, from: left)
+        draw(p, from: remaining)
     }
 
     private func draw(_ p: Int, from start: Int) {
-        let stored = ticks + p * Self.room
+        let stored = ticks + p * Self.storedPerProcess
         var stream = streams[p]
         var since: Int64 = 0
         if start > 0 {
             let last = stored[start - 1]
             since = last.since + last.cost + period + last.wakeUp
         }
-        for index in start..<Self.room {
+        for index in start..<Self.storedPerProcess {
             let tick = Tick(cost: cost.sample(&stream), wakeUp: wakeUp.sample(&stream), since: since)
             stored[index] = tick
             since += tick.cost + period + tick.wakeUp

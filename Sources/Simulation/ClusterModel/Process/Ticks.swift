@@ -18,11 +18,13 @@ struct CronPeriods {
     }
 }
 
-/// Schedules serverCron without simulating each idle tick separately.
+/// Schedules the ticks (runs of serverCron) without an event for each.
 ///
-/// A quiet tick is invisible outside its process. So quiet ticks are processed lazily, in a batch, when the process is
-/// next accessed: each draws its own durations and moves the tick's phase just as if an event had announced it. Each
-/// process has one alarm, at or before the first tick that may not be quiet.
+/// A tick is quiet if it sends nothing and no timeout expires in it, and busy otherwise. A quiet tick is invisible
+/// outside its process. So quiet ticks are processed in a batch when the process is next accessed, with the same
+/// durations that they would have had one by one. Each process has one alarm, at or before its first busy tick.
+///
+/// A node's `quietUntil` is the wall-clock time up to which none of its timeouts can expire.
 extension ClusterSimulation {
     /// Handles the alarm: catches up on quiet ticks, then runs the busy one.
     @inline(__always)
@@ -56,7 +58,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Only the cluster's own timers are waiting for a tick.
+    /// Whether the process has no input, shutdown, AOF or beforeSleep work that would make its next tick busy.
     @inline(__always)
     private func mayTickQuietly(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Bool {
         process.pointee.state == .running && process.pointee.inboxCount == 0 && !process.pointee.shutdownRequested
@@ -67,22 +69,22 @@ extension ClusterSimulation {
     /// the first tick is not quiet.
     private func catchUpTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>, until time: Int64) -> Bool {
         let node = nodes + p
-        let most = node.pointee.lacksLinks ? 1 : quietTicks(p, process)
-        let ahead = servers.ticks.next(p)
-        let start = max(process.pointee.tickAt, process.pointee.busyUntil) &- ahead.pointee.since
-        var quietEnd = simulated(endOf: node.pointee.quietUntil)
+        let maxTicks = node.pointee.lacksLinks ? 1 : quietTicks(p, process)
+        let upcoming = servers.ticks.next(p)
+        let start = max(process.pointee.tickAt, process.pointee.busyUntil) &- upcoming.pointee.since
+        var quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
         var passed = 0
-        while passed < most {
-            let tick = start &+ ahead[passed].since
+        while passed < maxTicks {
+            let tick = start &+ upcoming[passed].since
             if tick > time { break }
             if tick >= quietEnd {
-                guard node.pointee.findsNothingDue(at: wall(tick &+ ahead[passed].cost)) else { break }
-                quietEnd = simulated(endOf: node.pointee.quietUntil)
+                guard node.pointee.findsNothingDue(at: wall(tick &+ upcoming[passed].cost)) else { break }
+                quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
             }
             passed &+= 1
         }
         guard passed > 0 else { return false }
-        let last = ahead[passed &- 1]
+        let last = upcoming[passed &- 1]
         var end = start &+ last.since &+ last.cost
         connectWhereMissing(p, &end)
         eventCount &+= passed
@@ -104,12 +106,12 @@ extension ClusterSimulation {
 
     /// The simulated time at which the wall clock passes a millisecond. All times beyond every horizon are equivalent.
     @inline(__always)
-    private func simulated(endOf millisecond: Milliseconds) -> Int64 {
+    private func simulatedTime(endOf millisecond: Milliseconds) -> Int64 {
         (min(millisecond, ClusterSimulation.never / 1_000_000) + 1) &* 1_000_000 &- clock.offset
     }
 
-    /// True if the alarm is still valid, provided that no tick has run and the next has not moved earlier since it was
-    /// set: its bound holds as long as no new work waits for a tick.
+    /// Whether the alarm is still early enough, because no new work has come up since it was set. The caller must check
+    /// that no tick has run, and that the next one has not moved earlier.
     @inline(__always)
     func isAlarmValid(_ p: Int) -> Bool {
         let process = processes + p
@@ -123,14 +125,14 @@ extension ClusterSimulation {
     func ensureTick(_ p: Int) {
         let process = processes + p
         // An alarm that fires now does not cover future ticks.
-        let pending = alarms[p] > events.now ? alarms[p] : .max
+        let currentAlarm = alarms[p] > events.now ? alarms[p] : .max
         // Nothing is needed before the next tick.
-        guard process.pointee.tickAt < pending else { return }
-        let needed = max(firstBusyTick(p, process), process.pointee.busyUntil, events.now)
+        guard process.pointee.tickAt < currentAlarm else { return }
+        let neededAlarm = max(firstBusyTick(p, process), process.pointee.busyUntil, events.now)
         process.pointee.alarmQuietUntil = nodes[p].quietUntil
         process.pointee.alarmLinksLost = nodes[p].linksLost
-        guard needed < pending, needed < ClusterSimulation.never else { return }
-        alarms.set(p, at: needed)
+        guard neededAlarm < currentAlarm, neededAlarm < ClusterSimulation.never else { return }
+        alarms.set(p, at: neededAlarm)
     }
 
     /// No serverCron runs before `end`.
@@ -140,18 +142,19 @@ extension ClusterSimulation {
         processes[p].tickAt = max(processes[p].tickAt, end)
     }
 
-    /// A lower bound for the first tick that may not be quiet. A tick that is busy by its number is predicted exactly.
-    /// One that follows a deadline is not, since packets delay ticks and a different tick may be the first after it.
+    /// A lower bound for the time of the first busy tick. The tick of the next random ping or replicationCron is known
+    /// exactly. For a timeout, the bound is the timeout itself, because packets may still shift the ticks around it.
     @inline(__always)
     private func firstBusyTick(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int64 {
         let tick = process.pointee.tickAt
-        guard mayTickQuietly(p, process), !process.pointee.awaitsConnect, tick < ClusterSimulation.never,
-            !nodes[p].lacksLinks && process.pointee.refusedAt == .max || retriesAreFutile(p)
+        guard mayTickQuietly(p, process), !process.pointee.awaitsConnect, tick < ClusterSimulation.never
         else { return tick }
+        let hasAllLinks = !nodes[p].lacksLinks && process.pointee.refusedAt == .max
+        guard hasAllLinks || retriesAreFutile(p) else { return tick }
         let quiet = quietTicks(p, process)
         guard quiet > 0 else { return tick }
-        let ahead = servers.ticks.next(p)
-        let start = max(tick, process.pointee.busyUntil) &- ahead.pointee.since
-        return max(tick, min(start &+ ahead[quiet].since, simulated(endOf: nodes[p].quietUntil)))
+        let upcoming = servers.ticks.next(p)
+        let start = max(tick, process.pointee.busyUntil) &- upcoming.pointee.since
+        return max(tick, min(start &+ upcoming[quiet].since, simulatedTime(endOf: nodes[p].quietUntil)))
     }
 }

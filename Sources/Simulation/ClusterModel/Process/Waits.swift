@@ -5,7 +5,7 @@ import RedisCluster
 /// Processes that wait for storage, or whose writes pause, and the visible effects.
 extension ClusterSimulation {
     /// Longer waits are downtime for clients and are reported; shorter ones are part of every write's latency.
-    static let longWait: Int64 = 100_000_000
+    static let longWait: Int64 = .milliseconds(100)
 
     /// pauseClients: availability is re-evaluated when the pause expires.
     func pauseWrites(_ p: Int, until end: Int64, at time: Int64) {
@@ -29,7 +29,7 @@ extension ClusterSimulation {
         scheduleThaw(p, at: end)
     }
 
-    /// Consecutive waits without a loop iteration between them count as one.
+    /// Adds a wait to the run's figures. Consecutive waits without a loop iteration between them count as one.
     private func tallyStall(_ p: Int, from time: Int64, until end: Int64) {
         if processes[p].stalledUntil != time { processes[p].stalledSince = time }
         guard faultTime > 0, time <= horizon, min(end, horizon) > faultTime, faults.haveBegun else { return }
@@ -44,7 +44,8 @@ extension ClusterSimulation {
         events.schedule(.thaw(Int16(p), generation: processes[p].generation), at: max(end, events.now))
     }
 
-    /// Storage has answered, so the queued messages are sent.
+    /// Ends a wait for storage or a pause of writes, if its time is up, and sends the messages that were held back. In
+    /// `stalledUntil` and `writesPausedUntil`, 0 means that there is none.
     func thaw(_ p: Int) {
         if processes[p].stalledUntil != 0, processes[p].stalledUntil <= events.now {
             processes[p].stalledUntil = 0

@@ -7,7 +7,7 @@ import SystemModel
 /// The part of a master's replication stream that exists nowhere else.
 struct Losses: BitwiseCopyable {
     /// For a deposed master: the offset that its successor had reached; -1 if it was not deposed.
-    fileprivate var surviving: Int64 = -1
+    fileprivate var successorOffset: Int64 = -1
     /// For a master that died: bytes of its stream that its files lack, and the history that they belong to.
     fileprivate var unwritten: Int64 = 0
     fileprivate var history: UInt32 = 0
@@ -26,10 +26,11 @@ extension ClusterSimulation {
     /// Drops its keys, and with them any replication history that it shares with others.
     func dropData(of p: Int) {
         links[p].isEmpty = true
-        links[p].dataset = -1
+        links[p].dataset = ReplicaLink.noDataset
         links[p].history.begin(newReplicationID())
     }
 
+    /// It had a shard's keys when the run began, and no resharding has moved them all away.
     func hadDataset(_ p: Int) -> Bool { links[p].hadDataset }
 
     /// All keys of its shard move to other shards, so their absence here is no loss.
@@ -54,20 +55,20 @@ extension ClusterSimulation {
     /// acknowledges before it learns of the failover, are lost when it follows the winner.
     func supersede(_ deposed: Int, for winner: Int) {
         guard deposed >= 0, deposed != winner, underLoad else { return }
-        let surviving = offset(of: winner, at: events.now)
-        links[deposed].losses.surviving = surviving
+        let successorOffset = offset(of: winner, at: events.now)
+        links[deposed].losses.successorOffset = successorOffset
         // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
         // lost.
-        let confirmed = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? surviving
-        outcome.confirmedWritesLost += wholeWrites(in: confirmed - surviving, of: deposed)
+        let confirmed = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? successorOffset
+        outcome.confirmedWritesLost += wholeWrites(in: confirmed - successorOffset, of: deposed)
         links[deposed].losses.unwritten = 0
     }
 
     /// Writes that process `p` acknowledged as a master and its successor never got.
     func countLoss(of p: Int) {
-        guard links[p].losses.surviving >= 0 else { return }
-        let missing = links[p].offset - links[p].losses.surviving
-        links[p].losses.surviving = -1
+        guard links[p].losses.successorOffset >= 0 else { return }
+        let missing = links[p].offset - links[p].losses.successorOffset
+        links[p].losses.successorOffset = -1
         outcome[.writesLost] += wholeWrites(in: missing, of: p)
     }
 
@@ -87,22 +88,22 @@ extension ClusterSimulation {
     ///   - workerIsLost: data that the kernel had not flushed is lost too.
     ///   - isCleanShutdown: the server has completed its shutdown saves.
     func leaveUnwritten(_ p: Int, workerIsLost: Bool, isCleanShutdown: Bool, at time: Int64) {
-        guard underLoad, nodes[p].isMaster, nodes[p].table.peers[0].ownsSlots, links[p].losses.surviving < 0
+        guard underLoad, isMasterWithSlots(p), links[p].losses.successorOffset < 0
         else {
             return
         }
         // A second crash before the master accepts writes again loses nothing more.
         let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, workerIsLost, isCleanShutdown, at: time))
         links[p].losses.hasOnlySnapshot = !nodes[p].conf.appendOnly && keepsDatasetInFiles(p)
-        links[p].losses.unwritten = links[p].losses.hasOnlySnapshot ? bytes : min(bytes, everything(of: p))
+        links[p].losses.unwritten = links[p].losses.hasOnlySnapshot ? bytes : min(bytes, bytesWrittenInRun(of: p))
         links[p].losses.history = links[p].history.id
     }
 
     /// All bytes that clients have written to it during the simulation.
-    private func everything(of p: Int) -> Int64 { max(0, links[p].offset - ClusterSimulation.initialOffset) }
+    private func bytesWrittenInRun(of p: Int) -> Int64 { max(0, links[p].offset - ClusterSimulation.initialOffset) }
 
     private func unwrittenBytes(_ p: Int, _ workerIsLost: Bool, _ isCleanShutdown: Bool, at time: Int64) -> Int64 {
-        if storage.lost(of: p).contains(.dataset) { return everything(of: p) }
+        if storage.lost(of: p).contains(.dataset) { return bytesWrittenInRun(of: p) }
         if isCleanShutdown, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
         guard nodes[p].conf.appendOnly else { return bytesSinceSnapshot(of: p) }
         let since = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
@@ -112,13 +113,14 @@ extension ClusterSimulation {
     /// The crash falls anywhere between two save points. Without save points, all writes of the run are lost.
     private func bytesSinceSnapshot(of p: Int) -> Int64 {
         let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: model.environment.load) }
-        guard let period = periods.min() else { return everything(of: p) }
+        guard let period = periods.min() else { return bytesWrittenInRun(of: p) }
         var rng = stream(.workload, count + p)
         let age = shardLoad.saveSeconds + rng.uniform() * (period + shardLoad.saveSeconds)
         return Int64(min(age, 86_400) * 1e9 * writeBytesPerNanosecond)
     }
 
-    /// It accepts writes again, and its replicas roll back to its older data.
+    /// Counts the writes that a restarted master's files lack as lost. Call it when the master accepts writes again,
+    /// because its replicas then roll back to its older data.
     func countUnwritten(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
         outcome[.writesLost] += wholeWrites(in: links[p].losses.unwritten, of: p)
@@ -129,10 +131,10 @@ extension ClusterSimulation {
         links[p].losses.unwritten = 0
     }
 
-    /// At the horizon: it is back as the master of its slots, or no other server has its data.
+    /// At the end of a run, those writes are lost if it is the master again, or if no other server has them.
     func countUnwrittenAtHorizon(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
-        let isBack = processes[p].isAlive && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
+        let isBack = processes[p].isAlive && isMasterWithSlots(p)
         let history = links[p].losses.history
         let isKept = (0..<count).contains { r in
             r != p && processes[r].isAlive && links[r].history.shares(history)
@@ -154,10 +156,11 @@ extension ClusterSimulation {
         let movesSlots = scenario?.timeline.contains { if case .moveSlots = $0.action { true } else { false } } ?? false
         guard !movesSlots else { return [] }
         return (0..<shape.masters).filter { shard in
-            links[shard].hadDataset && model.initialState.part(ofMaster: shard) != nil
-                && !(0..<count).contains { p in
-                    links[p].dataset == Int16(shard) && (processes[p].isAlive || keepsDatasetInFiles(p))
-                }
+            guard links[shard].hadDataset, model.initialState.part(ofMaster: shard) != nil else { return false }
+            let hasCopy = (0..<count).contains { p in
+                links[p].dataset == Int16(shard) && (processes[p].isAlive || keepsDatasetInFiles(p))
+            }
+            return !hasCopy
         }
     }
 }

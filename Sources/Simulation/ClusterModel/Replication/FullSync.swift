@@ -18,6 +18,8 @@ struct FullSyncState: BitwiseCopyable {
 
 /// Full resynchronisation (syncCommand, replicationCron, startBgsaveForReplication): a child process streams the
 /// dataset to the replicas' sockets, or writes a file that its parent sends.
+///
+/// `r` is the replica and `q` its source, the server that it replicates. `links[p].copies` is a `FullSyncState`.
 extension ClusterSimulation {
     /// Begins a full resync, because PSYNC can't continue the stream.
     func beginFullSync(_ r: Int, from q: Int) {
@@ -61,16 +63,18 @@ extension ClusterSimulation {
         guard links[q].copies.isAwaited else { return }
         links[q].copies.isAwaited = isAwaited(q)
         var waiting = 0
-        var longest: Int64 = 0
+        var longestWaitSeconds: Int64 = 0
         for r in 0..<count where isWaiting(r, for: q) && links[r].copies.askedAt <= time {
             waiting += 1
-            longest = max(longest, wall(time) / 1000 - wall(links[r].copies.askedAt) / 1000)
+            longestWaitSeconds = max(
+                longestWaitSeconds, clock.second(at: time) - clock.second(at: links[r].copies.askedAt))
             if network.cutUntil(q, r, at: time) == nil { links[r].since = time }
         }
         guard waiting > 0, links[q].copies.childEnds <= time else { return }
-        let most = nodes[q].conf.disklessSyncMaxReplicas
-        let isOver = longest >= nodes[q].conf.disklessSyncDelaySeconds || (most > 0 && waiting >= most)
-        if isOver || !nodes[q].conf.disklessSync { startChild(of: q, at: time) }
+        let maxReplicas = nodes[q].conf.disklessSyncMaxReplicas
+        let isDelayOver =
+            longestWaitSeconds >= nodes[q].conf.disklessSyncDelaySeconds || (maxReplicas > 0 && waiting >= maxReplicas)
+        if isDelayOver || !nodes[q].conf.disklessSync { startChild(of: q, at: time) }
     }
 
     private func isWaiting(_ r: Int, for q: Int) -> Bool {
@@ -117,12 +121,14 @@ extension ClusterSimulation {
         links[r].state = .transfer
         links[r].since = time
         links[r].copies.datasetOffset = links[Int(links[r].source)].copies.childOffset
-        let copy = model.environment.process.fullCopy.sample(&rng[r].dataset)
+        let resyncTime = model.environment.process.fullCopy.sample(&rng[r].dataset)
         let loading = Int64(
-            shardLoad.loadingFraction.map { $0 * Double(copy) } ?? model.environment.process.loading.quantile(0.5))
-        links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(copy, loading)
+            shardLoad.loadingFraction.map { $0 * Double(resyncTime) } ?? model.environment.process.loading.quantile(0.5)
+        )
+        links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(resyncTime, loading)
         let end =
-            time + model.environment.process.startUp.sample(&rng[r].replication) + copy - links[r].copies.loadingTime
+            time + model.environment.process.startUp.sample(&rng[r].replication) + resyncTime
+            - links[r].copies.loadingTime
         scheduleStep(r, at: end)
         beginFlow(to: r, from: time, until: end)
         if loadsFromSocket(r) { servingChanged(at: events.now) }
@@ -134,8 +140,8 @@ extension ClusterSimulation {
     /// Whether it answers -LOADING: it is loading its new dataset, or reading it from the socket in place of the old
     /// one.
     func isLoadingDuringSync(_ p: Int) -> Bool {
-        isLoadingRDB(p)
-            || links[p].state == .transfer && loadsFromSocket(p) && nodes[p].conf.disklessLoad != .swapDatabase
+        if isLoadingRDB(p) { return true }
+        return links[p].state == .transfer && loadsFromSocket(p) && nodes[p].conf.disklessLoad != .swapDatabase
     }
 
     /// A replica has all of its new dataset, and loads it.
@@ -148,19 +154,19 @@ extension ClusterSimulation {
     func beginLoading(_ r: Int, from q: Int) {
         guard traits[r].format.canSync(from: traits[q].format) else { return failSync(r) }
         let time = events.now
-        let freeing = timeToFree(r)
+        let freeingTime = timeToFree(r)
         adoptHistory(r, of: q)
         keepDataset(r, of: q)
         links[r].offset = links[r].copies.datasetOffset
         links[r].offsetTime = time
         links[r].state = .loading
-        let end = time + freeing + links[r].copies.loadingTime
+        let end = time + freeingTime + links[r].copies.loadingTime
         guard end > time else { return endLoading(r) }
         suspendTicks(r, until: end)
         scheduleStep(r, at: end)
         servingChanged(at: time)
-        if freeing > 0, !nodes[r].rules.answersWhileEmptying {
-            freeze(r, for: freeing, "is blocked while it frees its old data")
+        if freeingTime > 0, !nodes[r].rules.answersWhileEmptying {
+            freeze(r, for: freeingTime, "is blocked while it frees its old data")
         }
     }
 
@@ -177,7 +183,7 @@ extension ClusterSimulation {
     /// lost just now, so it may still be promoted.
     func endLoading(_ r: Int) {
         guard processes[r].state == .running, processes[r].stalledUntil <= events.now else {
-            return scheduleStep(r, at: events.now + 10_000_000)
+            return scheduleStep(r, at: events.now + Self.stalledPeerPoll)
         }
         guard !isKilledByLoading(r), survivesLoading(r) else { return }
         connected(r, partial: false)
@@ -220,7 +226,7 @@ extension ClusterSimulation {
     /// Records a new dump.rdb, which a server without persistence may be set to delete (rdb-del-sync-files). The AOF is
     /// ignored here: it is off during a sync, and if it is on, the file is never read.
     private func keepFile(_ p: Int, of history: History, upTo offset: Int64) {
-        links[p].history.save(
-            as: nodes[p].conf.deletesSyncFiles && !nodes[p].conf.savePoints ? 0 : history.id, at: offset)
+        let isDeleted = nodes[p].conf.deletesSyncFiles && !nodes[p].conf.savePoints
+        links[p].history.save(as: isDeleted ? History.noID : history.id, at: offset)
     }
 }

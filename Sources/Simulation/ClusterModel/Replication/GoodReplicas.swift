@@ -18,7 +18,7 @@ extension ClusterSimulation {
         guard wantsGoodReplicas(p) else { return }
         var good: Int32 = 0
         for r in 0..<count where Int(links[r].acknowledgedTo) == p {
-            let lag = wall(time) / 1000 - wall(links[r].acknowledgedAt) / 1000
+            let lag = clock.second(at: time) - clock.second(at: links[r].acknowledgedAt)
             if lag <= nodes[p].conf.minReplicasMaxLagSeconds { good += 1 }
         }
         links[p].goodReplicas = good

@@ -3,10 +3,13 @@ import RedisCluster
 
 /// A server's replication IDs and offsets, from which a source determines what a replica lacks.
 struct History: BitwiseCopyable {
+    /// Replication IDs are numbered from 1.
+    static let noID: UInt32 = 0
+
     /// The replication id.
     private(set) var id: UInt32 = 0
     /// The id before a promotion, valid up to `previousEnd`.
-    private var previous: UInt32 = 0
+    private var previousID: UInt32 = 0
     private var previousEnd: Int64 = 0
     /// As a source: the first offset in the backlog.
     private var backlogStart: Int64 = 0
@@ -17,12 +20,12 @@ struct History: BitwiseCopyable {
     init(id: UInt32 = 0) { self.id = id }
 
     /// Whether the histories have a common prefix.
-    func shares(_ other: UInt32) -> Bool { id == other || previous == other }
+    func shares(_ other: UInt32) -> Bool { id == other || previousID == other }
 
     /// masterTryPartialResynchronization: a known history, and an offset inside the backlog.
     func canContinue(from source: History, at offset: Int64) -> Bool {
         guard offset >= source.backlogStart else { return false }
-        return id == source.id || id == source.previous && offset + 1 <= source.previousEnd
+        return id == source.id || (id == source.previousID && offset + 1 <= source.previousEnd)
     }
 
     // MARK: Transitions
@@ -30,7 +33,7 @@ struct History: BitwiseCopyable {
     /// A full resync: the previous history is discarded (clearReplicationId2).
     mutating func adopt(_ source: History) {
         id = source.id
-        previous = 0
+        previousID = Self.noID
     }
 
     /// A partial resynchronisation: the old history stays valid up to here (slaveTryPartialResynchronization).
@@ -43,7 +46,7 @@ struct History: BitwiseCopyable {
 
     /// A promotion: the old history stays valid up to here, so that siblings resynchronise partially.
     mutating func succeed(as new: UInt32, at offset: Int64) {
-        previous = id
+        previousID = id
         previousEnd = offset + 1
         id = new
     }
@@ -61,13 +64,13 @@ struct History: BitwiseCopyable {
 
     /// loadDataFromDisk without a saved history: no partial resynchronisation is possible.
     mutating func restart(as new: UInt32) {
-        previous = 0
+        previousID = Self.noID
         backlogStart = 0
         id = new
     }
 
     /// The offset at which dump.rdb ends; nil if there is no file.
-    var savedEnd: Int64? { savedID == 0 ? nil : savedOffset }
+    var savedEnd: Int64? { savedID == Self.noID ? nil : savedOffset }
 
     /// A replica resumes at the offset of its file.
     mutating func restore() {
@@ -80,7 +83,7 @@ struct History: BitwiseCopyable {
     mutating func restore(as new: UInt32, keepsPrevious: Bool) {
         restart(as: new)
         guard keepsPrevious else { return }
-        previous = savedID
+        previousID = savedID
         previousEnd = savedOffset + 1
         backlogStart = savedOffset
     }
@@ -100,8 +103,8 @@ extension ClusterSimulation {
         nodes[p].replication = ReplicationView()
         links[p].state = .off
         links[p].copies = FullSyncState()
-        if isDatasetLost { links[p].history.save(as: 0, at: 0) }
-        if isDatasetLost || !keepsDatasetInFiles(p) { links[p].dataset = -1 }
+        if isDatasetLost { links[p].history.save(as: History.noID, at: 0) }
+        if isDatasetLost || !keepsDatasetInFiles(p) { links[p].dataset = ReplicaLink.noDataset }
         loadHistory(p)
         if isDatasetLost { links[p].isEmpty = true }
     }

@@ -2,6 +2,9 @@ import RedisCluster
 import SystemModel
 
 /// Replication offsets: how much each master has produced, and how much has reached its replicas.
+///
+/// Single writes are not simulated. A master's offset grows at a constant rate from the last stored value. A replica's
+/// source is the process that it replicates, or -1.
 extension ClusterSimulation {
     /// A master's produced or a replica's processed offset.
     func offset(of p: Int, at time: Int64) -> Int64 {
@@ -28,7 +31,7 @@ extension ClusterSimulation {
     func hasSource(_ r: Int) -> Bool { processes[Int(links[r].source)].generation == links[r].sourceGeneration }
 
     /// How far a replica lags: the stream's time through two kernels and an event loop.
-    private var replicationLag: Int64 { 500_000 }
+    private var replicationLag: Int64 { .microseconds(500) }
 
     /// Updates the offsets of the replicas of `p` before a crash or partition interrupts the stream. A replica has all
     /// data that its source had handed to the kernel, not only the data that it has acknowledged.
@@ -49,6 +52,7 @@ extension ClusterSimulation {
         }
     }
 
+    /// Stores the offset at `time`. Call it before anything that changes how the offset grows.
     func updateOffset(_ p: Int, at time: Int64) {
         links[p].offset = offset(of: p, at: time)
         links[p].offsetTime = time
@@ -65,7 +69,7 @@ extension ClusterSimulation {
     /// silently, also count until repl-timeout (isReadyToShutdown: all of server.slaves).
     func replicaLags(_ p: Int, at time: Int64) -> Bool {
         let produced = offset(of: p, at: time)
-        let timeout = model.conf.replicationTimeoutSeconds * 1_000_000_000
+        let timeout = Int64.seconds(model.conf.replicationTimeoutSeconds)
         for r in 0..<count where r != p {
             if links[r].state.awaitsDataset, Int(links[r].source) == p { return true }
             if Int(links[r].acknowledgedTo) == p, links[r].acknowledgedOffset < produced,

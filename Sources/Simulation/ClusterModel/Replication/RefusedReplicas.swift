@@ -1,11 +1,13 @@
 import RedisCluster
 import SystemModel
 
-/// Replicas that their masters refuse: all of them if the password is missing, or those that were found without a link.
+/// Replicas that never get a link to their master: all of them if they lack the master's password, and otherwise those
+/// whose link is down in the input.
 extension ClusterSimulation {
     func isRefused(_ p: Int) -> Bool { model.defect == .refusedReplicas || traits[p].hasNoLink }
 
-    /// It has no link, and tries once a second. Without a password it has never authenticated, and is empty.
+    /// Sets up such a replica at the start of a run. It tries to connect once a second. If it lacks the password or has
+    /// never synchronised, it has no keys.
     func beginRefused(_ p: Int, by master: Int) {
         links[p].state = .connect
         links[p].offset = 0
@@ -13,6 +15,6 @@ extension ClusterSimulation {
         nodes[p].replication.following = network.addresses[master]
         guard model.defect == .refusedReplicas || traits[p].hasNoData else { return }
         links[p].isEmpty = true
-        links[p].dataset = -1
+        links[p].dataset = ReplicaLink.noDataset
     }
 }

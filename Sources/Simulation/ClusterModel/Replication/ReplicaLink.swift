@@ -1,10 +1,15 @@
-/// A process's replication: its history as a source and its link as a replica (replication.c).
+/// A process's replication state (replication.c), both as a replica and as a source. A source is a server that others
+/// replicate, usually a master. Times are ns.
 struct ReplicaLink: BitwiseCopyable {
+    static let noSource: Int16 = -1
+    static let noDataset: Int16 = -1
+
     var state = State.off
-    /// The process followed, once its address is resolved; -1 if unknown.
-    var source: Int16 = -1
+    /// The process that it replicates, once the address is resolved.
+    var source: Int16 = ReplicaLink.noSource
+    /// The source's generation when the link was made. It differs once the source has died or restarted.
     var sourceGeneration: UInt32 = 0
-    /// Invalidates the pending step of an abandoned attempt.
+    /// Incremented to cancel the scheduled `Event.replication`, which carries the earlier value.
     var step: UInt32 = 0
     /// When the source was last heard, or the present attempt began.
     var since: Int64 = 0
@@ -13,8 +18,9 @@ struct ReplicaLink: BitwiseCopyable {
     var history = History()
     /// It started without any data, and has got none since.
     var isEmpty = false
-    /// The shard, by its master, whose pre-fault keys it has in memory or in its files; -1 for none.
-    var dataset: Int16 = -1
+    /// The shard, by its first master, whose keys from before the fault it has in memory or in its files.
+    var dataset: Int16 = ReplicaLink.noDataset
+    /// It had a shard's keys when the run began, and no resharding has moved them all away.
     var hadDataset = false
     /// In this run it has deleted its keys for a full resync that it could not read.
     var wasEmptied = false
@@ -25,6 +31,7 @@ struct ReplicaLink: BitwiseCopyable {
     var unsent: Int64 = 0
     /// When it was last connected: the source has its replicas in this order.
     var connectedAt: Int64 = 0
+    /// The progress of full resyncs, and their use of bandwidth.
     var copies = FullSyncState()
     var flow = ResyncFlow()
     /// The offset that this replica has acknowledged to its source; -1 before the first acknowledgement.

@@ -4,11 +4,15 @@ import RedisCluster
 import SystemModel
 
 /// replication.c as far as failover needs it: link state, offsets, partial and full resynchronisation.
+///
+/// A replica's source is the server that it replicates. In pairs, `r` is the replica and `q` its source.
 extension ClusterSimulation {
     /// A replication PING is `*1\r\n$4\r\nPING\r\n`: 14 bytes.
     static let replicationPing: Int64 = 14
     /// The offset of a long-established stream at the start of a run: pings, and no writes.
     static let initialOffset = replicationPing * 200
+    /// How often a resync checks whether a frozen or stalled server has resumed.
+    static let stalledPeerPoll: Int64 = .milliseconds(10)
 
     /// Clears all replication links for the next simulation run.
     func resetReplication() {
@@ -35,7 +39,7 @@ extension ClusterSimulation {
         links[p].sourceGeneration = processes[master].generation
         nodes[p].replication.following = network.addresses[master]
         nodes[p].replication.linkUp = true
-        nodes[p].replication.lastInteraction = wall(0) / 1000
+        nodes[p].replication.lastInteraction = clock.second(at: 0)
         links[p].acknowledgedTo = Int16(master)
         refreshGoodReplicas(master, at: 0)
     }
@@ -50,10 +54,10 @@ extension ClusterSimulation {
         }
         switch links[p].state {
         case .connected: acknowledge(p, at: time)
-        case .connect: attempt(p, at: time)
+        case .connect: connectToSource(p, at: time)
         case .handshake, .failing, .waiting, .saving, .transfer:
             if isReceivingRDB(p, at: time) { links[p].since = time }
-            if time - links[p].since > nodes[p].conf.replicationTimeoutSeconds * 1_000_000_000 {
+            if time - links[p].since > Int64.seconds(nodes[p].conf.replicationTimeoutSeconds) {
                 loseSource(p, at: time)
             }
         case .ended: loseSilentSource(p, at: time)
@@ -85,6 +89,7 @@ extension ClusterSimulation {
         return false
     }
 
+    /// A connected replica sends REPLCONF ACK, and checks its source for repl-timeout.
     private func acknowledge(_ p: Int, at time: Int64) {
         let source = Int(links[p].source)
         if !hasSource(p) {
@@ -97,7 +102,7 @@ extension ClusterSimulation {
             if underLoad, !links[p].hasUnread,
                 network.passes(&links[p].streamHeldUntil, from: source, to: p, at: time)
             {
-                nodes[p].replication.lastInteraction = wall(time) / 1000
+                nodes[p].replication.lastInteraction = clock.second(at: time)
             }
             if network.passes(&links[p].acknowledgementsHeldUntil, from: p, to: source, at: time) {
                 updateOffset(p, at: time)
@@ -109,7 +114,7 @@ extension ClusterSimulation {
     }
 
     private func loseSilentSource(_ p: Int, at time: Int64) {
-        let silence = wall(time) / 1000 - nodes[p].replication.lastInteraction
+        let silence = clock.second(at: time) - nodes[p].replication.lastInteraction
         if silence > nodes[p].conf.replicationTimeoutSeconds { loseSource(p, at: time) }
     }
 
@@ -120,7 +125,7 @@ extension ClusterSimulation {
         links[r].offset = max(links[r].offset, links[p].offset)
         links[r].offsetTime = time
         nodes[r].replication.offset = links[r].offset
-        nodes[r].replication.lastInteraction = wall(time) / 1000
+        nodes[r].replication.lastInteraction = clock.second(at: time)
         // A replica forwards its source's stream unchanged. The depth limit stops cycles.
         guard depth < 3 else { return }
         for next in 0..<count where next != p && follows(next, r) {
@@ -134,18 +139,18 @@ extension ClusterSimulation {
     func follow(_ p: Int, at time: Int64) {
         updateOffset(p, at: time)
         forgetReplica(p, at: time)
-        // Freeing the master's client records when the link was lost. Without that, a replica that moves could not
-        // start an election, as its data would seem decades old. By now its node no longer knows that the link was up.
+        // Redis records when the link was lost as it frees the master's client. Without that time, the replica's data
+        // would seem too old for an election. The node has already cleared `linkUp`, so the link's state decides.
         if links[p].state == .connected || links[p].state == .ended {
-            nodes[p].replication.downSince = wall(time) / 1000
+            nodes[p].replication.downSince = clock.second(at: time)
         }
         nodes[p].replication.linkUp = false
         // A replica that has begun to load has no old state to continue from (replicationAttachToNewMaster).
         if links[p].state == .loading { links[p].history.begin(newReplicationID()) }
         links[p].state = .connect
-        links[p].source = -1
+        links[p].source = ReplicaLink.noSource
         if !nodes[p].rules.keepsReplicasWhenMoving { dropReplicas(of: p, at: time) }
-        if nodes[p].rules.reconnectsAtOnce { attempt(p, at: time) }
+        if nodes[p].rules.reconnectsAtOnce { connectToSource(p, at: time) }
         servingChanged(at: time)
     }
 
@@ -161,7 +166,7 @@ extension ClusterSimulation {
     func stopFollowing(_ p: Int, at time: Int64) {
         updateOffset(p, at: time)
         links[p].state = .off
-        links[p].source = -1
+        links[p].source = ReplicaLink.noSource
         links[p].step &+= 1
         forgetReplica(p, at: time)
         links[p].history.succeed(as: newReplicationID(), at: links[p].offset)
@@ -176,7 +181,7 @@ extension ClusterSimulation {
     /// A process died. Its own links are gone, and its replicas' links break if its kernel could close them.
     func replicationLost(_ p: Int, closesSockets: Bool, at time: Int64) {
         links[p].state = .off
-        links[p].source = -1
+        links[p].source = ReplicaLink.noSource
         links[p].step &+= 1
         if closesSockets {
             forgetReplica(p, at: time)
@@ -190,18 +195,18 @@ extension ClusterSimulation {
         updateOffset(r, at: time)
         forgetReplica(r, at: time)
         if nodes[r].replication.linkUp {
-            nodes[r].replication.downSince = wall(time) / 1000
+            nodes[r].replication.downSince = clock.second(at: time)
             note(r, at: time, "loses its link to the master")
         }
         nodes[r].replication.linkUp = false
         links[r].state = .connect
-        links[r].source = -1
+        links[r].source = ReplicaLink.noSource
         linkChanged(at: time)
-        if nodes[r].rules.reconnectsAtOnce { attempt(r, at: time) }
+        if nodes[r].rules.reconnectsAtOnce { connectToSource(r, at: time) }
     }
 
     /// connectWithMaster and the handshake up to PSYNC.
-    private func attempt(_ r: Int, at time: Int64) {
+    private func connectToSource(_ r: Int, at time: Int64) {
         let address = nodes[r].replication.following
         links[r].step &+= 1
         links[r].streamHeldUntil = 0
@@ -249,9 +254,9 @@ extension ClusterSimulation {
             links[r].state = .connect
             return
         }
-        let passed = network.sendTime(from: q, to: r, at: events.now)
-        guard passed == events.now else {
-            scheduleStep(r, at: passed)
+        let deliverableAt = network.sendTime(from: q, to: r, at: events.now)
+        guard deliverableAt == events.now else {
+            scheduleStep(r, at: deliverableAt)
             return
         }
         if processes[q].state == .loading || isRefused(r) {
@@ -263,7 +268,7 @@ extension ClusterSimulation {
             processes[q].stalledUntil <= events.now, processes[r].stalledUntil <= events.now
         else {
             // The peer's kernel took the connection, but the server does not answer: poll until repl-timeout.
-            scheduleStep(r, at: events.now + 10_000_000)
+            scheduleStep(r, at: events.now + Self.stalledPeerPoll)
             return
         }
         switch links[r].state {
@@ -271,8 +276,12 @@ extension ClusterSimulation {
         case .transfer:
             if survivesLimits(r, from: q, at: events.now) { beginLoading(r, from: q) }
             return shareBandwidth(at: events.now)
-        default: break
+        default: answerPSYNC(of: r, by: q)
         }
+    }
+
+    /// Ends the handshake with a refusal, a partial resync or the start of a full one.
+    private func answerPSYNC(of r: Int, by q: Int) {
         // NOMASTERLINK: a replica that is not in sync itself refuses PSYNC.
         if nodes[q].isReplica, !nodes[q].replication.linkUp {
             links[r].state = .connect
@@ -290,10 +299,10 @@ extension ClusterSimulation {
 
     /// A known history, and an offset that the source's backlog still reaches back to.
     private func canContinue(_ r: Int, from q: Int) -> Bool {
-        let wanted = links[r].offset
+        let requested = links[r].offset
         let produced = offset(of: q, at: events.now)
-        return wanted <= produced + 1 && produced - wanted <= nodes[q].conf.replicationBacklogBytes
-            && links[r].history.canContinue(from: links[q].history, at: wanted)
+        return requested <= produced + 1 && produced - requested <= nodes[q].conf.replicationBacklogBytes
+            && links[r].history.canContinue(from: links[q].history, at: requested)
     }
 
     /// If the history changes, its own replicas lose their link and reconnect.
@@ -309,7 +318,10 @@ extension ClusterSimulation {
         updateOffset(r, at: events.now)
         if partial { links[r].partialSyncs += 1 } else { links[r].fullSyncs += 1 }
         links[r].connectedAt = events.now
-        if source >= 0 { (links[r].flow.failures, links[Int(source)].flow.failures) = (0, 0) }
+        if source >= 0 {
+            links[r].flow.failures = 0
+            links[Int(source)].flow.failures = 0
+        }
         // Only the end of a diskless transfer is acknowledged at once (readSyncBulkPayload); otherwise replicationCron
         // sends the ACK.
         links[r].acknowledgedOffset = !partial && model.conf.disklessSync ? links[r].offset : -1
@@ -317,7 +329,7 @@ extension ClusterSimulation {
         links[r].acknowledgedTo = source
         nodes[r].replication.linkUp = true
         nodes[r].replication.downSince = 0
-        nodes[r].replication.lastInteraction = wall(events.now) / 1000
+        nodes[r].replication.lastInteraction = clock.second(at: events.now)
         note(r, partial ? "in sync (partial)" : "in sync (full)")
         if source >= 0, wantsGoodReplicas(Int(source)) {
             refreshGoodReplicas(Int(source), at: events.now)

@@ -18,9 +18,11 @@ struct ResyncFlow: BitwiseCopyable {
 }
 
 /// Bandwidth, buffers and memory during a full resync. `Capacity` has computed the limits: see `ShardLoad`.
+///
+/// `r` is a replica, and `q` the source of its data.
 extension ClusterSimulation {
     /// The load does not change, so a resync that has failed this often in a row keeps failing.
-    private static let failuresOfLoop: Int32 = 3
+    private static let failuresInLoop: Int32 = 3
 
     func beginFlow(to r: Int, from time: Int64, until end: Int64) {
         guard shardLoad.snapshotBytes > 0 else { return }
@@ -36,16 +38,18 @@ extension ClusterSimulation {
     func shareBandwidth(at time: Int64) {
         guard shardLoad.snapshotBytes > 0 else { return }
         let transfers = (0..<count).filter { links[$0].state == .transfer && hasSource($0) }
-        let moving = transfers.filter { isRunningFreely($0, at: time) && isReceivingRDB($0, at: time) }
-        let remote = moving.filter { !network.areOnOneHost($0, Int(links[$0].source)) }
-        let stored = moving.count { !loadsFromSocket($0) }
+        let active = transfers.filter { isRunningFreely($0, at: time) && isReceivingRDB($0, at: time) }
+        let betweenHosts = active.filter { !network.areOnOneHost($0, Int(links[$0].source)) }
+        let writingToDisk = active.count { !loadsFromSocket($0) }
         for r in transfers {
-            var rate = moving.contains(r) ? links[r].flow.fullRate : 0
-            let incoming = remote.count { network.areOnOneHost($0, r) }
-            let outgoing = remote.count { network.areOnOneHost(Int(links[$0].source), Int(links[r].source)) }
-            let sharing = remote.contains(r) ? max(incoming, outgoing) : 1
-            if sharing > 1 { rate = min(rate, shardLoad.workerBandwidth / Double(sharing)) }
-            if stored > 1, !loadsFromSocket(r) { rate = min(rate, shardLoad.storageBandwidth / Double(stored)) }
+            var rate = active.contains(r) ? links[r].flow.fullRate : 0
+            let incoming = betweenHosts.count { network.areOnOneHost($0, r) }
+            let outgoing = betweenHosts.count { network.areOnOneHost(Int(links[$0].source), Int(links[r].source)) }
+            let transfersOnLink = betweenHosts.contains(r) ? max(incoming, outgoing) : 1
+            if transfersOnLink > 1 { rate = min(rate, shardLoad.workerBandwidth / Double(transfersOnLink)) }
+            if writingToDisk > 1, !loadsFromSocket(r) {
+                rate = min(rate, shardLoad.storageBandwidth / Double(writingToDisk))
+            }
             if rate != links[r].flow.rate { setRate(rate, of: r, at: max(time, links[r].flow.time)) }
         }
     }
@@ -54,6 +58,7 @@ extension ClusterSimulation {
         processes[p].state == .running && processes[p].stalledUntil <= time
     }
 
+    /// Changes the rate of a transfer, and reschedules its end, at most a day ahead.
     private func setRate(_ rate: Double, of r: Int, at time: Int64) {
         let flow = links[r].flow
         let remaining = max(0, flow.remaining - flow.rate * Double(time - flow.time) / 1e9)
@@ -75,7 +80,7 @@ extension ClusterSimulation {
         for r in 0..<count where Int(links[r].source) == q && hasSource(r) {
             guard links[r].state == .transfer || links[r].state == .loading else { continue }
             let isStalled = links[r].state == .transfer && links[r].flow.rate == 0
-            if isStalled, time - links[r].flow.time > nodes[r].conf.replicationTimeoutSeconds * 1_000_000_000 {
+            if isStalled, time - links[r].flow.time > Int64.seconds(nodes[r].conf.replicationTimeoutSeconds) {
                 note(q, at: time, "disconnects a replica that has read nothing for repl-timeout")
                 endStream(to: r, at: time)
             } else if survivesLimits(r, from: q, at: time) {
@@ -98,7 +103,8 @@ extension ClusterSimulation {
     func survivesLimits(_ r: Int, from q: Int, at time: Int64) -> Bool {
         let pending = pendingStream(of: r, from: q, at: time)
         let limits = shardLoad.limits
-        if min(pending, limits.outputBuffer) > (links[r].state == .transfer ? limits.masterWithChild : limits.master) {
+        let memoryHeadroom = links[r].state == .transfer ? limits.masterWithChild : limits.master
+        if min(pending, limits.outputBuffer) > memoryHeadroom {
             fail(r, .masterMemory)
             events.schedule(.starved(Int16(q), generation: processes[q].generation), at: max(time, events.now))
         } else if pending > limits.outputBuffer {
@@ -134,7 +140,7 @@ extension ClusterSimulation {
     }
 
     /// Some server will never get back in sync.
-    package var isInResyncLoop: Bool { (0..<count).contains { links[$0].flow.failures >= Self.failuresOfLoop } }
+    package var isInResyncLoop: Bool { (0..<count).contains { links[$0].flow.failures >= Self.failuresInLoop } }
 
     /// Some server is saving, loading or copying its data, so a cluster that has not settled may still do so.
     package var isMovingData: Bool {

@@ -13,6 +13,8 @@ extension ClusterSimulation {
         }
     }
 
+    /// It replicates nobody, keeps failing to reach a dead master, or is in sync with a master whose pings come well
+    /// within repl-timeout.
     private func hasSteadyLink(_ p: Int) -> Bool {
         switch links[p].state {
         case .off: return true
@@ -27,9 +29,9 @@ extension ClusterSimulation {
         }
     }
 
-    /// Has the effect of the next rounds of a server's replicationCron.
+    /// Applies the pings and acknowledgements of several past rounds of a server's replicationCron at once.
     ///
-    /// - Parameter start: the time of the first round, which is in the past.
+    /// - Parameter start: the time of the first round.
     func skipReplicationCron(_ p: Int, rounds: Int64, from start: Int64, every interval: Int64) {
         guard rounds > 0 else { return }
         let firstRound = processes[p].secondsRun

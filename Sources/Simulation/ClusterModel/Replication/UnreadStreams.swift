@@ -9,6 +9,7 @@ extension ClusterSimulation {
     func stallBusyStreams(at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where links[r].state == .connected {
+            // Called for its side effect: it sets the time until which TCP holds the stream back.
             _ = network.passes(&links[r].streamHeldUntil, from: Int(links[r].source), to: r, at: time)
         }
     }
@@ -17,15 +18,15 @@ extension ClusterSimulation {
     func endStream(to r: Int, at time: Int64) {
         guard processes[r].isAlive else { return }
         if links[r].state == .loading {
-            links[r].source = -1
+            links[r].source = ReplicaLink.noSource
             return
         }
-        let reads = processes[r].state == .running ? processes[r].busyUntil : ClusterSimulation.never
-        guard reads > time else { return loseSource(r, at: time) }
+        let nextRead = processes[r].state == .running ? processes[r].busyUntil : ClusterSimulation.never
+        guard nextRead > time else { return loseSource(r, at: time) }
         forgetReplica(r, at: time)
         links[r].state = .ended
         links[r].step &+= 1
-        scheduleStep(r, at: reads)
+        scheduleStep(r, at: nextRead)
     }
 
     /// Buffers stream data for a replica that is not running.
@@ -47,21 +48,22 @@ extension ClusterSimulation {
         if links[r].hasUnread, Double(links[r].unreadOffset - links[r].offset) > shardLoad.unreadLimit {
             // The source has dropped these bytes with the connection (client-output-buffer-limit).
             links[r].hasUnread = false
-            (links[r].state, links[r].step) = (.ended, links[r].step &+ 1)
+            links[r].state = .ended
+            links[r].step &+= 1
         }
         if links[r].hasUnread {
             links[r].hasUnread = false
             links[r].offset = max(links[r].offset, links[r].unreadOffset)
             links[r].offsetTime = time
             nodes[r].replication.offset = links[r].offset
-            nodes[r].replication.lastInteraction = wall(time) / 1000
+            nodes[r].replication.lastInteraction = clock.second(at: time)
         }
-        if links[r].state == .connected, isGivenUp(r, at: time) { endStream(to: r, at: time) }
+        if links[r].state == .connected, hasTimedOutAtSource(r, at: time) { endStream(to: r, at: time) }
         if links[r].state == .ended { scheduleStep(r, at: time) }
     }
 
     /// Its source has not heard from it for repl-timeout, and has closed the connection (replicationCron).
-    private func isGivenUp(_ r: Int, at time: Int64) -> Bool {
-        wall(time) / 1000 - wall(links[r].acknowledgedAt) / 1000 > model.conf.replicationTimeoutSeconds
+    private func hasTimedOutAtSource(_ r: Int, at time: Int64) -> Bool {
+        clock.second(at: time) - clock.second(at: links[r].acknowledgedAt) > model.conf.replicationTimeoutSeconds
     }
 }

@@ -22,6 +22,7 @@ package final class SharedWarmUps: Sendable {
         let gossipPercentage: Int
         let hz: Int64
         let seed: UInt64
+        /// Distinguishes the idle clusters with the same settings.
         let number: Int
     }
 
@@ -44,9 +45,9 @@ package final class SharedWarmUps: Sendable {
 
     /// The states of a larger cluster would take too much memory.
     static let maxServers = 400
-    private static let statesEach = 8
+    private static let statesPerCluster = 8
     /// Consecutive runs use different idle clusters, so that small samples are independent and threads don't wait.
-    private static let interleaved = 16
+    private static let interleavedClusters = 16
     private static let maxCachedBytes = 128 << 20
 
     package init() {}
@@ -59,17 +60,19 @@ package final class SharedWarmUps: Sendable {
     /// Nil if `shouldStop` became true.
     func state(ofRun run: Int, _ model: SystemModel, seed: UInt64, shouldStop: @escaping @Sendable () -> Bool) -> State?
     {
-        let turn = run / Self.interleaved
+        // Runs 0 to 15 take the first state of idle clusters 0 to 15, runs 16 to 31 their second state, and so on. Run
+        // 128 begins with cluster 16.
+        let turn = run / Self.interleavedClusters
         let conf = model.conf
         let key = Key(
             servers: model.shape.nodes, engine: model.engine, nodeTimeout: conf.nodeTimeout,
             pingInterval: conf.pingInterval, gossipPercentage: conf.gossipPercentage, hz: conf.hz, seed: seed,
-            number: turn / Self.statesEach * Self.interleaved + run % Self.interleaved)
-        return try? entry(for: key).value { try simulate(key, shouldStop) }[turn % Self.statesEach]
+            number: turn / Self.statesPerCluster * Self.interleavedClusters + run % Self.interleavedClusters)
+        return try? entry(for: key).value { try simulate(key, shouldStop) }[turn % Self.statesPerCluster]
     }
 
     private func entry(for key: Key) -> Once<[State]> {
-        let bytes = Self.statesEach * key.servers * key.servers * MemoryLayout<Int32>.size
+        let bytes = Self.statesPerCluster * key.servers * key.servers * MemoryLayout<Int32>.size
         let capacity = min(1024, Self.maxCachedBytes / bytes)
         return cache.withLock { cache in
             if let known = cache.states[key] { return known }
@@ -81,6 +84,7 @@ package final class SharedWarmUps: Sendable {
         }
     }
 
+    /// Warms up one idle cluster, and takes its states 2 to 4 s apart.
     private func simulate(_ key: Key, _ shouldStop: @escaping @Sendable () -> Bool) throws -> [State] {
         var random = RandomStream(seed: key.seed, runNumber: UInt64(key.number), purpose: .warmUp, entity: 0)
         let idle = ClusterSimulation(model: key.idleModel, scenario: nil, seed: random.next())
@@ -88,7 +92,7 @@ package final class SharedWarmUps: Sendable {
         idle.shouldStop = shouldStop
         idle.prepare(0)
         var second = idle.clock.second(at: idle.faultTime) + 1
-        let states = (0..<Self.statesEach).map { _ in
+        let states = (0..<Self.statesPerCluster).map { _ in
             idle.runUnlessStopped(until: idle.clock.start(ofSecond: second))
             second += 2 + Int64(random.below(3))
             return State(pongAges: idle.pongAges, traffic: idle.network.traffic.rest)

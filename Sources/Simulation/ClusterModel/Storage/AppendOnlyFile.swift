@@ -21,7 +21,7 @@ struct AppendOnlyFile: BitwiseCopyable {
     fileprivate var fsyncEnds: Int64 = 0
     /// When the last two fsyncs began, and since when written bytes have been dirty.
     fileprivate var fsyncBegan: Int64 = 0
-    fileprivate var fsyncBefore: Int64 = 0
+    fileprivate var previousFsyncBegan: Int64 = 0
     fileprivate var dirtySince: Int64 = 0
     /// The last second whose first write was simulated, and the time of that write.
     fileprivate var appendSecond: Int64 = 0
@@ -39,8 +39,12 @@ struct AppendOnlyFile: BitwiseCopyable {
     }
 }
 
+/// `logs[p]` is the AOF of process `p`. `appends` is true if its fsyncs can be slow enough to be simulated. `now` is
+/// the simulation's time, and `time` that of the process, which may be ahead.
 extension Storage {
     private static let second: Int64 = 1_000_000_000
+    /// At most the writes of this period count as not yet flushed.
+    private static let maxDirtyTime: Int64 = .seconds(60)
 
     /// For a long-running server that counts its own seconds, draws their phase at random.
     mutating func drawFsyncPhase(_ p: Int) {
@@ -50,6 +54,7 @@ extension Storage {
         logs[p].appendSecond = 1
     }
 
+    /// The number of the second that `time` is in: on the wall clock, or counted from 1 at the server's last fsync.
     private func second(_ p: Int, at time: Int64) -> Int64 {
         countsFromLastFsync ? 1 + (time - logs[p].fsyncOrigin) / Self.second : clock.second(at: time)
     }
@@ -72,10 +77,10 @@ extension Storage {
     mutating func resumeFsyncs(_ p: Int, at time: Int64) {
         guard appendFsync == .everysec, logs[p].fsyncEnds <= time else { return }
         let shift = max(0, (time - logs[p].fsyncBegan) / Self.second - 1) * Self.second
-        logs[p].fsyncBefore += shift
+        logs[p].previousFsyncBegan += shift
         logs[p].fsyncBegan += shift
         logs[p].dirtySince += shift
-        _ = flushEverySecond(p, true, at: time, now: time)
+        _ = flushEverySecond(p, isWritten: true, at: time, now: time)
     }
 
     /// An outage or its backlog may hold up the next flush.
@@ -92,8 +97,8 @@ extension Storage {
         -> AppendOnlyFile.Flush
     {
         switch appendFsync {
-        case .everysec: flushEverySecond(p, isWritten, at: time, now: now)
-        case .always: flushAlways(p, isWritten, at: time, now: now)
+        case .everysec: flushEverySecond(p, isWritten: isWritten, at: time, now: now)
+        case .always: flushAlways(p, isWritten: isWritten, at: time, now: now)
         case .no: .done
         }
     }
@@ -101,7 +106,8 @@ extension Storage {
     /// Simulates the writes since the process was last accessed. Each is answered after its fsync, and writes that
     /// arrive during one fsync share the next. Only a running fsync affects later events, so only the last writes are
     /// simulated.
-    private mutating func flushAlways(_ p: Int, _ isWritten: Bool, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
+    private mutating func flushAlways(_ p: Int, isWritten: Bool, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
+        // Look back by about 64 writes, and by 100 ms at most.
         let window = Int64(min(100e6, 64e9 / load))
         if logs[p].appendDue < time - window { logs[p].appendDue = time - window + untilNextWrite(p) }
         while logs[p].appendDue <= time, isWritten {
@@ -112,7 +118,8 @@ extension Storage {
         return .done
     }
 
-    private mutating func flushEverySecond(_ p: Int, _ isWritten: Bool, at time: Int64, now: Int64)
+    /// While an fsync runs, a write is first postponed, and then blocks. Otherwise a new second begins a new fsync.
+    private mutating func flushEverySecond(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
         -> AppendOnlyFile.Flush
     {
         let second = second(p, at: time)
@@ -155,11 +162,11 @@ extension Storage {
             logs[p].fsyncSecond = 1
             logs[p].appendSecond = 1
         }
-        let span = min(max(start - logs[p].fsyncBegan, 0), 60_000_000_000)
-        logs[p].fsyncBefore = logs[p].fsyncBegan
+        let dirtyTime = min(max(start - logs[p].fsyncBegan, 0), Self.maxDirtyTime)
+        logs[p].previousFsyncBegan = logs[p].fsyncBegan
         logs[p].fsyncBegan = start
         logs[p].dirtySince = start
-        logs[p].fsyncEnds = syncEnd(p, bytes: max(1, Int(Double(span) * bytesPerNanosecond)), at: start, now: now)
+        logs[p].fsyncEnds = syncEnd(p, bytes: max(1, Int(Double(dirtyTime) * bytesPerNanosecond)), at: start, now: now)
         volumes[p].noteAppend()
     }
 
@@ -177,7 +184,7 @@ extension Storage {
     /// The dirty bytes in the kernel: everything written since the last fsync.
     func dirtyBytes(_ p: Int, at time: Int64) -> Int {
         guard appends, appendFsync != .always else { return 0 }
-        return Int(Double(min(max(time - logs[p].dirtySince, 0), 60_000_000_000)) * bytesPerNanosecond)
+        return Int(Double(min(max(time - logs[p].dirtySince, 0), Self.maxDirtyTime)) * bytesPerNanosecond)
     }
 
     /// The time up to which all writes have reached the kernel, which keeps what a killed process has written; only a
@@ -197,7 +204,7 @@ extension Storage {
             let cycle = 30e9 + 5e9 * rng[p].uniform()
             return time - Int64(rng[p].uniform() * cycle)
         case .everysec where appends:
-            return logs[p].fsyncEnds > time ? logs[p].fsyncBefore : logs[p].fsyncBegan
+            return logs[p].fsyncEnds > time ? logs[p].previousFsyncBegan : logs[p].fsyncBegan
         case .everysec:
             // A local disk's background fsync: it begins with the first write of each second.
             let second =
@@ -205,7 +212,7 @@ extension Storage {
                 ? time - Int64(rng[p].uniform() * Double(Self.second)) : clock.start(ofSecond: clock.second(at: time))
             let first = second + Distribution.exponential(mean: 1e9 / load).sample(&rng[p])
             let end = syncEnd(p, bytes: 1, at: first, now: time)
-            return time >= end ? min(first, time) : second - 1_000_000_000
+            return time >= end ? min(first, time) : second - Self.second
         }
     }
 }

@@ -36,27 +36,28 @@ struct NFSServer {
         let rtt = settings.rtt.sample(&rng)
         let service =
             settings.service.sample(&rng) + Int64(Double(request.bytes) * NFSServer.nanosecondsPerByte)
-        let stable = request.commits && settings.export == .sync ? settings.commit.sample(&rng) : 0
-        let windows = max(0, request.bytes - 1) / NFSServer.windowBytes
-        let outward = rtt / 2 + Int64(windows) * rtt
+        let commitTime = request.commits && settings.export == .sync ? settings.commit.sample(&rng) : 0
+        let extraRoundTrips = max(0, request.bytes - 1) / NFSServer.windowBytes
+        let outward = rtt / 2 + Int64(extraRoundTrips) * rtt
+        let inward = rtt - rtt / 2
         var arrival = time + outward
-        var extra: Int64 = 0
+        var slowdown: Int64 = 0
         for index in outages.indices where outages[index].hits[p] {
             let outage = outages[index]
-            guard outage.from < arrival + service + stable + rtt - rtt / 2, arrival - outward < outage.until else {
-                continue
-            }
+            let sentAt = arrival - outward
+            let repliedAt = arrival + service + commitTime + inward
+            guard outage.from < repliedAt, sentAt < outage.until else { continue }
             guard outage.until < ClusterSimulation.never else { return ClusterSimulation.never }
             switch outage.kind {
-            case .slow(let delay): extra += delay
+            case .slow(let delay): slowdown += delay
             case .stall, .restart: arrival = max(arrival, request.opens ? outage.opensResume : outage.resumes)
             case .drop:
-                arrival = outages[index].retransmission(of: p, sent: arrival - outward) + outward
+                arrival = outages[index].retransmission(of: p, sent: sentAt) + outward
             }
         }
         var done = processor.serve(arrival: arrival, service: service, now: now)
-        done = disk.serve(arrival: done, service: stable, now: now)
-        return done + rtt - rtt / 2 + extra
+        done = disk.serve(arrival: done, service: commitTime, now: now)
+        return done + inward + slowdown
     }
 
     /// True if a request of `p` sent at `time` would get no answer for now.
@@ -64,8 +65,9 @@ struct NFSServer {
         outages.contains { $0.holds(p, at: time) }
     }
 
+    /// The start of the outage that blocks `p` at `time`; `time` if there is none.
     func awaySince(_ p: Int, at time: Int64) -> Int64 {
-        outages.reduce(time) { $1.holds(p, at: time) ? min($0, $1.from) : $0 }
+        outages.reduce(time) { earliest, outage in outage.holds(p, at: time) ? min(earliest, outage.from) : earliest }
     }
 
     mutating func leaveOutagesOfHost(_ p: Int) {

@@ -17,8 +17,13 @@ extension ClusterSimulation {
     /// id, ip:port@cport, flags, master, ping-sent, pong-received, epoch, link state, slots; blanks and a newline.
     private func lineLength(_ peer: Peer, pongReceived: Milliseconds, _ p: Int) -> Int {
         let address = bus.addresses[Int(peer.address)]
-        var length = 40 + address.ip.utf8.count + digits(address.port) + digits(address.port + 10_000) + 10
-        length += flagsLength(peer.flags) + (peer.master == noPeer ? 1 : 40)
+        let idLength = 40
+        let busPort = address.port + 10_000
+        // Seven blanks, the colon and the @ of the address, and the newline.
+        let separators = 10
+        var length = idLength + address.ip.utf8.count + digits(address.port) + digits(busPort) + separators
+        length += flagsLength(peer.flags)
+        length += peer.master == noPeer ? "-".utf8.count : idLength
         length += digits(peer.pingSent) + digits(pongReceived)
         // A replica is listed with the config epoch of its master.
         let source = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
@@ -38,6 +43,7 @@ extension ClusterSimulation {
         return length == 0 ? "noflags".utf8.count : length - 1
     }
 
+    /// Each end of a slot range follows a blank or a hyphen.
     private func slotsLength(_ set: SlotSetID) -> Int {
         set == SlotSets.empty ? 0 : bus.slots.sumOverEnds(of: set) { 1 + digits($0) }
     }
@@ -45,7 +51,9 @@ extension ClusterSimulation {
     private func digits(_ value: some BinaryInteger) -> Int {
         // Times have 13 digits, and comparisons are faster than divisions.
         let number = UInt64(value.magnitude)
-        var (count, limit): (Int, UInt64) = number >= 1_000_000_000_000 ? (13, 10_000_000_000_000) : (1, 10)
+        let isTimestamp = number >= 1_000_000_000_000
+        var count = isTimestamp ? 13 : 1
+        var limit: UInt64 = isTimestamp ? 10_000_000_000_000 : 10
         while count < 20, number >= limit {
             count = count + 1
             limit = limit &* 10

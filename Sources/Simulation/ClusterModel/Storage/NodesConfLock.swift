@@ -74,8 +74,9 @@ struct NodesConfLock {
         leaseEnds = time + settings.notification.sample(&rng)
     }
 
+    /// A server on the host `requester` asks for the lock.
     mutating func request(
-        by asking: Int16, at time: Int64, _ settings: Environment.NFS, _ rng: inout RandomStream
+        by requester: Int16, at time: Int64, _ settings: Environment.NFS, _ rng: inout RandomStream
     ) -> Verdict {
         if isOnReplacedFile { return .granted }
         switch state {
@@ -83,8 +84,10 @@ struct NodesConfLock {
         case .held: return .refused
         case .silent:
             if time >= leaseEnds { return .granted }
-            if asking == host, !holderStillRuns { return hang(until: time + settings.reclaim.sample(&rng)) }
+            // The holder's own host has rebooted, and waits until the NFS server has dropped its old state.
+            if requester == host, !holderStillRuns { return hang(until: time + settings.reclaim.sample(&rng)) }
             if settings.version == .v3 || createdFile { return .refused }
+            // The NFS server first tries to recall the silent client's delegation.
             return hang(until: time + settings.recall.sample(&rng))
         }
     }

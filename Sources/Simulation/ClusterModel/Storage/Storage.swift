@@ -61,10 +61,11 @@ struct Storage {
         disk = model.environment.disk
         let count = model.shape.nodes
         let nfs = model.environment.nfs
-        let queue = Double(count) * (nfs.commit.mean + bytesPerNanosecond * 1e9 * NFSServer.nanosecondsPerByte)
+        // A pessimistic fsync of one second's writes, ns: it queues behind those of all servers, and is slow itself.
+        let queueingTime = Double(count) * (nfs.commit.mean + bytesPerNanosecond * 1e9 * NFSServer.nanosecondsPerByte)
         let roundTrips = 2 + bytesPerNanosecond * 1e9 / Double(NFSServer.windowBytes)
-        let slowest = nfs.commit.quantile(1 - 1e-6) + roundTrips * (nfs.rtt.quantile(1 - 1e-6) + nfs.service.mean)
-        appendsSlowly = appends && (appendFsync == .always || queue + slowest >= 1e9)
+        let slowestFsync = nfs.commit.quantile(1 - 1e-6) + roundTrips * (nfs.rtt.quantile(1 - 1e-6) + nfs.service.mean)
+        appendsSlowly = appends && (appendFsync == .always || queueingTime + slowestFsync >= 1e9)
         nodesConf = Array(repeating: SavedConfig(), count: count)
         volumes = Array(repeating: Volume(), count: count)
         logs = Array(repeating: AppendOnlyFile(), count: count)

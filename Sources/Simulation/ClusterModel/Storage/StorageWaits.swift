@@ -56,17 +56,17 @@ extension ClusterSimulation {
         storage.flushEnd(p, bytes: dirtyBytes(p, at: events.now), at: events.now, now: events.now)
     }
 
-    /// Descriptors are closed one by one, the highest number first: the links, then the AOF with a CLOSE, and only then
-    /// the bus port, which was opened before it (task_work_run; traced on Linux 6.1 with NFS 4.1). So peers that
-    /// reconnect meanwhile succeed, and ping a process that never answers. The lock on nodes.conf goes last. False if
-    /// the process is gone at once.
+    /// Keeps a dying process's bus port open while it closes its files on NFS. Returns false on a local disk, where the
+    /// process is gone at once.
     ///
-    /// This applies to a killed server. In a clean shutdown the server closes its ports itself once everything is
-    /// written (closeListeningSockets), so peers are refused from the start. Not modelled: a rewritten AOF has a higher
-    /// descriptor than most links, and is closed before them.
+    /// The kernel closes a killed server's descriptors from the highest number down: the links, the AOF (an NFS CLOSE),
+    /// the bus port, and the lock on nodes.conf (task_work_run; traced on Linux 6.1 with NFS 4.1). Peers that reconnect
+    /// before the port closes ping a process that never answers, and so flag it PFAIL sooner. In a clean shutdown the
+    /// server closes its ports itself (closeListeningSockets), so peers are refused from the start.
     ///
-    /// Peers that reconnect before the port closes flag the server PFAIL sooner. At a round trip of 50 ms, half of the
-    /// simulated peers do. Real peers run in step, so either all do (recovery after 7.1 s) or none does (8.5 s).
+    /// Two things differ in reality. A rewritten AOF has a higher descriptor than most links, and is closed before
+    /// them. And at a round trip of 50 ms, half of the simulated peers reconnect in time, whereas real peers run in
+    /// step: either all do (recovery after 7.1 s) or none does (8.5 s).
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
         let closed = storage.closeFiles(p, at: time, now: events.now)
@@ -105,7 +105,7 @@ extension ClusterSimulation {
     }
 
     /// Without a kubelet: how long a supervisor waits before restarting a server that refused to start.
-    private static let supervisorDelay: Int64 = 500_000_000
+    private static let supervisorDelay: Int64 = .milliseconds(500)
 
     /// A starting process opens and locks nodes.conf. True if it may go on now; otherwise it tries again when it can,
     /// or fails permanently.

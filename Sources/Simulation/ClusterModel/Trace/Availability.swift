@@ -3,6 +3,9 @@ import RedisCluster
 import SystemModel
 
 /// Which slots have a master that accepts writes, and a server that answers reads, over time.
+///
+/// Slots are tracked by part: a range of slots with one owner. After each change, `servingChanged` scans all servers
+/// with `beginScan`, `find` and `endScan`.
 struct Availability {
     /// By slot range: the time in which no master accepts its writes.
     private(set) var parts: [Downtime] = []
@@ -15,9 +18,9 @@ struct Availability {
     private(set) var reads = Downtime()
     private(set) var readsWithReplicas = Downtime()
     /// Processes that accept writes: their offsets grow under load.
-    private var growing: [Bool] = []
+    private var isAcceptingWrites: [Bool] = []
     /// By part, during a scan: which process accepts writes, and which kind of server answers reads.
-    private var found: [(writer: Int, readers: Readers)] = []
+    private var scan: [(writer: Int, readers: Readers)] = []
     /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
     var shardHistory = ShardHistory()
@@ -29,20 +32,21 @@ struct Availability {
         parts = Array(repeating: Downtime(), count: count)
         servers = Array(repeating: -1, count: count)
         holders = servers
-        found = Array(repeating: (-1, .none), count: count)
+        scan = Array(repeating: (writer: noProcess, readers: .none), count: count)
         any = Downtime()
         reads = Downtime()
         readsWithReplicas = Downtime()
         cuts.removeAll(keepingCapacity: true)
         shardHistory.reset(parts: count)
-        for p in growing.indices { growing[p] = false }
+        for p in isAcceptingWrites.indices { isAcceptingWrites[p] = false }
     }
 
-    func acceptsWrites(_ server: Int) -> Bool { server < growing.count && growing[server] }
+    func acceptsWrites(_ server: Int) -> Bool { server < isAcceptingWrites.count && isAcceptingWrites[server] }
 
-    mutating func setGrows(_ p: Int, _ grows: Bool) {
-        while growing.count <= p { growing.append(false) }
-        growing[p] = grows
+    /// Records whether a process accepts writes, so that its replication offset grows.
+    mutating func setGrows(_ p: Int, _ isWritable: Bool) {
+        while isAcceptingWrites.count <= p { isAcceptingWrites.append(false) }
+        isAcceptingWrites[p] = isWritable
     }
 
     /// Discards everything before the fault.
@@ -61,37 +65,41 @@ struct Availability {
         parts.append(parts[part])
         servers.append(servers[part])
         holders.append(holders[part])
-        found.append((-1, .none))
+        scan.append((writer: noProcess, readers: .none))
         shardHistory.cut(part)
     }
 
     // MARK: Scanning all servers
 
-    mutating func beginScan() { for part in found.indices { found[part] = (-1, .none) } }
+    mutating func beginScan() { for part in scan.indices { scan[part] = (writer: noProcess, readers: .none) } }
 
-    /// - Parameter owner: the entry that owns the process's slots, or those of its master, in its table.
+    /// Adds a server that answers reads to the scan, for each part that it serves.
+    ///
+    /// - Parameters:
+    ///   - owners: the owner of each part in the server's node table.
+    ///   - owner: its own entry in that table, or its master's if it is a replica.
     mutating func find(
         _ p: Int, acceptsWrites: Bool, isMaster: Bool, _ owners: borrowing FlatArray<PeerIndex>, _ owner: PeerIndex
     ) {
-        for part in found.indices where owners[part] == owner {
-            if acceptsWrites { found[part].writer = p }
+        for part in scan.indices where owners[part] == owner {
+            if acceptsWrites { scan[part].writer = p }
             if isMaster {
-                found[part].readers = .master
-            } else if found[part].readers == .none {
-                found[part].readers = .replicas
+                scan[part].readers = .master
+            } else if scan[part].readers == .none {
+                scan[part].readers = .replicas
             }
         }
     }
 
     /// The process that accepts a part's writes, according to the scan.
-    func writer(of part: Int) -> Int { found[part].writer }
+    func writer(of part: Int) -> Int { scan[part].writer }
 
     mutating func endScan(at time: Int64) {
         var isAnyDown = false
-        var isAnyUnread = false
-        var isAnySilent = false
-        for part in found.indices {
-            let (writer, readers) = found[part]
+        var lacksReadableMaster = false
+        var lacksReadableServer = false
+        for part in scan.indices {
+            let (writer, readers) = scan[part]
             servers[part] = writer
             if writer >= 0 {
                 holders[part] = writer
@@ -99,12 +107,12 @@ struct Availability {
             }
             parts[part].note(isDown: writer < 0, at: time)
             isAnyDown = isAnyDown || writer < 0
-            isAnyUnread = isAnyUnread || readers != .master
-            isAnySilent = isAnySilent || readers == .none
+            lacksReadableMaster = lacksReadableMaster || readers != .master
+            lacksReadableServer = lacksReadableServer || readers == .none
         }
         any.note(isDown: isAnyDown, at: time)
-        reads.note(isDown: isAnyUnread, at: time)
-        readsWithReplicas.note(isDown: isAnySilent, at: time)
+        reads.note(isDown: lacksReadableMaster, at: time)
+        readsWithReplicas.note(isDown: lacksReadableServer, at: time)
     }
 }
 
@@ -114,17 +122,17 @@ extension ClusterSimulation {
     func servingChanged(at time: Int64) {
         availability.beginScan()
         for p in 0..<count {
-            let grows = acceptsWrites(p, at: time)
-            if grows != availability.acceptsWrites(p) {
+            let isWritable = acceptsWrites(p, at: time)
+            if isWritable != availability.acceptsWrites(p) {
                 updateOffset(p, at: time)
-                availability.setGrows(p, grows)
-                if grows { countUnwritten(p) }
+                availability.setGrows(p, isWritable)
+                if isWritable { countUnwritten(p) }
             }
             guard answersReads(p, at: time), isWithMajority(p, at: time) else { continue }
             let isMaster = nodes[p].isMaster
             let owner = isMaster ? ClusterNode.myself : nodes[p].master
             guard owner != noPeer else { continue }
-            availability.find(p, acceptsWrites: grows, isMaster: isMaster, nodes[p].owners, owner)
+            availability.find(p, acceptsWrites: isWritable, isMaster: isMaster, nodes[p].owners, owner)
         }
         if recorder.keepsServing {
             for part in availability.parts.indices where availability.servers[part] != availability.writer(of: part) {

@@ -33,7 +33,7 @@ extension ClusterSimulation {
     /// a MEET (clusterProcessPacket). Its peers know the new one.
     package func listsOldOwnAddress(_ p: Int) -> Bool {
         guard (pods?.deployment.clientEndpoint ?? .savedAddress) == .savedAddress else { return false }
-        let saved = nodes[p].table.peers[0].address
+        let saved = ownEntry(of: p).address
         return saved != noAddress && saved != network.addresses[p]
     }
 
@@ -50,7 +50,7 @@ extension ClusterSimulation {
     package func topology(accordingTo p: Int, at time: Int64) -> TopologyAnswer? {
         guard answersClusterSlots(p, at: time) else { return nil }
         func listedAddress(_ index: Int) -> Address {
-            let isCurrent = index == 0 && !listsOldOwnAddress(p)
+            let isCurrent = index == Int(ClusterNode.myself) && !listsOldOwnAddress(p)
             return addressForClients(isCurrent ? network.addresses[p] : nodes[p].table.peers[index].address)
         }
         var answer = TopologyAnswer()
@@ -64,7 +64,8 @@ extension ClusterSimulation {
             let address = listedAddress(index)
             guard address != noAddress else { continue }
             answer.allNodes.append(address)
-            if peer.ownsSlots || peer.master != noPeer && !peer.flags.has(.fail) { answer.shardMembers.append(address) }
+            let isWorkingReplica = peer.master != noPeer && !peer.flags.has(.fail)
+            if peer.ownsSlots || isWorkingReplica { answer.shardMembers.append(address) }
         }
         return answer
     }
@@ -72,6 +73,7 @@ extension ClusterSimulation {
     /// A number that changes if a connection closes, or if a write to some master would get another answer.
     package func fingerprintForClients(at time: Int64) -> Int {
         var fingerprint = 0
+        // A polynomial hash with an arbitrary prime.
         func add(_ value: Int) { fingerprint = fingerprint &* 1_000_003 &+ value }
         for p in 0..<count { add(processes[p].isAlive ? Int(processes[p].generation) : -1) }
         for part in 0..<slotPieceCount {

@@ -11,6 +11,7 @@ extension ClusterSimulation {
         /// It has the data of a master that runs, through another replica: it does not count as that master's replica
         /// and can't be promoted.
         case chained
+        /// It is down, or neither serves slots nor has a usable copy of them.
         case away
 
         /// It serves slots or replicates a master that does.
@@ -28,8 +29,10 @@ extension ClusterSimulation {
 
     /// The replica in sync that a replica follows in place of a master.
     package func intermediateSource(of p: Int) -> Int? {
-        guard let source = source(of: p), nodes[source].isReplica, let top = self.source(of: source) else { return nil }
-        return ownsSlots(top) ? source : nil
+        guard let source = source(of: p), nodes[source].isReplica, let master = self.source(of: source) else {
+            return nil
+        }
+        return ownsSlots(master) ? source : nil
     }
 
     /// The master of a replica, if that master no longer runs.
@@ -41,8 +44,8 @@ extension ClusterSimulation {
     }
 
     private func ownsSlots(_ p: Int) -> Bool {
-        processes[p].state == .running && !processes[p].isRenamed && nodes[p].isMaster
-            && nodes[p].table.peers[0].ownsSlots && isWithMajority(p, at: horizon)
+        processes[p].state == .running && !processes[p].isRenamed && isMasterWithSlots(p)
+            && isWithMajority(p, at: horizon)
     }
 
     /// The number of servers that ran at first and now neither serve nor replicate.
@@ -51,31 +54,35 @@ extension ClusterSimulation {
     /// Workers whose loss alone would now make slots permanently unavailable, because they hold the only copies or so
     /// many masters that no replica could be promoted.
     package var fatalWorkers: [Int] {
-        var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, worker(of: $1)) })
-        var masters = isFatal.map { _ in 0 }
+        let highestWorker = (0..<count).reduce(-1) { highest, p in max(highest, worker(of: p)) }
+        var isFatal = [Bool](repeating: false, count: highestWorker + 1)
+        var mastersOnWorker = isFatal.map { _ in 0 }
         var voters = 0
-        var size = 0
+        var clusterSize = 0
+        // Workers with a master that has no replica elsewhere.
         for server in 0..<count where ownsSlots(server) {
-            let home = worker(of: server)
-            guard home >= 0 else { continue }
+            let host = worker(of: server)
+            guard host >= 0 else { continue }
             voters += 1
-            size = max(size, nodes[server].size)
-            masters[home] += 1
-            let isElsewhereToo = (0..<count).contains { replica in
-                worker(of: replica) != home && processes[replica].state == .running && follows(replica, server)
+            clusterSize = max(clusterSize, nodes[server].size)
+            mastersOnWorker[host] += 1
+            let hasCopyElsewhere = (0..<count).contains { replica in
+                worker(of: replica) != host && processes[replica].state == .running && follows(replica, server)
             }
-            if !isElsewhereToo { isFatal[home] = true }
+            if !hasCopyElsewhere { isFatal[host] = true }
         }
+        // Workers with the last replicas of a master that is already gone.
         for server in 0..<count {
             guard let master = lostMaster(of: server), worker(of: server) >= 0 else { continue }
-            let isElsewhereToo = (0..<count).contains {
+            let hasCopyElsewhere = (0..<count).contains {
                 worker(of: $0) != worker(of: server) && lostMaster(of: $0) == master
             }
-            if !isElsewhereToo { isFatal[worker(of: server)] = true }
+            if !hasCopyElsewhere { isFatal[worker(of: server)] = true }
         }
-        for home in isFatal.indices
-        where masters[home] > 0 && !Quorum(of: size).isKept(losing: size - voters + masters[home]) {
-            isFatal[home] = true
+        // Workers whose masters are needed for the quorum.
+        let missingVoters = clusterSize - voters
+        for host in isFatal.indices where mastersOnWorker[host] > 0 {
+            if !Quorum(of: clusterSize).isKept(losing: missingVoters + mastersOnWorker[host]) { isFatal[host] = true }
         }
         return isFatal.indices.filter { isFatal[$0] }
     }

@@ -1,13 +1,17 @@
 import Kubernetes
 package import SystemModel
 
-/// The placement and roles before and after a run, to show how far they have drifted.
+/// The placement and roles before and after a run, to show how far they have drifted. A `Situation` has each server's
+/// worker, or nil if the server is unusable, and each shard's servers, the master first.
 extension ClusterSimulation {
     /// Before the first fault.
     package var firstSituation: Situation {
         let down = model.servers.down
         // A replica may have replaced a master that is down already.
-        if !down.isEmpty, case let situations = Situations(model), situations.isKnown { return situations.likeliest }
+        if !down.isEmpty {
+            let situations = Situations(model)
+            if situations.isKnown { return situations.likeliest }
+        }
         let workers = (0..<count).map { p in
             down.contains(p) ? nil : workerName(pods?.pods[p].firstWorker ?? worker(of: p))
         }
@@ -17,22 +21,23 @@ extension ClusterSimulation {
     /// The situation once the missing servers are back on their last workers as replicas. Nil if some shard has no
     /// master.
     package var lastSituation: Situation? {
-        let first = Situation(workers: [], shape: shape).shards
-        let masters = first.map { shard in shard.first { role(of: $0) == .master } }
+        let initialShards = Situation(workers: [], shape: shape).shards
+        let masters = initialShards.map { shard in shard.first { role(of: $0) == .master } }
         var shards: [[Int]] = []
         for (number, master) in masters.enumerated() where model.initialState.part(ofMaster: number) != nil {
             guard let master else { return nil }
-            // A replica may have migrated to another master.
-            let staying = first[number].filter { $0 != master && source(of: $0) == nil }
-            shards.append([master] + (0..<count).filter { follows($0, master) } + staying)
+            // A replica belongs to the master that it follows now. One without a link stays in its initial shard.
+            let unlinked = initialShards[number].filter { $0 != master && source(of: $0) == nil }
+            shards.append([master] + (0..<count).filter { follows($0, master) } + unlinked)
         }
         let workers = (0..<count).map { p -> String? in
             guard let pod = pods?.pods[p] else { return workerName(worker(of: p)) }
             return workerName(pod.worker >= 0 ? pod.worker : pod.volumesAt)
         }
-        let isOutOfUse = Set(model.impairedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
+        // Servers that were down or impaired before the run stay so, unless they have become masters.
+        let unusable = Set(model.impairedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
         return Situation(
-            workers: workers.enumerated().map { isOutOfUse.contains($0.offset) ? nil : $0.element }, shards: shards)
+            workers: workers.enumerated().map { unusable.contains($0.offset) ? nil : $0.element }, shards: shards)
     }
 
     private func workerName(_ index: Int) -> String? {

@@ -2,38 +2,42 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Diagnoses why a run did not recover.
+/// Diagnoses why a run did not recover. A part is a range of slots with one owner.
 extension ClusterSimulation {
+    /// The most fundamental cause: first those of the whole cluster, then those of one part that refuses writes.
     func obstacle() -> Outcome.Obstacle {
         if neverForms { return .neverFormed }
-        let far = events.now + 1_000_000_000
-        let hanging = (0..<count).filter { processes[$0].isAlive && processes[$0].busyUntil > far }
+        let inOneSecond = events.now + .seconds(1)
+        let hanging = (0..<count).filter { processes[$0].isAlive && processes[$0].busyUntil > inOneSecond }
         if let p = hanging.first {
-            return hanging.contains { processes[$0].stalledUntil > far } || storage.isAway(p, at: events.now)
-                ? .storageAway : .busy
+            let waitsForStorage =
+                hanging.contains { processes[$0].stalledUntil > inOneSecond } || storage.isAway(p, at: events.now)
+            return waitsForStorage ? .storageAway : .busy
         }
         if !isCutPermanently, !isConnectedByAddresses { return .addressesLost }
         let unserved = availability.unservedParts
-        if unserved.contains(where: isStarved) { return .outOfMemory }
+        if unserved.contains(where: isOOMKilledOnLoad) { return .outOfMemory }
         if unserved.contains(where: awaitsNames) { return .awaitsNames }
         if unserved.contains(where: isProbeLooping) { return .stoppedByProbe }
         // With full coverage required, one part without a master stops all of them. That part is the cause, not the
         // first.
-        guard let part = unserved.first(where: { owner(of: $0) < 0 }) ?? unserved.first else {
+        guard let part = unserved.first(where: { owner(of: $0) == nil }) ?? unserved.first else {
             if isCutPermanently { return .cutOff }
             return (0..<count).contains { processes[$0].isRenamed } ? .filesLost : .notYet
         }
         guard maxReachableVoters >= shape.quorum else {
             return majorityWasTogether ? .majorityTogether : .noQuorum
         }
-        let master = owner(of: part)
-        if master >= 0, traits[master].refusesWrites { return .refusesWrites }
-        if master >= 0, isStuckImporting(master) { return .stuckImport }
-        if master >= 0, faults.hasFullDisk(master, at: events.now) { return .diskFull }
-        guard master < 0 else {
-            if isCutPermanently { return .cutOff }
-            return hasGoodReplicas(master) ? .notYet : .tooFewReplicas
-        }
+        guard let master = owner(of: part) else { return whyNoFailover(of: part) }
+        if traits[master].refusesWrites { return .refusesWrites }
+        if isStuckImporting(master) { return .stuckImport }
+        if faults.hasFullDisk(master, at: events.now) { return .diskFull }
+        if isCutPermanently { return .cutOff }
+        return hasGoodReplicas(master) ? .notYet : .tooFewReplicas
+    }
+
+    /// Why no replica has taken over a part whose master is gone, although there is a quorum.
+    private func whyNoFailover(of part: Int) -> Outcome.Obstacle {
         let candidates = runningReplicas(ofOwnerOf: part)
         if candidates.isEmpty { return whyNoReplica(of: part) }
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
@@ -49,19 +53,24 @@ extension ClusterSimulation {
 
     private func isRunning(_ p: Int) -> Bool { processes[p].state == .running }
 
+    /// Whether a server began the run as the part's master, or as one of its replicas.
+    private func isInInitialShard(_ p: Int, of part: Int) -> Bool {
+        firstMaster(ofPart: part) == (shape.master(of: p) ?? p)
+    }
+
     /// A server that has, or had, the part is killed whenever it has loaded its data.
-    private func isStarved(_ part: Int) -> Bool {
+    private func isOOMKilledOnLoad(_ part: Int) -> Bool {
         (0..<count).contains { p in
             !isRunning(p) && faults.shortages.isTriggered(p, .loaded, at: events.now)
-                && firstMaster(ofPart: part) == shape.master(of: p) ?? p
+                && isInInitialShard(p, of: part)
         }
     }
 
     /// The part has no master, and the start script of one of its servers waits for another pod.
     private func awaitsNames(_ part: Int) -> Bool {
-        guard let pods, owner(of: part) < 0 else { return false }
+        guard let pods, owner(of: part) == nil else { return false }
         return (0..<count).contains { p in
-            pods.awaitedPod(of: p) != nil && firstMaster(ofPart: part) == shape.master(of: p) ?? p
+            pods.awaitedPod(of: p) != nil && isInInitialShard(p, of: part)
         }
     }
 
@@ -70,13 +79,13 @@ extension ClusterSimulation {
         guard let pods else { return false }
         return (0..<count).contains { p in
             !isRunning(p) && pods.isProbeLooping(p)
-                && firstMaster(ofPart: part) == shape.master(of: p) ?? p
+                && isInInitialShard(p, of: part)
         }
     }
 
-    /// The running process that claims the part; -1 if there is none.
-    private func owner(of part: Int) -> Int {
-        (0..<count).first { isRunning($0) && nodes[$0].isMaster && nodes[$0].owners[part] == ClusterNode.myself } ?? -1
+    /// The running process that claims the part, if any.
+    private func owner(of part: Int) -> Int? {
+        (0..<count).first { isRunning($0) && nodes[$0].isMaster && nodes[$0].owners[part] == ClusterNode.myself }
     }
 
     private func runningReplicas(ofOwnerOf part: Int) -> [Int] {
@@ -84,8 +93,6 @@ extension ClusterSimulation {
             isRunning(p) && nodes[p].isReplica && nodes[p].master != noPeer && nodes[p].owners[part] == nodes[p].master
         }
     }
-
-    private func ownsSlotsAsMaster(_ p: Int) -> Bool { nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots }
 
     /// Packets between the two are dropped, with no scheduled end.
     private func isCutPermanently(_ a: Int, _ b: Int) -> Bool {
@@ -123,13 +130,13 @@ extension ClusterSimulation {
 
     /// The most running masters with slots that any running node can reach: the votes available to an election.
     private var maxReachableVoters: Int {
-        let voters = (0..<count).filter { isRunning($0) && ownsSlotsAsMaster($0) }
+        let voters = (0..<count).filter { isRunning($0) && isMasterWithSlots($0) }
         return (0..<count).filter(isRunning).map { p in voters.count { !isCutPermanently(p, $0) } }.max() ?? 0
     }
 
     /// Half of the masters or more were on one worker that is gone.
     private var majorityWasTogether: Bool {
-        let gone = (0..<count).filter { !isRunning($0) && ownsSlotsAsMaster($0) && workerIsLost(of: $0) }
+        let gone = (0..<count).filter { !isRunning($0) && isMasterWithSlots($0) && workerIsLost(of: $0) }
         return gone.contains { p in
             !Quorum(of: shape.masters).isKept(losing: gone.count { network.areOnOneHost($0, p) })
         }
@@ -173,7 +180,7 @@ extension ClusterSimulation {
         guard recorder.keepsStory else { return }
         let stuck = pods?.stuckPods ?? []
         let reasons = [outcome.obstacle.rawValue] + stuck
-        note(-1, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
+        note(noProcess, at: horizon, "not recovered: " + reasons.joined(separator: "; "))
     }
 
     /// Adds trace lines for replicas that wait for their master at an unused address: Redis does not follow a

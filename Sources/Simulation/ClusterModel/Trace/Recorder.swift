@@ -4,6 +4,9 @@ package import RedisCluster
 import SystemModel
 
 /// Records a run: milestones always, the trace only on request.
+///
+/// A milestone is a stage of a failover, such as the first PFAIL. The trace, or story, has a line for each thing that
+/// happens. An observation is something that a server would log.
 package struct Recorder {
     /// Set to keep every line.
     package var keepsStory = false
@@ -35,10 +38,10 @@ package struct Recorder {
         processOf[Int(node)] = process
     }
 
-    /// The process that has, or had, this id.
+    /// The process that has, or had, this ID; `noProcess` if there is none. A process's first ID equals its index.
     func process(of node: NodeID, count: Int) -> Int {
         if Int(node) < processOf.count, processOf[Int(node)] >= 0 { return processOf[Int(node)] }
-        return Int(node) < count ? Int(node) : -1
+        return Int(node) < count ? Int(node) : noProcess
     }
 
     mutating func note(_ time: Int64, _ process: Int, _ text: @autoclosure () -> String) {
@@ -55,7 +58,7 @@ package struct Recorder {
     /// True if another process recently reported the same and this one has not since; it is then counted on that line
     /// instead of getting its own. Repeated failure reports to one server are merged too.
     mutating func isCounted(_ deduplicationKey: SharedObservation, _ time: Int64, _ process: Int) -> Bool {
-        if var known = shared[deduplicationKey], time - known.latest < Recorder.episode,
+        if var known = shared[deduplicationKey], time - known.latest < Recorder.episodeGap,
             !known.observers.contains(process) || deduplicationKey.kind.isReport
         {
             let isFirst = known.observers.insert(process).inserted
@@ -72,7 +75,7 @@ package struct Recorder {
 
     /// A repeat after this time counts as a new episode, ns: servers flag a node PFAIL within half a node timeout of
     /// each other.
-    private static let episode: Int64 = 10_000_000_000
+    private static let episodeGap: Int64 = .seconds(10)
 
     mutating func keep(_ observation: Observation, _ time: Int64, _ process: Int) {
         guard keepsStory else { return }
@@ -88,7 +91,7 @@ struct SharedObservation: Hashable {
 
     /// Nil for a server's own actions.
     init?(_ observation: Observation) {
-        guard observation.kind.isSeen else { return nil }
+        guard observation.kind.isSharedByObservers else { return nil }
         kind = observation.kind
         subject = observation.subject
         // The size of the counted majority is ignored.
@@ -121,7 +124,7 @@ extension Observation.Kind {
     var isReport: Bool { self == .reported || self == .reportWithdrawn }
 
     /// Whether it concerns another server or the cluster state, so that many servers may report it.
-    fileprivate var isSeen: Bool {
+    fileprivate var isSharedByObservers: Bool {
         switch self {
         case .suspected, .unsuspected, .reported, .reportWithdrawn, .failed, .failLearned, .failCleared, .voteGranted,
             .voteRefused, .stateOk, .stateFail, .addressChanged, .addressLost, .nodeAdded, .slotsMoved, .becameMaster,
@@ -154,12 +157,12 @@ extension ClusterSimulation {
         }
         // Events of a process that is blocked beyond the horizon are not part of this run.
         guard time >= faultTime, faultTime > 0, time <= horizon, faults.haveBegun else { return }
-        let after = time - faultTime
-        recorder.keep(observation, after, p)
-        trace(observation, by: p, at: after)
+        let sinceFault = time - faultTime
+        recorder.keep(observation, sinceFault, p)
+        trace(observation, by: p, at: sinceFault)
         tally(observation, p)
-        if observation.kind == .demoted, faults.isReturning(p) { reach(.demoted, after) }
-        if !faults.isVictim(p) { mark(observation, after) }
+        if observation.kind == .demoted, faults.isReturning(p) { reach(.demoted, sinceFault) }
+        if !faults.isVictim(p) { recordMilestones(observation, sinceFault) }
     }
 
     /// Counts events on any server, victims included: a host that is cut off may hold the majority and promote a
@@ -176,34 +179,35 @@ extension ClusterSimulation {
         }
     }
 
-    private func mark(_ observation: Observation, _ after: Int64) {
+    private func recordMilestones(_ observation: Observation, _ sinceFault: Int64) {
         switch observation.kind {
         case .suspected:
             let subject = recorder.process(of: observation.subject, count: count)
             guard subject >= 0, faults.isTrackedVictim(subject) else { return }
-            reach(.firstSuspected, after)
-            outcome[.lastSuspected] = max(outcome[.lastSuspected], after)
+            reach(.firstSuspected, sinceFault)
+            outcome[.lastSuspected] = max(outcome[.lastSuspected], sinceFault)
         case .failed:
             let subject = recorder.process(of: observation.subject, count: count)
-            let isFalse = subject >= 0 && !faults.isVictim(subject)
-            if isFalse { outcome[.falseFailovers] += 1 }
-            if isFalse || subject < 0 || faults.isTrackedVictim(subject) { reach(.failed, after) }
+            let isFalsePositive = subject >= 0 && !faults.isVictim(subject)
+            if isFalsePositive { outcome[.falseFailovers] += 1 }
+            if isFalsePositive || subject < 0 || faults.isTrackedVictim(subject) { reach(.failed, sinceFault) }
         case .failLearned:
             // The server that counted the majority may be a victim itself, as in a rolling restart.
             let subject = recorder.process(of: observation.subject, count: count)
-            if subject >= 0, faults.isTrackedVictim(subject) { reach(.failed, after) }
-        case .stateFail: reach(.stateDown, after)
-        case .electionScheduled: reach(.electionScheduled, after)
-        case .electionStarted: reach(.electionStarted, after)
-        case .electionWon, .takenOver: reach(.promoted, after)
-        case .stateOk: outcome[.healed] = max(outcome[.healed], after)
+            if subject >= 0, faults.isTrackedVictim(subject) { reach(.failed, sinceFault) }
+        case .stateFail: reach(.stateDown, sinceFault)
+        case .electionScheduled: reach(.electionScheduled, sinceFault)
+        case .electionStarted: reach(.electionStarted, sinceFault)
+        case .electionWon, .takenOver: reach(.promoted, sinceFault)
+        case .stateOk: outcome[.healed] = max(outcome[.healed], sinceFault)
         default: break
         }
     }
 
-    private func reach(_ milestone: Milestone, _ after: Int64) {
+    /// Keeps the earliest time of a milestone. A negative time means that it has not been reached.
+    private func reach(_ milestone: Milestone, _ sinceFault: Int64) {
         let known = outcome[milestone]
-        outcome[milestone] = known < 0 ? after : min(known, after)
+        outcome[milestone] = known < 0 ? sinceFault : min(known, sinceFault)
     }
 
     /// Completes the outcome at the horizon.
@@ -219,16 +223,15 @@ extension ClusterSimulation {
         outcome.victims = (0..<count).filter {
             faults.isVictim($0) || faults.restarts.hasHit($0) || pods?.wasRolled($0) == true
         }
-        let everyState = (0..<count).allSatisfy { p in
-            processes[p].state != .running || processes[p].isNonMember
-                || nodes[p].stateIsOk && !processes[p].isRenamed
+        let areAllMembersOK = (0..<count).allSatisfy { p in
+            guard processes[p].state == .running, !processes[p].isNonMember else { return true }
+            return nodes[p].stateIsOk && !processes[p].isRenamed
         }
-        // A brief recovery does not count.
-        if (0..<count).contains(where: {
-            processes[$0].state == .running && !faults.isVictim($0) && !nodes[$0].stateIsOk
-        }) {
-            outcome[.healed] = -1
+        // If a server that was not hit is in cluster_state:fail again, the milestone counts as not reached.
+        let isFailingAgain = (0..<count).contains { p in
+            processes[p].state == .running && !faults.isVictim(p) && !nodes[p].stateIsOk
         }
+        if isFailingAgain { outcome[.healed] = -1 }
         let emptied = emptiedShards.count
         outcome[.shardsEmptied] = Double(emptied)
         if emptied > 0 { outcome.missing.insert(.keys) }
@@ -237,7 +240,7 @@ extension ClusterSimulation {
         // A master that every resync kills may be up just now, but its downtime never ends.
         if resyncFailure(repeated: 2) == .masterMemory { outcome.unservedAtHorizon = true }
         let failure = resyncFailure(repeated: 1)
-        outcome.recovered = !outcome.unservedAtHorizon && everyState && failure == nil
+        outcome.recovered = !outcome.unservedAtHorizon && areAllMembersOK && failure == nil
         if !mastersWithoutReplica.isEmpty { outcome.missing.insert(.replica) }
         if (0..<count).contains(where: { intermediateSource(of: $0) != nil }) { outcome.missing.insert(.successor) }
         if pods?.hasStuckPods == true { outcome.missing.insert(.pod) }

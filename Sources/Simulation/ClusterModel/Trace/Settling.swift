@@ -55,6 +55,7 @@ extension ClusterSimulation {
     private func staysDown(_ p: Int) -> Bool {
         switch processes[p].state {
         case .running, .loading: false
+        // Only a liveness probe restarts a frozen server.
         case .frozen: pods.map { $0.spec(of: p).probes.liveness == nil } ?? true
         case .absent: pods?.staysDown(p) ?? true
         }

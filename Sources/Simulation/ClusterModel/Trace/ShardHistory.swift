@@ -25,8 +25,8 @@ struct ShardHistory {
     /// By part of the slots: the last master that it is known to have had, -1 if it had none.
     private(set) var masters: [Int] = []
     /// By process: the last counting pass that saw it as a master.
-    private var met: [UInt32] = []
-    private var number: UInt32 = 0
+    private var lastPassOfMaster: [UInt32] = []
+    private var currentPass: UInt32 = 0
 
     var hasBegun: Bool { faultTime >= 0 }
 
@@ -44,24 +44,25 @@ struct ShardHistory {
     /// Adds a part split off another.
     mutating func cut(_ part: Int) { masters.append(masters[part]) }
 
-    mutating func beginCount() { number &+= 1 }
+    /// Starts a counting pass. A master may have several slot ranges (parts), but counts once in each pass.
+    mutating func beginCount() { currentPass &+= 1 }
 
     /// False if this pass has already seen another part of the same master.
     mutating func isNewShard(_ part: Int) -> Bool {
         let master = masters[part]
         guard master >= 0 else { return true }
-        while met.count <= master { met.append(0) }
-        defer { met[master] = number }
-        return met[master] != number
+        while lastPassOfMaster.count <= master { lastPassOfMaster.append(0) }
+        defer { lastPassOfMaster[master] = currentPass }
+        return lastPassOfMaster[master] != currentPass
     }
 
     mutating func note(unwritable: Int, masterless: Int, at time: Int64) {
-        let after = max(0, time - faultTime)
+        let sinceFault = max(0, time - faultTime)
         // A server that writes its files runs ahead of the others by that time, so their changes may have earlier
         // times.
-        while let last = changes.last, last.time >= after { changes.removeLast() }
+        while let last = changes.last, last.time >= sinceFault { changes.removeLast() }
         if let last = changes.last, last.unwritable == unwritable, last.masterless == masterless { return }
-        changes.append(ShardCount(time: after, unwritable: unwritable, masterless: masterless))
+        changes.append(ShardCount(time: sinceFault, unwritable: unwritable, masterless: masterless))
     }
 }
 

@@ -2,6 +2,8 @@ import RedisCluster
 import SystemModel
 
 /// A range of slots that always moved together: an initial range, or one that a resharding split off.
+///
+/// Inside the simulation it is called a part. The initial ones are numbered `0..<partCount`, and each split adds one.
 package struct SlotPiece: Sendable {
     package let slots: ClosedRange<Int>
     /// The piece that it was split from, and when, ns after the fault; nil for initial pieces.
@@ -36,13 +38,13 @@ extension ClusterSimulation {
 
     /// Masters whose slots had a replica when the cluster was created, and that have none in sync any more.
     var mastersWithoutReplica: [Int] {
-        var lonely: [Int] = []
+        var masters: [Int] = []
         for part in bus.slots.layout.parts.indices where shape.hasReplicas(firstMaster(ofPart: part)) {
             let server = availability.servers[part]
-            guard server >= 0, !lonely.contains(server) else { continue }
+            guard server >= 0, !masters.contains(server) else { continue }
             let hasReplica = (0..<count).contains { processes[$0].state == .running && follows($0, server) }
-            if !hasReplica { lonely.append(server) }
+            if !hasReplica { masters.append(server) }
         }
-        return lonely
+        return masters
     }
 }

@@ -7,16 +7,17 @@ extension ClusterSimulation {
 
     func isCutOff(_ target: Target, _ step: Int) -> String? { describe(target, step, "is cut off", "are cut off") }
 
-    private func describe(_ target: Target, _ step: Int, _ one: String, _ several: String) -> String? {
+    private func describe(_ target: Target, _ step: Int, _ singular: String, _ plural: String) -> String? {
         guard case .processes(let deployment) = model.deployment else { return nil }
         let workers = Set(target.workers)
         guard workers.count > 1, let domain = deployment.domains.last(where: { workers.isSubset(of: $0.workers) })
         else { return nil }
-        let what =
+        let event =
             workers.count == domain.workers.count
-            ? "\(domain.displayName) \(one)"
-            : "\(workers.count) of the \(domain.workers.count) hosts in \(domain.displayName) \(several)"
+            ? "\(domain.displayName) \(singular)"
+            : "\(workers.count) of the \(domain.workers.count) hosts in \(domain.displayName) \(plural)"
+        // Each master is taken to have one slot range.
         let masters = faults.parts[step].count
-        return "\(what), with \(faults.targets[step].count) servers, \(masters) of them masters"
+        return "\(event), with \(faults.targets[step].count) servers, \(masters) of them masters"
     }
 }

@@ -7,7 +7,7 @@ extension ClusterSimulation {
         return faults.targets.indices.map { step in
             let action = scenario.timeline[step].action
             return StoryLine(
-                time: scenario.timeline[step].at, process: -1, text: "FAULT: \(describe(action, step))",
+                time: scenario.timeline[step].at, process: noProcess, text: "FAULT: \(describe(action, step))",
                 changedLines: [])
         }
     }
@@ -17,59 +17,66 @@ extension ClusterSimulation {
     }
 
     private func describe(_ action: Action, _ step: Int) -> String {
-        let whom = names(faults.targets[step])
+        let targetNames = names(faults.targets[step])
         return switch action {
         case .deletePod(_, let grace):
-            "pod \(whom) is deleted" + (grace.map { " with a grace period of \($0) s" } ?? "")
-        case .kill(_, let restart, let newAddress): "\(whom) killed (SIGKILL)" + returning(restart, newAddress)
+            "pod \(targetNames) is deleted" + (grace.map { " with a grace period of \($0) s" } ?? "")
+        case .kill(_, let restart, let newAddress):
+            "\(targetNames) killed (SIGKILL)" + restartClause(restart, newAddress: newAddress)
         case .outOfMemory(_, let need, let duration, let restart):
             switch need {
-            case .now: "\(whom) OOM-killed by the kernel" + returning(restart, false)
-            case .loaded: "not enough memory for the data of \(whom)" + lasting(duration)
-            case .copying: "not enough memory for a copy of the data of \(whom)" + lasting(duration)
+            case .now: "\(targetNames) OOM-killed by the kernel" + restartClause(restart, newAddress: false)
+            case .loaded: "not enough memory for the data of \(targetNames)" + durationClause(duration)
+            case .copying: "not enough memory for a copy of the data of \(targetNames)" + durationClause(duration)
             }
         case .terminate(_, let restart, let newAddress):
-            "\(whom) terminated (SIGTERM)" + returning(restart, newAddress)
-        case .freeze(_, let duration): "\(whom) stopped (SIGSTOP)" + lasting(duration)
-        case .fillDisk(_, let duration): "no space left on the volume of \(whom)" + lasting(duration)
+            "\(targetNames) terminated (SIGTERM)" + restartClause(restart, newAddress: newAddress)
+        case .freeze(_, let duration): "\(targetNames) stopped (SIGSTOP)" + durationClause(duration)
+        case .fillDisk(_, let duration): "no space left on the volume of \(targetNames)" + durationClause(duration)
         case .crashNode(let target, let duration):
-            (losesPower(target, step) ?? "\(location(target)) loses power, with \(whom) on it") + lasting(duration)
+            (losesPower(target, step) ?? "\(location(target)) loses power, with \(targetNames) on it")
+                + durationClause(duration)
         case .cutNode(let target, let duration):
-            (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(whom) on it") + lasting(duration)
-        case .partition(_, let duration): "packets between the groups are dropped" + lasting(duration)
-        case .nfs(let fault, _, let duration): "storage \(describe(fault)) for \(whom)" + lasting(duration)
+            (isCutOff(target, step) ?? "\(location(target)) is cut off, with \(targetNames) on it")
+                + durationClause(duration)
+        case .partition(_, let duration): "packets between the groups are dropped" + durationClause(duration)
+        case .nfs(let fault, _, let duration):
+            "storage \(describe(fault)) for \(targetNames)" + durationClause(duration)
         case .link(_, _, let delay, let duration):
-            "packets between \(whom) " + (delay.map { "are delayed by \(seconds($0))" } ?? "are dropped")
-                + lasting(duration)
+            "packets between \(targetNames) " + (delay.map { "are delayed by \(seconds($0))" } ?? "are dropped")
+                + durationClause(duration)
         case .failover(_, let mode):
-            "CLUSTER FAILOVER\(mode == .plain ? "" : " \(mode.rawValue.uppercased())") sent to \(whom)"
-        case .replicate, .forget, .reset, .meet, .moveSlots: describe(order: action, whom, names(faults.partners[step]))
-        case .loseVolume(_, let restart): "\(whom) killed, its files lost" + returning(restart, false)
+            "CLUSTER FAILOVER\(mode == .plain ? "" : " \(mode.rawValue.uppercased())") sent to \(targetNames)"
+        case .replicate, .forget, .reset, .meet, .moveSlots:
+            describe(order: action, targetNames, names(faults.partners[step]))
+        case .loseVolume(_, let restart):
+            "\(targetNames) killed, its files lost" + restartClause(restart, newAddress: false)
         case .rollingRestart(let inTurn):
             "kubectl rollout restart" + (inTurn ? ", one StatefulSet after another" : "")
         case .restartServers(let atOnce, _, let handsOver):
             "all servers are restarted in turn, \(atOnce) at a time, replicas first"
                 + (handsOver ? "; masters fail over first" : "")
-        case .drain(let target): "kubectl drain \(phrase(target)), with \(whom) on it"
+        case .drain(let target): "kubectl drain \(workerNames(target)), with \(targetNames) on it"
         case .upgradeWorkers(let target, let strategy):
-            "\(phrase(target)) are drained one at a time, and "
+            "\(workerNames(target)) are drained one at a time, and "
                 + ((strategy ?? model.upgradeStrategy) == .surge ? "replaced by new workers" : "upgraded in place")
-        case .uncordon(let target): "kubectl uncordon \(phrase(target))"
-        case .shutDownNode(let target): "\(phrase(target)) begins to shut down, with \(whom) on it"
-        case .outOfService(let target): "kubectl taint nodes \(phrase(target)) out-of-service"
+        case .uncordon(let target): "kubectl uncordon \(workerNames(target))"
+        case .shutDownNode(let target): "\(workerNames(target)) begins to shut down, with \(targetNames) on it"
+        case .outOfService(let target): "kubectl taint nodes \(workerNames(target)) out-of-service"
         case .handOverBeforeStop: "from now on, masters fail over before their pods stop"
         case .create: "redis-cli --cluster create"
         }
     }
 
-    private func describe(order: Action, _ whom: String, _ partners: String) -> String {
+    private func describe(order: Action, _ targetNames: String, _ partners: String) -> String {
         switch order {
-        case .replicate: "CLUSTER REPLICATE sent to \(whom), to follow \(partners)"
-        case .forget(_, let others): "CLUSTER FORGET of \(whom) sent to \(others == .all ? "all others" : partners)"
-        case .reset(_, let isHard): "CLUSTER RESET \(isHard ? "HARD" : "SOFT") sent to \(whom)"
-        case .meet: "CLUSTER MEET sent to \(whom), to join \(partners)"
+        case .replicate: "CLUSTER REPLICATE sent to \(targetNames), to follow \(partners)"
+        case .forget(_, let others):
+            "CLUSTER FORGET of \(targetNames) sent to \(others == .all ? "all others" : partners)"
+        case .reset(_, let isHard): "CLUSTER RESET \(isHard ? "HARD" : "SOFT") sent to \(targetNames)"
+        case .meet: "CLUSTER MEET sent to \(targetNames), to join \(partners)"
         case .moveSlots(_, _, let amount, let duration):
-            "redis-cli moves \(amount.map { "\($0)" } ?? "all") slots from \(whom) to \(partners)"
+            "redis-cli moves \(amount.map { "\($0)" } ?? "all") slots from \(targetNames) to \(partners)"
                 + (duration > 0 ? ", which takes \(seconds(duration))" : "")
         default: ""
         }
@@ -88,21 +95,23 @@ extension ClusterSimulation {
     private func location(_ target: Target) -> String {
         let workers = Set(target.workers)
         guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.workers) == workers })
-        else { return phrase(target) }
+        else { return workerNames(target) }
         return domain.displayName
     }
 
-    private func phrase(_ target: Target) -> String {
+    private func workerNames(_ target: Target) -> String {
         switch target {
         case .node(let name): name
-        case .union(let targets): targets.map(phrase).joined(separator: ", ")
+        case .union(let targets): targets.map(workerNames).joined(separator: ", ")
         default: "a worker"
         }
     }
 
-    private func lasting(_ duration: Int64?) -> String { duration.map { ", for \(seconds($0))" } ?? ", permanently" }
+    private func durationClause(_ duration: Int64?) -> String {
+        duration.map { ", for \(seconds($0))" } ?? ", permanently"
+    }
 
-    private func returning(_ delay: Int64?, _ newAddress: Bool) -> String {
+    private func restartClause(_ delay: Int64?, newAddress: Bool) -> String {
         guard let delay else { return "" }
         return ", restarting after \(seconds(delay))" + (newAddress ? " on a new address" : "")
     }

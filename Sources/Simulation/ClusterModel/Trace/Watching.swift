@@ -10,7 +10,7 @@ package struct Watch: Sendable {
     package var isOn = false
     /// Each process's view when watching began; those without an answer have an empty one.
     package internal(set) var beginning: [ClusterView] = []
-    /// In the order of each observer's time.
+    /// The changed lines, in time order for each observer: the process whose CLUSTER NODES has them.
     package private(set) var sights: [NodeLineChange] = []
     package private(set) var states: [ClusterStateChange] = []
     package private(set) var answers: [Answering] = []
@@ -18,8 +18,8 @@ package struct Watch: Sendable {
     package internal(set) var targets: [[Int]] = []
     /// The interval between two queries to a process, ns.
     var pollingInterval: Int64 = 0
-    private var known: [[Digest]] = []
-    private var knownState: [Bool] = []
+    private var lastDigests: [[Digest]] = []
+    private var lastStateIsOk: [Bool] = []
 
     /// An observer's line about a node, as it is from now on.
     package struct NodeLineChange: Sendable {
@@ -62,35 +62,35 @@ package struct Watch: Sendable {
         states.removeAll(keepingCapacity: true)
         answers.removeAll(keepingCapacity: true)
         targets.removeAll(keepingCapacity: true)
-        known = Array(repeating: [], count: count)
-        knownState = Array(repeating: true, count: count)
+        lastDigests = Array(repeating: [], count: count)
+        lastStateIsOk = Array(repeating: true, count: count)
     }
 
     /// Returns true if the digest differs from this observer's previous one.
     fileprivate mutating func learn(_ digest: Digest, at peer: Int, of observer: Int) -> Bool {
-        while known[observer].count <= peer {
-            known[observer].append(
+        while lastDigests[observer].count <= peer {
+            lastDigests[observer].append(
                 Digest(
                     id: noNode, flags: 0, master: noPeer, address: noAddress, configEpoch: 0, slots: SlotSets.empty))
         }
-        if known[observer][peer] == digest { return false }
-        known[observer][peer] = digest
+        if lastDigests[observer][peer] == digest { return false }
+        lastDigests[observer][peer] = digest
         return true
     }
 
     fileprivate mutating func forget(_ peer: Int, of observer: Int) {
-        guard peer < known[observer].count else { return }
-        known[observer][peer].id = noNode
+        guard peer < lastDigests[observer].count else { return }
+        lastDigests[observer][peer].id = noNode
     }
 
     fileprivate mutating func learnState(_ isOk: Bool, of observer: Int, at time: Int64?) {
-        if knownState[observer] != isOk, let time {
+        if lastStateIsOk[observer] != isOk, let time {
             states.append(ClusterStateChange(time: time, observer: observer, isOk: isOk))
         }
-        knownState[observer] = isOk
+        lastStateIsOk[observer] = isOk
     }
 
-    fileprivate mutating func append(_ sight: NodeLineChange) { sights.append(sight) }
+    fileprivate mutating func append(_ change: NodeLineChange) { sights.append(change) }
 
     mutating func note(_ kind: Answering.Kind, _ process: Int, _ time: Int64) {
         guard isOn else { return }
@@ -153,18 +153,19 @@ extension ClusterSimulation {
                 watch.forget(index, of: p)
                 continue
             }
+            // CLUSTER NODES lists a replica with the config epoch of its master.
             let source = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
             let digest = Watch.Digest(
                 id: peer.id, flags: peer.flags.rawValue & visible, master: peer.master, address: peer.address,
                 configEpoch: source.configEpoch, slots: peer.slots)
             if watch.learn(digest, at: index, of: p) { changed.append(PeerIndex(index)) }
         }
-        let after = time.map { $0 - faultTime }
-        watch.learnState(nodes[p].stateIsOk, of: p, at: after)
-        guard let after else { return }
+        let sinceFault = time.map { $0 - faultTime }
+        watch.learnState(nodes[p].stateIsOk, of: p, at: sinceFault)
+        guard let sinceFault else { return }
         for index in changed {
             let line = nodes[p].clusterLine(index, bus)
-            watch.append(Watch.NodeLineChange(time: after, observer: p, line: line))
+            watch.append(Watch.NodeLineChange(time: sinceFault, observer: p, line: line))
         }
     }
 

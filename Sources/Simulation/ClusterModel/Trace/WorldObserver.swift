@@ -70,7 +70,7 @@ extension ClusterSimulation {
     /// The process's generation; a connection belongs to one generation.
     package func life(of p: Int) -> UInt32 { processes[p].generation }
 
-    /// The server that accepts the writes of a part now; -1 if none does.
+    /// The server that accepts the writes of a part (a range of slots) now; -1 if none does.
     package func server(ofPart part: Int) -> Int { availability.servers[part] }
 
     package func connect(to address: Address, at time: Int64) -> ConnectAnswer {
@@ -91,7 +91,7 @@ extension ClusterSimulation {
     /// True while a client's connection to this incarnation is open, false once its end has been read. An unreachable
     /// process sends nothing, so its connections stay open.
     package func isConnected(to p: Int, life: UInt32, at time: Int64) -> Bool {
-        processes[p].isAlive && processes[p].generation == life || isUnreachable(p, at: faultTime + time)
+        (processes[p].isAlive && processes[p].generation == life) || isUnreachable(p, at: faultTime + time)
     }
 
     /// The server's current reply to a write to a part of the slots (getNodeByQuery of cluster.c).
@@ -109,7 +109,7 @@ extension ClusterSimulation {
 
     private func isResponsive(_ p: Int, at instant: Int64) -> Bool {
         let isUp = processes[p].state == .running || processes[p].state == .loading
-        return isUp && !isUnreachable(p, at: instant) && processes[p].busyUntil <= instant + 1_000_000
+        return isUp && !isUnreachable(p, at: instant) && processes[p].busyUntil <= instant + .milliseconds(1)
     }
 
     /// Whether it answers CLUSTER SLOTS: not while it loads.
