@@ -12,10 +12,10 @@ extension Proposals {
         guard situations.isKnown, let separation = model.separation(of: current, domains: faults.domains) else {
             return nil
         }
+        let replicas = displayName(separation.moves.map(\.replica))
         return Proposal(
             kind: .replicasElsewhere,
-            title:
-                "Reassign \(displayName(separation.moves.map(\.replica))) to masters \(location(current)) (CLUSTER REPLICATE)",
+            title: "Reassign \(replicas) to masters \(location(current)) (CLUSTER REPLICATE)",
             layout: model.placed(separation.result), steps: shell.replicate(moves: separation.moves),
             names: names(in: separation.result))
     }

@@ -86,8 +86,8 @@ extension ClusterSimulation {
         // has one vote (clusterSendFailoverAuthIfNeeded), so most of them would fail.
         let mayStartMore = !faults.restarts.turns.contains(.handingOver)
         let underWay = (0..<count).count { faults.restarts.isUnderWay($0) }
-        let allowance = mayStartMore ? atOnce - underWay : 0
-        for p in serversToRestart(atMost: allowance) {
+        let maxNewRestarts = mayStartMore ? atOnce - underWay : 0
+        for p in serversToRestart(atMost: maxNewRestarts) {
             faults.expectMasters()
             faults.setVictim(p, wasMaster: nodes[p].isMaster)
             faults.restarts.turnStarts[p] = events.now
@@ -143,13 +143,13 @@ extension ClusterSimulation {
     }
 
     /// The next servers to restart; masters only once no replica is waiting.
-    private func serversToRestart(atMost allowance: Int) -> [Int] {
+    private func serversToRestart(atMost maxNewRestarts: Int) -> [Int] {
         let waiting = (0..<count).filter { faults.restarts.turns[$0] == .waiting && processes[$0].state == .running }
         let replicas = waiting.filter { nodes[$0].isReplica }
         var busyShards = (0..<count).filter { faults.restarts.isUnderWay($0) }.map(shardMaster(of:))
         var chosen: [Int] = []
         let candidates = replicas.isEmpty ? waiting : replicas
-        for p in candidates where chosen.count < allowance && !busyShards.contains(shardMaster(of: p)) {
+        for p in candidates where chosen.count < maxNewRestarts && !busyShards.contains(shardMaster(of: p)) {
             busyShards.append(shardMaster(of: p))
             chosen.append(p)
         }
