@@ -39,6 +39,8 @@ package struct Proposal: Sendable {
     package let names: [String]?
     /// A condition or a side effect, in sentences; nil if there is none.
     package let condition: String?
+    /// Nil unless it is a repair.
+    var repairedProblem: RepairedProblem?
 
     package init(
         kind: Kind, title: String, layout: SystemModel? = nil, files: FileChange = FileChange(), steps: [Step] = [],

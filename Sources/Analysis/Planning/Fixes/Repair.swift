@@ -19,7 +19,8 @@ struct Repair {
         proposal = Proposal(
             kind: .connection,
             title: defect.remedy ?? "Fix the configuration: \(model.evidence.remedy ?? defect.rawValue)",
-            layout: repaired, steps: [step])
+            layout: repaired, steps: [step]
+        ).repairing(.defect)
     }
 }
 

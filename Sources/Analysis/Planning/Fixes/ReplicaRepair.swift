@@ -52,7 +52,8 @@ extension Proposals {
         return Proposal(
             kind: .connection, title: "Get \(displayName(servers)) running again",
             layout: after.map(repaired.placed) ?? repaired,
-            steps: steps, names: after.map(names(in:)))
+            steps: steps, names: after.map(names(in:))
+        ).repairing(.down(servers: servers.map(faults.name(of:))))
     }
 
     /// A StatefulSet has yet to create some pod, or the dump lacks it.
@@ -97,7 +98,8 @@ extension Proposals {
             kind: .connection, title: "Make \(displayName(impaired.keys.sorted())) \(role) for failover",
             layout: separation.map { repaired.placed($0.result) } ?? repaired,
             steps: steps,
-            names: separation.map { names(in: $0.result) })
+            names: separation.map { names(in: $0.result) }
+        ).repairing(.impairedReplicas(servers: impaired.keys.sorted().map(faults.name(of:))))
     }
 
     func displayName(_ servers: [Int]) -> String {

@@ -17,7 +17,8 @@ extension Proposals {
             steps: [
                 .manual("check that no resharding is running: the next command moves the remaining keys"),
                 shell.finishMigrations(from: first),
-            ])
+            ]
+        ).repairing(.openMigrations(importers: importers.map(faults.name(of:))))
     }
 
     /// Nil unless some pods have an older revision, and the new one can take their data.
@@ -38,7 +39,7 @@ extension Proposals {
             steps: [.hint("replace each outdated pod, after a CLUSTER FAILOVER if it is a master")],
             condition: "If your manifests set a partition, remove it there too.")
         fix.finishesRollout = true
-        return fix
+        return fix.repairing(.pausedRollout(outdatedPods: model.outdatedPods.count))
     }
 
     /// Nil unless a server is over its `maxmemory` or can't save.
@@ -52,15 +53,17 @@ extension Proposals {
         var repaired = model
         for server in full + unsaved { repaired.servers[server].writeRefusal = Fact(nil, .option) }
         var title = "Fix the failing saves on \(displayName(unsaved))"
+        var problem = RepairedProblem.failingSaves(servers: unsaved.map(faults.name(of:)))
         var steps: [Step] = []
         if !full.isEmpty {
+            problem = .overMaxmemory(servers: full.map(faults.name(of:)))
             title = "Raise maxmemory on \(displayName(full)), or delete keys"
             steps = raisingMaxmemory(of: full)
         }
         steps += unsaved.map {
             Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it")
         }
-        return Proposal(kind: .connection, title: title, layout: repaired, steps: steps)
+        return Proposal(kind: .connection, title: title, layout: repaired, steps: steps).repairing(problem)
     }
 
     private func raisingMaxmemory(of servers: [Int]) -> [Step] {
@@ -76,6 +79,7 @@ extension Proposals {
         for server in 0..<model.shape.nodes { repaired.servers[server].health = Fact(.ready, .option) }
         return Proposal(
             kind: .connection, title: "Run CLUSTER MEET with the new addresses", layout: repaired,
-            steps: shell.reconnection, condition: Intervention.riskOfMeeting)
+            steps: shell.reconnection, condition: Intervention.riskOfMeeting
+        ).repairing(.staleAddresses)
     }
 }

@@ -20,7 +20,8 @@ extension Proposals {
         guard model.shape.isReplicated, model.conf.replicaNoFailover else { return nil }
         let name = "cluster-replica-no-failover"
         return setting(
-            .connection, name, "no", title: "\(name) no", layout: model.configured { $0.setEverywhere(name, to: "no") })
+            .connection, name, "no", title: "\(name) no", layout: model.configured { $0.setEverywhere(name, to: "no") }
+        ).repairing(.failoverDisabled)
     }
 
     /// A replica with many keys is unresponsive while it frees them before a full resync, unless another thread does

@@ -113,7 +113,7 @@ final class FixBuilder: Sendable {
             // Only a person can remove a defect from the files, and nothing else can be judged before that.
             guard today.model.defect == nil || isFirstRepair,
                 let fix = fix(last, after: sequence, nodeTimeout: recipe.nodeTimeout),
-                !sequence.fixes.contains(where: { $0.title == fix.title })
+                !sequence.fixes.contains(where: fix.repeats)
             else { break }
             sequence.append(fix, reader)
         }
