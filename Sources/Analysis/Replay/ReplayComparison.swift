@@ -31,12 +31,14 @@ extension RecordingReplay {
                 let role = reconstruction.model.shape.master(of: node) == nil ? "master" : "replica"
                 return "\(role) \(reconstruction.names[node].shortText)"
             }.joined(separator: ", ")
-            let durationClause = step.action.duration.map { duration in
-                ", for \(Phrase.duration(Double(duration)))"
+            let durationClause = step.action.duration.map { nanoseconds in
+                ", for \(Phrase.duration(Double(nanoseconds)))"
                     + (step.action.impact == .ends(atNewAddress: true) ? ", back on a new address" : "")
             }
-            let time = Digits.fixed(Double(step.middle) / 1e6, 3)
-            return "\(time) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
+            // A recording may only show an interval in which the action happened, so its midpoint is printed.
+            let microseconds = Double(step.middle)
+            let seconds = Digits.fixed(microseconds / 1e6, 3)
+            return "\(seconds) s: \(targets) \(step.action.displayName)\(durationClause ?? "")"
         }
     }
 

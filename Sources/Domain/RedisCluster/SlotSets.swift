@@ -50,6 +50,7 @@ package struct SlotSets: Sendable {
     private let original: SlotLayout
     /// By set and part: whether the set contains the part.
     private var members: [[Bool]]
+    /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
     package init(layout: SlotLayout) {
@@ -63,6 +64,7 @@ package struct SlotSets: Sendable {
     package func contains(_ set: SlotSetID, _ part: Int) -> Bool { members[Int(set)][part] }
 
     /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
+    /// It is used to compute the length of a set's text, such as `0-5460 10923-16383`, without building the text.
     package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
         let owned = members[Int(set)]
         let order = layout.order
@@ -82,9 +84,10 @@ package struct SlotSets: Sendable {
         parts(of: set).reduce(0) { $0 + layout.parts[$1].count }
     }
 
-    /// The set with `part` put in or taken out. Rare: ownership changes only in failovers.
+    /// The set with `part` put in or taken out. A linear search is enough, because parts seldom change their owner,
+    /// mainly in failovers and resharding.
     package mutating func changing(_ set: SlotSetID, part: Int, to present: Bool) -> SlotSetID {
-        if let known = members.indices.first(where: { isChanged(set, part: part, to: present, $0) }) {
+        if let known = members.indices.first(where: { matches($0, set, withPart: part, present: present) }) {
             return SlotSetID(known)
         }
         var changed = members[Int(set)]
@@ -93,8 +96,8 @@ package struct SlotSets: Sendable {
         return SlotSetID(members.count - 1)
     }
 
-    /// True if a known set equals `set` with `part` changed.
-    private func isChanged(_ set: SlotSetID, part: Int, to present: Bool, _ known: Int) -> Bool {
+    /// Whether the set at index `known` equals `set` with `part` put in (if `present`) or taken out.
+    private func matches(_ known: Int, _ set: SlotSetID, withPart part: Int, present: Bool) -> Bool {
         guard members[known][part] == present else { return false }
         for other in members[known].indices where other != part && members[known][other] != members[Int(set)][other] {
             return false

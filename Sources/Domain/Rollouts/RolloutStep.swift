@@ -12,10 +12,11 @@ package enum RolloutStep: Sendable, Hashable, Codable {
         }
     }
 
-    /// The planned location and role of a server in a new cluster. `master` is the index of a seat.
+    /// The planned location and role of a server in a new cluster.
     package struct Seat: Sendable, Hashable, Codable {
         package var zone: Int
         package var worker: Int
+        /// The index of its master in the list of seats. A master has its own index.
         package var master: Int
 
         package init(zone: Int, worker: Int, master: Int) {
@@ -39,6 +40,7 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     /// Reassigns replicas if the scheduler has put all servers of a shard on one worker.
     case separateReplicas
     /// Chooses roles for the workers that the pods are on, so that the cluster survives the loss of any one.
+    /// With `coversZones`, it must also survive the loss of a zone. With `keepsShards`, no replica changes its shard.
     case secureLayout(coversZones: Bool, keepsShards: Bool)
 
     // Servers
@@ -74,14 +76,17 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case balanceSlots
     /// Moves all slots to that many shards. It prefers to empty the shards of the servers that are leaving.
     case drainShards(keeping: Int, leaving: [String])
-    /// Spreads the servers that are not listed evenly over the shards, and moves every master role to one of them.
+    /// `without` lists the servers that are about to leave. Gives each shard an equal number of the servers that stay,
+    /// and one of those as its master.
     case spreadServers(without: [String])
 
     /// Sets `updateStrategy: OnDelete`, which keeps the StatefulSets from replacing pods by themselves.
     case hold
-    /// Points the pod templates at copies of these ConfigMaps, until `applyChange`. A pod that has been replaced since
-    /// then keeps the old content, even if its container restarts after the originals have changed.
+    /// Points the pod templates at copies of these ConfigMaps, until `applyChange`. A pod that is created between the
+    /// two steps mounts the copies, so it keeps the old content even if its container restarts after the originals have
+    /// changed.
     case pinConfiguration(configMaps: [String])
+    /// Writes the plan's changed Kubernetes objects to the cluster.
     case applyChange
     /// Replaces the outdated pods one at a time, and ends the hold. With `newVolumes`, each comes back empty.
     case replacePods(newVolumes: Bool)
@@ -142,6 +147,8 @@ extension RolloutStep {
         }
     }
 
+    /// It writes pod templates or other contents of the plan's objects, not just a replica count or an update strategy.
+    /// If somebody else has changed the objects, a resumed run goes back to the latest such step.
     var writesObjects: Bool {
         switch self {
         case .pinConfiguration, .applyChange, .revertChange: true
@@ -149,6 +156,8 @@ extension RolloutStep {
         }
     }
 
+    /// It deletes pods itself, so that they are created again. `shrink` doesn't count: it only lowers the replica
+    /// count.
     package var deletesPods: Bool {
         switch self {
         case .replacePods, .move: true

@@ -7,7 +7,7 @@ enum ShellPrograms {
     ]
     /// Programs that change files and print nothing.
     private static let fileCommands: Set<String> = ["cp", "mv", "ln", "rm"]
-    /// Programs that print their arguments or their input.
+    /// Programs that print their arguments, their input, or a value such as the date.
     private static let printCommands: Set<String> = [
         "echo", "printf", "cat", "tee", "sed", "date", "seq", "umask", "ulimit",
     ]
@@ -29,12 +29,14 @@ enum ShellPrograms {
     /// Whether the program prints something from the given files without changing them.
     static func reads(_ name: String) -> Bool { searchCommands.contains(name) || readCommands.contains(name) }
 
-    /// Whether the program has side effects and seldom fails.
+    /// Whether a call can be assumed to succeed. The caller must first handle the built-ins whose exit status it can
+    /// evaluate, such as `test`: they are in `silent` too.
     static func seldomFails(_ name: String) -> Bool {
         silent.contains(name) || fileCommands.contains(name) || printCommands.contains(name)
     }
 
-    /// Whether the program's exit status is a test result.
+    /// Whether the program's exit status answers a question, so that it may well fail. The shell's own `test` and `[`
+    /// are not included, because `ShellTest` evaluates them.
     static func isTest(_ name: String) -> Bool { searchCommands.contains(name) || testCommands.contains(name) }
 
     /// The output of a program; nil if it is unknown. Texts are in `ShellText` representation.
@@ -120,7 +122,8 @@ enum ShellPrograms {
         case "xargs": return ShellText.split(input).joined(separator: " ") + "\n"
         default: break
         }
-        // The other filters split lines, so the whole input must be known.
+        // The filters above pass unevaluated expansions such as `$POD_IP` through. Those below depend on the exact
+        // text, so the input must have none.
         guard ShellText.isKnown(input) else { return nil }
         switch name {
         case "sort" where arguments.isEmpty: return text(rows.sorted())
@@ -149,7 +152,9 @@ enum ShellPrograms {
         guard arguments.count == 2, !arguments[0].hasPrefix("-") else { return nil }
         let old = set(arguments[0])
         let new = set(arguments[1])
-        guard old.count < 4, let last = new.last else { return nil }
+        // Characters are mapped literally. Longer sets, which include classes such as `[:upper:]`, are not supported.
+        let maxSetLength = 3
+        guard old.count <= maxSetLength, let last = new.last else { return nil }
         return String(
             input.map { character in
                 guard let position = old.firstIndex(of: character) else { return character }
@@ -161,7 +166,7 @@ enum ShellPrograms {
     private static func columns(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
         // The arguments are joined by U+0001, so that one pattern matches both `-d:` and `-d :`.
         let line = arguments.joined(separator: "\u{1}")
-        guard let found = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/) ?? nil, let column = Int(found.2),
+        guard let found = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/), let column = Int(found.2),
             let separator = found.1.first, column > 0
         else { return nil }
         return rows.map { row in
@@ -173,8 +178,9 @@ enum ShellPrograms {
 
     /// `awk -F- '{print $1}'`
     private static func fields(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
+        // The arguments are joined as in `columns`.
         let line = ShellText.plain(arguments.joined(separator: "\u{1}"))
-        guard let found = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *;? *\}/) ?? nil,
+        guard let found = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *;? *\}/),
             let column = Int(found.2), column > 0
         else { return nil }
         return rows.map { row in

@@ -36,21 +36,25 @@ final class ExecSession {
     /// An old redis-cli prints nothing before it exits, and a server that refuses PING never sends the separator. So
     /// if the replies don't come soon, the session is ended, and its whole output decides.
     func replies() throws(CallFailure) -> [String] {
+        // Poll for up to 3 s, or until the process prints an error on its standard error (`complaint`).
         repeat {
-            let text = process.outputSoFar
-            if let replies = split(text) {
-                isReusable = process.earlierOutput < Self.maxOutputBytes
+            let outputSinceSend = process.outputSoFar
+            if let replies = split(outputSinceSend) {
+                let bytesBeforeSend = process.earlierOutput
+                isReusable = bytesBeforeSend < Self.maxOutputBytes
                 return replies
             }
             usleep(20_000)
         } while .now < sentAt + .seconds(3) && process.complaint == nil
         isReusable = false
+        // `output()` closes the standard input, which ends redis-cli, and waits for the exit.
         let text = try process.output()
         if let replies = split(text) { return replies }
         let last = text.split(whereSeparator: \.isNewline).last { $0 != Self.separator }.map { String($0.prefix(200)) }
         throw CallFailure(process.complaint ?? last ?? "no reply")
     }
 
+    /// One reply for each command that was sent; nil if the text does not have exactly those.
     private func split(_ text: String) -> [String]? {
         guard text.hasSuffix("\(Self.separator)\n") else { return nil }
         let parts = text.components(separatedBy: "\(Self.separator)\n")

@@ -44,7 +44,11 @@ enum ValueFormat: String {
         if let entries = node.entries {
             return isMapping && entries.allSatisfy { accepts(key: $0.key, value: $0.value) }
         }
-        if self == .amount { return node.isNull || node.amount ?? -1 >= 0 }
+        if self == .amount {
+            if node.isNull { return true }
+            guard let quantity = node.amount else { return false }
+            return quantity >= 0
+        }
         if node.isNull { return accepts(string: "") }
         return switch Fragment(node) {
         case .plain(let literal): accepts(literal: literal)
@@ -55,6 +59,7 @@ enum ValueFormat: String {
 
     private var isMapping: Bool { [.labels, .annotations, .amounts, .files, .encodedFiles].contains(self) }
 
+    /// Checks one entry of a mapping.
     private func accepts(key: String, value: YAMLNode) -> Bool {
         switch self {
         case .labels: Self.key.accepts(string: key) && Self.labelValue.accepts(value)
@@ -64,13 +69,14 @@ enum ValueFormat: String {
                 && (["cpu", "memory", "storage", "ephemeral-storage"].contains(key) || key.hasPrefix("hugepages-")
                     || key.contains("/"))
         case .files: Self.fileName.accepts(string: key) && Self.text.accepts(value)
-        default:
+        case .encodedFiles:
             Self.files.accepts(key: key, value: value)
                 && Data(base64Encoded: (value.text ?? "").filter { !$0.isNewline }) != nil
+        default: false
         }
     }
 
-    /// A number or a boolean.
+    /// Checks a number or a boolean. A number with a leading 0 is octal.
     private func accepts(literal: String) -> Bool {
         guard let number = Int(literal, radix: literal.hasPrefix("0") ? 8 : 10) else {
             return self == .flag && literal.allSatisfy(\.isLetter)
@@ -85,7 +91,8 @@ enum ValueFormat: String {
         }
     }
 
-    /// An empty string counts as an absent value.
+    /// The formats for text, names and paths accept an empty string, which stands for an absent value. `ObjectSchema`
+    /// checks separately that required fields are not empty.
     private func accepts(string: String) -> Bool {
         func isWord(upTo length: Int, with punctuation: Set<Character>) -> Bool {
             let hasValidEnds =
@@ -96,8 +103,13 @@ enum ValueFormat: String {
         var isLowerCase: Bool { string == string.lowercased() }
         switch self {
         case .text: return true
-        case .mode: return string.hasPrefix("0o")
-        case .share: return string.hasSuffix("%") && (0...100).contains(Int(string.dropLast()) ?? -1)
+        case .mode:
+            // kubectl reads `0o644` as an octal number, but `Fragment` takes it for a string. Its digits are not
+            // checked.
+            return string.hasPrefix("0o")
+        case .share:
+            guard string.hasSuffix("%"), let percent = Int(string.dropLast()) else { return false }
+            return (0...100).contains(percent)
         case .portName, .portOrName: return isLowerCase && isWord(upTo: 15, with: ["-"]) && Int(string) == nil
         case .name: return isLowerCase && isWord(upTo: 63, with: ["-"])
         case .domain: return isLowerCase && isWord(upTo: 253, with: ["-", "."])
@@ -109,7 +121,9 @@ enum ValueFormat: String {
                 && parts.dropLast().allSatisfy(Self.domain.accepts(string:))
         case .relativePath: return !string.hasPrefix("/") && !string.split(separator: "/").contains("..")
         case .podField:
-            return Self.podFields.contains(string) || string.hasPrefix("metadata.") && string.hasSuffix("']")
+            // Such as `metadata.labels['app']`.
+            let isLabelOrAnnotation = string.hasPrefix("metadata.") && string.hasSuffix("']")
+            return Self.podFields.contains(string) || isLabelOrAnnotation
         default: return false
         }
     }

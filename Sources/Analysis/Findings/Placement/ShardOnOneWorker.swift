@@ -9,8 +9,12 @@ extension PossiblePlacements {
         guard present?.holdsShard != true, shape.isReplicated else { return [] }
         let chance = probabilityOfShardOnOneWorker
         guard chance > 0 else { return [] }
-        let example = exampleOfShard(in: { $0 }).map { " (such as \(shard($0)))" } ?? ""
+        // Each worker is its own failure domain here.
+        let exampleMaster = exampleOfShard(in: { worker in worker })
+        let example = exampleMaster.map { " (such as \(shard($0)))" } ?? ""
         let cause = overfullPreference.map { "; \($0)" } ?? ""
+        // For example: "a master can share a worker with its only replica (such as ...): with probability 40.0 % at
+        // least one does, and its slots are lost with that worker".
         return [
             Finding(
                 .shardOnOneWorker, .problem, "cluster",
@@ -28,7 +32,9 @@ extension PossiblePlacements {
             return "add required anti-affinity on kubernetes.io/hostname: the \(workers) workers are enough for "
                 + "\(roster.count) pods"
         }
-        if roster.sets.count >= shape.masters, roster.sets.count > 2 {
+        // Two StatefulSets need not be two shards: they can be one for the masters and one for the replicas.
+        let hasSetPerShard = roster.sets.count >= shape.masters && roster.sets.count > 2
+        if hasSetPerShard {
             return "add required anti-affinity between the pods of each shard"
         }
         return

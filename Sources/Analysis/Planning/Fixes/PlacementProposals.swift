@@ -22,8 +22,10 @@ extension Proposals {
         if let usersRule = existing.first {
             // The pods have such a rule already. It needs a change only if the Helm chart has hook Jobs, which the rule
             // should not keep off the servers' workers.
-            term.labelSelector = usersRule.labelSelector
-            guard !deployment.hookJobs.isEmpty, existing.allSatisfy({ $0 == term }) else { return nil }
+            // It is only replaced if all existing rules are the same, and differ from `term` in the selector at most.
+            var expectedRule = term
+            expectedRule.labelSelector = usersRule.labelSelector
+            guard !deployment.hookJobs.isEmpty, existing.allSatisfy({ $0 == expectedRule }) else { return nil }
             term.labelSelector = usersRule.labelSelector?.excludingJobs
             title = "Keep the chart's Job out of the required anti-affinity"
         }
@@ -51,8 +53,10 @@ extension Proposals {
 extension ClusterState {
     /// The input shows neither the workers nor where the pods run, so the model's workers are assumptions.
     var assumesWorkers: Bool {
-        let lacksPods = !situations.isKnown || (model.evidence.hasChosenRoles && !knowsPlacement)
-        return lacksPods && !model.evidence.workers.isKnown
+        // When Rehearse chooses the roles, it fills an unknown placement with an example, which then looks known.
+        let isExamplePlacement = model.evidence.hasChosenRoles && !knowsPlacement
+        let lacksPlacement = !situations.isKnown || isExamplePlacement
+        return lacksPlacement && !model.evidence.workers.isKnown
     }
 }
 

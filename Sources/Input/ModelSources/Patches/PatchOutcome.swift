@@ -29,7 +29,7 @@ package struct PatchOutcome: Sendable {
 
     /// The cluster that the patch was made for. The namespace is nil if the input did not state it.
     private var original: (servers: [String], namespace: String?) = ([], nil)
-    private var workers: [Worker] = []
+    private var addedWorkers: [Worker] = []
     /// The workers that the commands uncordon, and those that they make Ready again.
     private var uncordoned: [String] = []
     private var restarted: [String] = []
@@ -53,21 +53,23 @@ package struct PatchOutcome: Sendable {
         growth = ClusterGrowth(from: before, to: after)
         choosesRoles = after.evidence.hasChosenRoles
         if after.outdatedPods.isEmpty { updatedPods = before.outdatedPods.keys.sorted() }
-        let old = before.nodes
-        for node in after.nodes {
-            if let known = old.first(where: { $0.name == node.name }) {
+        let oldWorkers = before.kubernetesNodes
+        for node in after.kubernetesNodes {
+            if let known = oldWorkers.first(where: { $0.name == node.name }) {
                 if known.unschedulable, !node.unschedulable { uncordoned.append(node.name) }
                 if !known.ready, node.ready { restarted.append(node.name) }
                 continue
             }
-            let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
+            // A new worker is recorded as a copy of the similar one whose labels differ least.
+            let similar = oldWorkers.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }
+            let copies = similar.map { other in
                 let labels = node.labels.entries.filter { other.labels[$0.key] != $0.value }
                 return Worker(
                     name: node.name, templateName: other.name, labels: labels.map { .init($0.key, .string($0.value)) })
             }
-            if let closest = copies.min(by: { $0.labels.count < $1.labels.count }) { workers.append(closest) }
+            if let closest = copies.min(by: { $0.labels.count < $1.labels.count }) { addedWorkers.append(closest) }
         }
-        guard before.workers != nil, let placement = after.workers else { return }
+        guard before.hostOfEachServer != nil, let placement = after.hostOfEachServer else { return }
         servers = (0..<after.shape.nodes).map { server in
             let name = after.name(ofProcess: server)
             let isRepaired =
@@ -77,7 +79,7 @@ package struct PatchOutcome: Sendable {
                 master: after.shape.master(of: server).map(after.name(ofProcess:)),
                 isRepaired: isRepaired)
         }
-        let isSame = servers.map(\.name) == names && placement == before.workers && after.shape == before.shape
+        let isSame = servers.map(\.name) == names && placement == before.hostOfEachServer && after.shape == before.shape
         if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
     }
 
@@ -104,7 +106,7 @@ package struct PatchOutcome: Sendable {
 
     /// The fields to save in the patch's folder, with their keys.
     var lists: [(String, [Fragment])] {
-        let newWorkers = workers.map { worker -> Fragment in
+        let newWorkers = addedWorkers.map { worker -> Fragment in
             ["name": .string(worker.name), "like": .string(worker.templateName), "labels": .map(worker.labels)]
         }
         let lines = servers.map { server -> Fragment in
@@ -133,7 +135,7 @@ package struct PatchOutcome: Sendable {
         updatedPods = list("updatedPods").compactMap(\.text)
         uncordoned = list("uncordoned").compactMap(\.text)
         restarted = list("restartedWorkers").compactMap(\.text)
-        workers = list("newWorkers").map { node in
+        addedWorkers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
             return Worker(name: node["name"]?.text ?? "", templateName: node["like"]?.text ?? "", labels: labels)
         }
@@ -150,7 +152,7 @@ package struct PatchOutcome: Sendable {
         // New workers don't exist until the model is finished, so their pods are placed on their templates for now.
         let placement = servers.compactMap { server in
             server.worker.map { name in
-                Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.templateName ?? name))
+                Fragment.Entry(server.name, .string(addedWorkers.first { $0.name == name }?.templateName ?? name))
             }
         }
         growth.apply(to: &environment, placement: placement, at: location)
@@ -197,7 +199,9 @@ package struct PatchOutcome: Sendable {
             ([master] + servers.filter { $0.master == master }.map(\.name)).compactMap(names.firstIndex)
         }
         model = model.placed(Situation(workers: placement, shards: shards))
+        // The roles now come from the patch, not from an observation. If they were a guess before, they still are.
         if model.evidence.roles.source != .assumed { model.evidence.roles = RoleKnowledge(.stated) }
+        // If no server is down any more, they have found each other at their new addresses.
         if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
     }
 
@@ -215,7 +219,7 @@ package struct PatchOutcome: Sendable {
     }
 
     private func addWorkers(to deployment: inout KubernetesDeployment) {
-        for worker in workers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
+        for worker in addedWorkers where !deployment.objects.nodes.contains(where: { $0.name == worker.name }) {
             guard var node = deployment.objects.nodes.first(where: { $0.name == worker.templateName }) else { continue }
             node.name = worker.name
             node.podCIDR = nil
@@ -229,16 +233,16 @@ package struct PatchOutcome: Sendable {
 }
 
 extension SystemModel {
-    fileprivate var nodes: [KubernetesNode] {
+    fileprivate var kubernetesNodes: [KubernetesNode] {
         if case .kubernetes(let deployment) = deployment { deployment.objects.nodes } else { [] }
     }
 
     fileprivate var hostNames: [String] {
-        if case .processes(let processes) = deployment { processes.hosts } else { nodes.map(\.name) }
+        if case .processes(let processes) = deployment { processes.hosts } else { kubernetesNodes.map(\.name) }
     }
 
     /// The worker or host of each server; nil if the scheduler places the pods.
-    fileprivate var workers: [String?]? {
+    fileprivate var hostOfEachServer: [String?]? {
         switch deployment {
         case .processes(let processes): processes.placement.map { processes.hosts[$0] }
         case .kubernetes(let deployment): deployment.placement
@@ -254,8 +258,10 @@ extension SystemModel {
     fileprivate mutating func repair(_ server: Int) {
         var record = ServerRecord()
         record.health = Fact(.ready, .option)
-        // A new replica has no record yet, so replicas take the origin of their configuration from the last master.
-        record.configuration = servers[min(server, shape.masters - 1)].configuration
+        // Masters are numbered first, so a master keeps the origin of its own configuration. A replica may be new and
+        // have no record, so every replica takes the last master's.
+        let lastMaster = shape.masters - 1
+        record.configuration = servers[min(server, lastMaster)].configuration
         record.directives = servers[server].directives.filter { $0.key != "cluster-replica-no-failover" }
         servers[server] = record
     }
@@ -272,6 +278,7 @@ extension SystemModel {
             deployment = .processes(processes)
         case .kubernetes(var kubernetes):
             let existing = Set(kubernetes.objects.pods.map(\.name))
+            // An input without Pod objects doesn't show which pods are new, so none counts as new.
             let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
             for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: placement) }
             kubernetes.placement = placement

@@ -3,7 +3,8 @@ import InputFields
 import SavedText
 import SystemModel
 
-/// Decides a scenario's horizon: how long it is simulated. All times are in ns after its first step.
+/// Decides a scenario's horizon: how long it is simulated. Times are in ns. Horizons count from the first step, but
+/// each step's `at` is still as the file has it, so the first may be later than 0.
 struct HorizonReader {
     private static let day: Int64 = 86_400_000_000_000
 
@@ -14,9 +15,11 @@ struct HorizonReader {
     /// standard horizon for the recovery.
     func defaultHorizon(of steps: [Scenario.Step]) -> Int64 {
         let recovery = model.standardHorizon / 2
-        let lastStep = span(of: steps)
-        let usual = model.standardHorizon + (lastStep > recovery ? lastStep : 0)
-        return max(usual, end(of: steps) + recovery)
+        let timeToLastStep = span(of: steps)
+        // If the steps take more than half of the standard horizon, all of it is added after the last step.
+        var horizon = model.standardHorizon
+        if timeToLastStep > recovery { horizon += timeToLastStep }
+        return max(horizon, end(of: steps) + recovery)
     }
 
     /// The horizon of `until`; nil, with errors logged, if it is invalid.
@@ -36,10 +39,12 @@ struct HorizonReader {
                 instead: "write more than \(DurationText.text(ofNanoseconds: Double(span(of: steps))))")
             return nil
         }
-        if let late = steps.last?.at, late >= limit {
+        // The steps fit, but if the first is not at 0s, the file can still seem to end the run before the last one. An
+        // example is a single step at 100s with `atMost: 20s`.
+        if let lastWrittenTime = steps.last?.at, lastWrittenTime >= limit {
             log.error(
                 at: node.location, "\(node.displayName) as atMost",
-                "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
+                "the last step is at \(DurationText.text(ofNanoseconds: Double(lastWrittenTime)))",
                 instead: "write a longer time, or put the first step at 0s")
             return nil
         }
@@ -55,9 +60,10 @@ struct HorizonReader {
         return recovery > 0 && delay > recovery / 2 ? horizon + delay : horizon
     }
 
+    /// The time from the first step to the last.
     private func span(of steps: [Scenario.Step]) -> Int64 { (steps.last?.at ?? 0) - (steps.first?.at ?? 0) }
 
-    /// The end of the last fault. A permanent one counts with its beginning.
+    /// The time from the first step to the end of the last fault. For a permanent fault, its beginning is used.
     private func end(of steps: [Scenario.Step]) -> Int64 {
         let start = steps.first?.at ?? 0
         return steps.map { step -> Int64 in
@@ -74,7 +80,9 @@ struct HorizonReader {
         guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
         let process = model.environment.process
         let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }
-        let rounds = Int64((model.shape.nodes + atOnce - 1) / atOnce + 1)
+        let batches = (model.shape.nodes + atOnce - 1) / atOnce
+        // Masters restart only once no replica is waiting, which can split a batch in two.
+        let rounds = Int64(batches + 1)
         // Whole seconds, because results print this time.
         let marginSeconds: Int64 = 30
         let seconds = (downtime + Int64(loading)) / 1_000_000_000 + marginSeconds
