@@ -156,12 +156,17 @@ final class RecorderCore {
         if contact == nil, !isFirstTLSFailure, case .unusable(let phrase) = failure, let address {
             report("\(address): \(phrase)")
         }
-        noteFailureOfSeed(addressID, error.description)
+        let mayStillAnswer = if case .timeout = error { .now - origin < Self.seedPatience } else { false }
+        if !mayStillAnswer { noteFailureOfSeed(addressID, error.description) }
         handle(follower.failed(addressID, failure, asked: time(asked), failed: time(.now)), from: addressID)
         let since = missing[addressID]?.since ?? asked
         missing[addressID] = (since, error)
         if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(addressID) }
     }
+
+    /// A seed that times out is tried again for this long after the start. The connect timeout is so short that one
+    /// lost packet, or a pause of this process, would otherwise end the command.
+    private static let seedPatience: Duration = .seconds(5)
 
     /// Remembers why a seed failed, and fails `contact` once every seed has failed.
     private func noteFailureOfSeed(_ addressID: ClusterFollower.AddressID, _ reason: String) {
