@@ -18,7 +18,8 @@ struct GuideTests {
         let result = try Tool.shell(script, in: scratch.url)
         let statuses = result.output.split(separator: "\n").compactMap { Int($0) }
         // A gate or a replay may end with 2 or 3. Any other status means that the command is wrong.
-        #expect(statuses.count == commands.count && statuses.allSatisfy([0, 2, 3].contains), "\(result.errors)")
+        #expect(statuses.allSatisfy([0, 2, 3].contains), "\(result.errors)")
+        #expect(statuses.count == commands.count, "\(result.errors.suffix(2000))")
         return statuses
     }
 
@@ -41,52 +42,81 @@ struct GuideTests {
         #expect(statuses.count >= 2 && statuses.first == 0)
     }
 
-    /// Three masters with a replica each, at `$NET.1` to `$NET.6`.
+    /// Three masters with a replica each, at `$NET.1` to `$NET.6`. A busy machine can cause a failover by itself, so
+    /// nothing here assumes which servers are the masters.
     private static let cluster = """
         NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1))
-        trap 'kill -9 $(cat server-*/pid)' EXIT
-        start() {
-          local N=$1
-          mkdir -p server-$N
-          redis-server --bind $NET.$N --bind-source-addr $NET.$N --cluster-enabled yes --cluster-node-timeout 2000 \\
-            --save '' --protected-mode no --repl-diskless-sync-delay 0 --dir $PWD/server-$N \\
-            --pidfile $PWD/server-$N/pid --daemonize yes >&2
-          until redis-cli -h $NET.$N ping >&2; do sleep 0.05; done
+        trap 'kill -9 $(cat server-*/pid) $(jobs -p)' EXIT
+        await() {
+          local deadline=$((SECONDS + 120))
+          until "$@" >/dev/null 2>&1; do
+            [ $SECONDS -lt $deadline ] || { echo "timed out: $*" >&2; exit 1; }
+            sleep 0.2
+          done
         }
-        await_sync() { until redis-cli -h $NET.$1 role | grep -q connected; do sleep 0.1; done; }
-        for N in 1 2 3 4 5 6; do start $N; done
-        redis-cli --cluster create $NET.{1..6}:6379 --cluster-replicas 1 --cluster-yes >&2
-        for N in 4 5 6; do await_sync $N; done
-        # fault RECORDING N kills master N after the recording has begun.
-        fault() { until test -s $1; do sleep 0.1; done; sleep 2; kill -9 $(cat server-$2/pid); }
+        start() {
+          mkdir -p server-$1
+          redis-server --bind $NET.$1 --bind-source-addr $NET.$1 --cluster-enabled yes --cluster-node-timeout 3000 \\
+            --save '' --protected-mode no --repl-diskless-sync-delay 0 --cluster-allow-replica-migration no \\
+            --dir $PWD/server-$1 --pidfile $PWD/server-$1/pid --daemonize yes >&2
+          await redis-cli -h $NET.$1 ping
+        }
+        ask_all() { local N; for N in 1 2 3 4 5 6; do redis-cli -h $NET.$N "$@"; done; }
+        # Three replicas are in sync, and all six servers know them and suspect no server.
+        is_healthy() {
+          [ $(ask_all role | grep -cx connected) = 3 ] && [ $(ask_all cluster nodes | grep -c 'slave ') = 18 ] &&
+            ! ask_all cluster nodes | grep -q fail
+        }
+        has_failed_over() { [ $(ask_all role | grep -cx master) = 3 ]; }
+        # fault RECORDING kills a master other than the seed after the recording has begun, and sets VICTIM.
+        fault() {
+          await test -s $1
+          sleep 2
+          for VICTIM in 2 3 4 5 6; do redis-cli -h $NET.$VICTIM role | grep -qx master && break; done
+          kill -9 $(cat server-$VICTIM/pid)
+        }
         # Runs `compare` through a failover, ends it as Ctrl-C does, and restores the cluster's health.
         compare() {
           "$REHEARSE" compare "$@" &
           local comparing=$!
-          fault compare.jsonl 3
-          until redis-cli -h $NET.1 cluster nodes | grep -q 'master,fail .*connected$'; do sleep 0.1; done
+          fault compare.jsonl
+          sleep 1; await has_failed_over
           sleep 1; kill -INT $comparing; wait $comparing
           local status=$?
-          start 3; await_sync 3
-          while redis-cli --cluster call $NET.1:6379 cluster nodes | grep -qE "fail|$NET.3:.*master"; do
-            sleep 0.1
-          done
+          start $VICTIM; await is_healthy
           return $status
         }
+        for N in 1 2 3 4 5 6; do start $N; done
+        redis-cli --cluster create $NET.{1..6}:6379 --cluster-replicas 1 --cluster-yes >&2
+        await is_healthy
         """
+
+    private static func usesLab(_ command: String) -> Bool { command.split(separator: " ").contains("lab") }
 
     @Test("The commands that validate a model run on real servers", .enabled(if: SingleServer.canRun))
     func validation() throws {
         let scratch = try Scratch()
-        let commands = try commands(of: "validate").map { command in
-            let local = command.replacing("10.0.0.7", with: "$NET.1").replacing("--trials 5", with: "--trials 1")
+        let commands = try commands(of: "validate").filter { !Self.usesLab($0) }.map { command in
+            let local = command.replacing("10.0.0.7", with: "$NET.1")
             if command.hasPrefix("rehearse compare") { return local.replacing("rehearse compare", with: "compare") }
-            if command.hasPrefix("rehearse record") { return "fault kill.jsonl 2 & \(local) --duration 10s" }
+            if command.hasPrefix("rehearse record") { return "fault kill.jsonl & \(local) --duration 12s" }
+            if command.hasPrefix("rehearse replay") { return "\(local) --runs 100" }
             return command.hasPrefix("rehearse run") ? "\(local) --runs 10" : local
         }
         let statuses = try run(commands, after: Self.cluster, in: scratch)
-        for (command, status) in zip(commands, statuses) where !command.starts(with: /rehearse (compare|replay)/) {
+        for (command, status) in zip(commands, statuses) where !command.starts(with: /compare|rehearse replay/) {
             #expect(status == 0, "\(command)")
         }
+    }
+
+    @Test("The commands that validate a model without a cluster run", .enabled(if: SingleServer.canRun))
+    func validationInLab() throws {
+        let scratch = try Scratch()
+        let commands = try commands(of: "validate").filter(Self.usesLab).map { command in
+            if command.hasPrefix("rehearse replay") { return "\(command) --runs 100" }
+            return command.replacing("--trials 5", with: "--trials 1 --settle 5s")
+        }
+        let statuses = try run(commands, after: "", in: scratch)
+        #expect(statuses.count == 2 && statuses.first == 0)
     }
 }
