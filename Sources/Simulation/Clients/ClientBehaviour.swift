@@ -77,7 +77,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         var seeds: Seeds = .last
         var listed: Listed = .shards
         var shuffles: Bool = true
-        /// The client also sends topology queries to any server that a MOVED reply has named.
+        /// The client also sends topology queries to any server that a MOVED reply has named, after those it knows.
         var asksRedirectionTargets: Bool = false
         /// The list of servers to query is updated only this long after a refresh; see `DelayedServerList`.
         var listDelay: Int64?

@@ -149,8 +149,8 @@ final class ClientTopology {
     /// In the order in which they are asked.
     private func sources(at time: Int64, _ failed: (Address) -> Bool) -> [Source] {
         var known = delayedList?.servers(at: time) ?? servers
-        for address in redirectionTargets where !known.contains(address) { known.append(address) }
         if policy.shuffles { known = shuffled(known) }
+        for address in redirectionTargets where !known.contains(address) { known.append(address) }
         if policy.avoidsFailed, !isUrgent, known.contains(where: failed) {
             known = known.filter { !failed($0) } + known.filter(failed)
         }

@@ -66,11 +66,9 @@ final class SimulatedClient {
         var stream = rng(0)
         links = ClientLinks(setup.behaviour, rng: rng(1))
         topology = ClientTopology(setup, world, start: start, rng: rng(2))
-        let parts = world.slotPieceCount
-        let phase = stream.uniform()
-        lanes = (0..<parts).map { part in
-            let fraction = (phase + Double(part) / Double(parts)).truncatingRemainder(dividingBy: 1)
-            return Lane(at: start + Int64(fraction * Double(setup.pace.pause)))
+        // Each loop has a phase of its own. Evenly spaced ones could fall into step with the handovers of a rollout.
+        lanes = (0..<world.slotPieceCount).map { _ in
+            Lane(at: start + Int64(stream.uniform() * Double(setup.pace.pause)))
         }
         self.rng = stream
         for server in 0..<world.processCount where world.address(of: server) != noAddress {
