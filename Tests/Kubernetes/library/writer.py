@@ -17,6 +17,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections.abc import Iterator
 
 # Slots 3300, 7365 and 15495: one in each third.
 KEYS = ["b", "c", "a", *os.environ.get("MORE_KEYS", "").split()]
@@ -64,6 +65,14 @@ def write_forever(key, addresses, tls, log):
             time.sleep(INTERVAL)
 
 
+def follow(command: list[str]) -> Iterator[str]:
+    """Yields the lines of a kubectl watch. The API server ends each watch after 30 to 60 minutes."""
+    while True:
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as watch:
+            yield from watch.stdout
+        time.sleep(1)
+
+
 def write(path, selector, certificates):
     tls = None
     if certificates:
@@ -74,7 +83,7 @@ def write(path, selector, certificates):
     command = ["kubectl", "get", "pods", "-n", "shop", "-l", selector, "--watch", "-o", f"jsonpath={template}"]
     addresses = {}
     writers = [threading.Thread(target=write_forever, args=(key, addresses, tls, log), daemon=True) for key in KEYS]
-    for line in subprocess.Popen(command, stdout=subprocess.PIPE, text=True).stdout:
+    for line in follow(command):
         pod, *address = line.split()
         if address:
             addresses[pod] = address[0]
