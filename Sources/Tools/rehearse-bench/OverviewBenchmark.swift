@@ -27,6 +27,9 @@ struct OverviewBenchmark {
         }
     }
 
+    /// A comparison reports the median of this many measurements.
+    private static let repetitions: Int = 3
+
     private static let design: [String] = [
         "capacity", "--set", "demand.keys=40M", "--set", "demand.writes=20k", "--goal",
         "lose-zone:15s,availability:99.95%",
@@ -106,14 +109,23 @@ struct OverviewBenchmark {
     }
 
     private func compare(_ one: Case, with oldArguments: [String]?, goal: Double, _ targets: inout Targets) throws {
-        let alone = try cost(of: program, one.arguments, threads: 1)
+        var costs: [ProcessCost] = []
+        var fractions: [Double] = []
+        // The two programs take turns, because the speed of a shared machine drifts.
+        for _ in 0..<Self.repetitions {
+            let current = try cost(of: program, one.arguments, threads: 1)
+            costs.append(current)
+            guard let baseline else { continue }
+            fractions.append(current.cpu / (try cost(of: baseline, oldArguments ?? one.arguments, threads: 1).cpu))
+        }
+        let median = costs.sorted { $0.cpu < $1.cpu }[Self.repetitions / 2]
         let wall = try cost(of: program, one.arguments, threads: 2).wall
         let format = "  %.1f s, %.0f MB, first output after %.1f s; two threads: %.1f s"
-        print(String(format: format, alone.cpu, alone.peakMegabytes, alone.firstResult, wall))
-        guard let baseline else { return }
-        let before = try cost(of: baseline, oldArguments ?? one.arguments, threads: 1).cpu
-        let verdict = targets.judge(one.name, alone.cpu <= goal * before, "\(goal)")
-        print(String(format: "  %.2f of the %.1f s of 02e8ed39 ", alone.cpu / before, before) + verdict)
+        print(String(format: format, median.cpu, median.peakMegabytes, median.firstResult, wall))
+        guard let lowest = fractions.min(), let highest = fractions.max() else { return }
+        let fraction = fractions.sorted()[Self.repetitions / 2]
+        let verdict = targets.judge(one.name, fraction <= goal, "\(goal)")
+        print(String(format: "  %.2f of 02e8ed39 (%.2f to %.2f) ", fraction, lowest, highest) + verdict)
     }
 
     private func measure(_ one: Case, goal: Double, _ targets: inout Targets) throws {
