@@ -16,18 +16,20 @@ struct InterruptionTests {
     }
 
     /// One run of this cluster takes longer than `Tool` waits.
-    @Test("A huge cluster gets its first verdicts and an estimate, and its runs are abandoned")
-    func hugeCluster() throws {
+    @Test(
+        "A huge cluster gets its first verdicts and an estimate, and its runs are abandoned",
+        arguments: [SIGINT, SIGTERM])
+    func hugeCluster(signal: Int32) throws {
         let scratch = try Scratch()
         let model = Tool.package.appending(path: "models/incidents/thousand-masters").path
         let result = try Tool.shell(
             """
             "$REHEARSE" '\(model)' --set cluster.masters=1000 --jobs 1 2>log &
             until grep -qs 'take roughly' log || ! kill -0 $!; do sleep 0.2; done
-            sleep 3; kill -TERM $!; wait $!; status=$?
+            sleep 3; kill -\(signal) $!; wait $!; status=$?
             cat log >&2; exit $status
             """, in: scratch.url)
-        #expect(result.status == 143, "\(result.errors)")
+        #expect(result.status == 128 + signal, "\(result.errors)")
         for text in ["first verdicts", "take roughly", "interrupted"] {
             #expect(result.errors.contains(text), "\(result.errors)")
         }

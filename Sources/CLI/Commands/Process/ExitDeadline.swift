@@ -1,8 +1,7 @@
 import Glibc
 import Synchronization
 
-/// Ends a simulation soon after SIGTERM, even if its current step does not look for interruptions. A CI runner or the
-/// kubelet would otherwise have to kill it.
+/// Ends a simulation soon after Ctrl-C or SIGTERM, even if its current step does not look for interruptions.
 enum ExitDeadline {
     /// The time in which the runs must stop.
     private static let microseconds: Int = 1_800_000

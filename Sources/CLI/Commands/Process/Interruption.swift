@@ -24,8 +24,7 @@ enum Interruption {
         return Int64(now.tv_sec) * 1000 + Int64(now.tv_nsec) / 1_000_000
     }
 
-    /// For simulations. After SIGTERM they have an `ExitDeadline`; a user who does not want to wait for the results
-    /// presses Ctrl-C again.
+    /// For simulations. After a signal, they have an `ExitDeadline`.
     static func install() {
         if !StandardStream.areCaptured { ExitDeadline.prepare() }
         install(signals: [SIGINT, SIGTERM])
@@ -48,7 +47,7 @@ enum Interruption {
                 if first == Interruption.never {
                     firstSignal.store(number, ordering: .relaxed)
                     firstInterruption.store(now, ordering: .relaxed)
-                    if number == SIGTERM, Interruption.isSimulating.load(ordering: .relaxed) {
+                    if Interruption.isSimulating.load(ordering: .relaxed) {
                         ExitDeadline.start(status: 128 + number)
                     }
                 } else if now - first > Interruption.together {
