@@ -37,6 +37,14 @@ struct WrittenFileTests {
         #expect(known(written) == lines && (written?.original == nil) == isWhole)
     }
 
+    @Test("The result of tr is unknown if a set has a range or a class")
+    func translation() {
+        #expect(known(written("echo a,b | tr , ' ' > /f")) == ["a b"])
+        for sets in ["a-z A-Z", "-d '[:space:]'"] {
+            #expect(known(written("echo save | tr \(sets) > /f")) ?? [] == [])
+        }
+    }
+
     @Test func filesThatNothingFills() {
         for script in ["cat 2> /f <<EOF\na\nEOF", "cat > /g <<EOF\na\nEOF", "cat > /f <<EOF", "echo a > /dev/null"] {
             #expect(known(written(script)) ?? [] == [])

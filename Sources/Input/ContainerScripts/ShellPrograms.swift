@@ -145,6 +145,9 @@ enum ShellPrograms {
         func set(_ word: String) -> [Character] {
             Array(word.replacing("\\n", with: "\n").replacing("\\r", with: "\r").replacing("\\t", with: "\t"))
         }
+        // Ranges such as `a-z` and classes such as `[:upper:]` are not supported, so their result is unknown.
+        let hasPattern = arguments.contains { $0.dropFirst().dropLast().contains("-") || $0.contains("[:") }
+        if hasPattern { return nil }
         if arguments.count == 2, arguments[0] == "-d" {
             let set = set(arguments[1])
             return String(input.filter { !set.contains($0) })
@@ -152,9 +155,7 @@ enum ShellPrograms {
         guard arguments.count == 2, !arguments[0].hasPrefix("-") else { return nil }
         let old = set(arguments[0])
         let new = set(arguments[1])
-        // Characters are mapped literally. Longer sets, which include classes such as `[:upper:]`, are not supported.
-        let maxSetLength = 3
-        guard old.count <= maxSetLength, let last = new.last else { return nil }
+        guard let last = new.last else { return nil }
         return String(
             input.map { character in
                 guard let position = old.firstIndex(of: character) else { return character }
