@@ -101,6 +101,14 @@ struct OperatorResourceTests {
         #expect(idle.conf.nodeTimeout == 5000 && idle.warns("7:40: RedisCluster.spec.redisConfig.additionalRedis"))
     }
 
+    @Test func aSecondPasswordInDynamicConfigIsInDoubt() throws {
+        let resource = Resource.redisCluster(
+            ["redisConfig: {dynamicConfig: [masterauth other]}"],
+            kubernetes: "image: 'quay.io/opstree/redis:v7.2.4', redisSecret: {name: auth, key: password}")
+        let clauses = try read(resource).loaded.model.evidence.unread.map(\.clause)
+        #expect(clauses.contains("dynamicConfig sets a password beside redisSecret"))
+    }
+
     /// An official image only works if the operator's agent writes the configuration.
     @Test func redisClusterWithAgent() throws {
         let reading = try read(

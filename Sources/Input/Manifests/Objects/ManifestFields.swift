@@ -24,12 +24,13 @@ package final class ManifestNotes {
         all.assume(subject, text, at: location)
     }
 
-    /// Adds the assumptions and warnings that are new.
+    /// Adds the assumptions and warnings that are new, and all unread items.
     func add(_ others: Notes) {
         all.assumed += others.assumed.filter { line in
             !all.assumed.contains { $0.subject == line.subject && $0.text == line.text }
         }
         all.warnings += others.warnings.filter { !all.warnings.contains($0) }
+        all.unread += others.unread
     }
     func add(_ finding: Finding) { all.findings.append(finding) }
 
