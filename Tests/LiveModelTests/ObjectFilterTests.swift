@@ -52,6 +52,16 @@ struct ObjectFilterTests {
         #expect(kept.assumed.map(\.text) == whole.assumed.map(\.text))
     }
 
+    @Test("NetworkPolicies are kept with their rules")
+    func networkPolicies() throws {
+        let policy: [String: Any] = [
+            "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": ["name": "closed"],
+            "spec": ["policyTypes": ["Egress"]],
+        ]
+        let text = try filtered(SharedNamespace.items() + [policy])
+        #expect(text.contains("NetworkPolicy") && text.contains("Egress"))
+    }
+
     @Test("A server's pod counts even if the selector misses it")
     func narrowSelector() throws {
         let items = try SharedNamespace.items()

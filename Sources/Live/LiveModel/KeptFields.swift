@@ -18,6 +18,7 @@ enum KeptFields {
         case "ConfigMap": fields = "data"
         case "Service": fields = service
         case "PodDisruptionBudget": fields = ["spec": "selector minAvailable maxUnavailable unhealthyPodEvictionPolicy"]
+        case "NetworkPolicy": fields = ["spec": "podSelector policyTypes ingress egress"]
         case "PersistentVolumeClaim": fields = claim
         case "PersistentVolume": fields = volume
         case "StorageClass": fields = "provisioner volumeBindingMode allowedTopologies" + ["parameters": parameters]
