@@ -23,6 +23,13 @@ struct ShellRunTests {
         return run
     }
 
+    @Test(arguments: [
+        ("CLIENT LIST", true), ("CONFIG GET dir", true), ("CLIENT PAUSE 9000", false), ("CONFIG REWRITE", false),
+    ])
+    func readOnlyCalls(command: String, isReadOnly: Bool) {
+        #expect(ClientCall(["redis-cli"], input: command).isReadOnly == isReadOnly)
+    }
+
     /// One line for each command. `?` marks conditional commands.
     private func lines(_ text: String, hostname: String? = nil) -> [String] {
         run(text, hostname: hostname).commands.map { command in

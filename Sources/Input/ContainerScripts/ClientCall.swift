@@ -125,6 +125,13 @@ package struct ClientCall {
     private static let readOnlyClusterCommands: Set<String> = [
         "info", "nodes", "replicas", "slaves", "myid", "myshardid", "shards", "slots", "keyslot", "links",
     ]
+    /// These read, or affect only the caller's own connection.
+    private static let readOnlyClientCommands: Set<String> = [
+        "list", "info", "id", "getname", "setname", "setinfo", "getredir", "tracking", "trackinginfo", "caching",
+        "reply", "no-evict", "no-touch", "capa", "help",
+    ]
+    /// RESETSTAT changes only statistics.
+    private static let readOnlyConfigCommands: Set<String> = ["get", "resetstat", "help"]
 
     /// Whether the call only reads.
     package var isReadOnly: Bool {
@@ -132,7 +139,8 @@ package struct ClientCall {
         return redisCommands.allSatisfy { command in
             let words = command.prefix(2).map { $0.lowercased() }
             if words.first == "cluster" { return words.count > 1 && Self.readOnlyClusterCommands.contains(words[1]) }
-            if words.first == "config" || words.first == "client" { return words.last != "set" && words.last != "kill" }
+            if words.first == "client" { return words.count > 1 && Self.readOnlyClientCommands.contains(words[1]) }
+            if words.first == "config" { return words.count > 1 && Self.readOnlyConfigCommands.contains(words[1]) }
             return words.first.map(Self.readOnlyCommands.contains) ?? true
         }
     }
