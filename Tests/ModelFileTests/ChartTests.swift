@@ -57,6 +57,18 @@ struct ChartTests {
         #expect(!"\(loaded.checkReport()) \(loaded.warnings)".contains("hunter2"))
     }
 
+    @Test(arguments: [("configMapRef", "secretRef"), ("secretRef", "configMapRef")])
+    func theLastSourceOfAVariableWins(_ first: String, _ last: String) throws {
+        let loaded = try bitnami {
+            $0.container = "envFrom: [{\(first): {name: flags}}, {\(last): {name: flags}}]"
+            $0.objects = [
+                "kind: Secret\nmetadata: {name: flags}\nstringData: {REDIS_EXTRA_FLAGS: --cluster-node-timeout 900}\n",
+                "kind: ConfigMap\nmetadata: {name: flags}\ndata: {REDIS_EXTRA_FLAGS: --cluster-node-timeout 800}\n",
+            ]
+        }.read()
+        #expect(loaded.model.conf.nodeTimeout == (last == "secretRef" ? 900 : 800))
+    }
+
     @Test func mountedFiles() throws {
         let overrides = try bitnami { $0.mounted = [("overrides.conf", "appendonly no")] }.read().model.conf
         #expect(!overrides.appendOnly && overrides.nodeTimeout == 2000)

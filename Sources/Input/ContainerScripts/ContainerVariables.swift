@@ -24,30 +24,16 @@ package struct ContainerVariables: Sendable, Equatable {
         configMap: (String) -> ConfigMap?
     ) {
         isComplete = true
-        // Later sources override earlier ones: Secrets in `envFrom`, ConfigMaps in `envFrom`, then `env`.
-        for source in node?["envFrom"]?.elements ?? [] {
-            guard let name = source["secretRef"]?["name"]?.text else { continue }
-            let keys = secret(name)
-            if keys == nil { isComplete = false }
-            for (key, isEmpty) in keys ?? [:] {
-                let key = (source["prefix"]?.text ?? "") + key
-                names.insert(key)
-                if isEmpty { values[key] = "" }
+        // Later sources override earlier ones: those of `envFrom` in their order, then `env`.
+        if let sources = node?["envFrom"]?.elements {
+            for source in sources {
+                let prefix = source["prefix"]?.text ?? ""
+                if let name = source["secretRef"]?["name"]?.text { add(secretKeys: secret(name), prefix: prefix) }
+                if let name = source["configMapRef"]?["name"]?.text { add(configMap(name), prefix: prefix) }
             }
+        } else {
+            for name in container.variableMaps { add(configMap(name), prefix: "") }
         }
-        let prefixes = Dictionary(
-            (node?["envFrom"]?.elements ?? []).compactMap { source in
-                source["configMapRef"]?["name"]?.text.map { ($0, source["prefix"]?.text ?? "") }
-            }
-        ) { _, last in last }
-        for name in container.variableMaps {
-            guard let map = configMap(name) else {
-                isComplete = false
-                continue
-            }
-            for entry in map.data.entries { values[(prefixes[name] ?? "") + entry.key] = entry.value }
-        }
-        names.formUnion(values.entries.map(\.key))
         for variable in container.variables {
             names.insert(variable.name)
             switch variable.source {
@@ -57,6 +43,25 @@ package struct ContainerVariables: Sendable, Equatable {
             }
         }
         for variable in node?["env"]?.elements ?? [] { read(variable, secret) }
+    }
+
+    private mutating func add(secretKeys: [String: Bool]?, prefix: String) {
+        if secretKeys == nil { isComplete = false }
+        for (key, isEmpty) in secretKeys ?? [:] {
+            names.insert(prefix + key)
+            values[prefix + key] = isEmpty ? "" : nil
+        }
+    }
+
+    private mutating func add(_ map: ConfigMap?, prefix: String) {
+        guard let map else {
+            isComplete = false
+            return
+        }
+        for entry in map.data.entries {
+            names.insert(prefix + entry.key)
+            values[prefix + entry.key] = entry.value
+        }
     }
 
     /// Reads `valueFrom`: records a reference to a pod field, or that the referenced key of a Secret is empty.
