@@ -93,6 +93,7 @@ struct WrittenFileTests {
             (#"s/\$IP/1/"#, ["port 1", "dir /data", "x 1"]), ("/^d/ s/a/o/g", ["port 1", "dir /doto", "x $IP"]),
             ("s/$/;/", ["port 1;", "dir /data;", "x $IP;"]), ("/^port/c port 3", ["port 3", "dir /data", "x $IP"]),
             ("s/PORT/p/I", ["p 1", "dir /data", "x $IP"]), ("s/x*/-/", ["-port 1", "-dir /data", "- $IP"]),
+            (#"s/1/\Ⅻ/"#, ["port Ⅻ", "dir /data", "x $IP"]),
         ] as [(String, [String])])
     func editedLines(script: String, lines: [String]) {
         let text = "printf 'port 1\\ndir /data\\nx $IP\\n' > /f; sed -i '\(script)' /f"

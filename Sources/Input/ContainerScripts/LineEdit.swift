@@ -201,7 +201,8 @@ struct LineEditReader {
         var rest = replacement[...]
         while let next = rest.popFirst() {
             let escaped = next == "\\" ? rest.popFirst() : nil
-            if let group = next == "&" ? 0 : escaped?.wholeNumberValue {
+            let digit = escaped.flatMap { Int(String($0)) }
+            if let group = next == "&" ? 0 : digit {
                 pieces += [.text(ShellText.plain(text)), .group(group)]
                 text = ""
             } else if let escaped {
