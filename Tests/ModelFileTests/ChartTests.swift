@@ -69,6 +69,13 @@ struct ChartTests {
         #expect(loaded.model.conf.nodeTimeout == (last == "secretRef" ? 900 : 800))
     }
 
+    @Test func aServerWithItsOwnAOFWaitsForStorage() throws {
+        var model = try bitnami { $0.mounted = [("overrides.conf", "appendonly no")] }.read().model
+        #expect(!model.writesWaitForStorage)
+        model.servers[0].set("appendonly", to: Fact("yes", .assumed))
+        #expect(model.writesWaitForStorage)
+    }
+
     @Test func mountedFiles() throws {
         let overrides = try bitnami { $0.mounted = [("overrides.conf", "appendonly no")] }.read().model.conf
         #expect(!overrides.appendOnly && overrides.nodeTimeout == 2000)

@@ -30,6 +30,11 @@ extension SystemModel {
     /// The failure of one host takes the files of all servers away.
     package var hasSingleNFSServer: Bool { nfsService?.isRedundant == false }
 
-    /// A server freezes within seconds if its storage stops answering, because it waits for an fsync of its AOF.
-    package var writesWaitForStorage: Bool { conf.appendOnly && conf.appendFsync != .no }
+    /// Some server freezes within seconds if its storage stops answering, because it waits for an fsync of its AOF.
+    package var writesWaitForStorage: Bool {
+        (0..<shape.nodes).contains { server in
+            let serverConf = conf(of: server)
+            return serverConf.appendOnly && serverConf.appendFsync != .no
+        }
+    }
 }
