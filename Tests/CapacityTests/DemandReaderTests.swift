@@ -37,6 +37,12 @@ struct DemandReaderTests {
         #expect(try aged(to: "2024-01-01", "demand.keys=7", "demand.asOf=2023-01-01").keys.value.rounded() == 14)
     }
 
+    @Test("Keys that follow from a lifetime grow in proportion to the rate of new keys")
+    func derivedGrowth() throws {
+        let demand = try Self.read("newKeys: {value: 10, growth: 1/month}\nlifetime: 1h\nexpiring: 50%")
+        #expect(demand.keys == .init(72_000, growth: .linear(perMonth: 7200)))
+    }
+
     @Test("Numbers, units, growth and sources are read")
     func reading() throws {
         let demand = try Self.read(

@@ -29,8 +29,9 @@ extension Demand {
         }
         guard lacksKeys else { return }
         // By Little's law, rate × lifetime keys have a TTL. They are the fraction `expiring` of all keys.
-        keys = Amount(rate.value * lifetime / (expiring > 0 ? expiring : 1), growth: rate.growth)
-        if case .linear(let perMonth) = rate.growth { keys.growth = .linear(perMonth: perMonth * lifetime) }
+        let fraction = expiring > 0 ? expiring : 1
+        keys = Amount(rate.value * lifetime / fraction, growth: rate.growth)
+        if case .linear(let perMonth) = rate.growth { keys.growth = .linear(perMonth: perMonth * lifetime / fraction) }
         record("keys", QuantityUnit.plain.text(keys.value), from: Self.derivedKeys)
     }
 
