@@ -1,6 +1,7 @@
 import ModelFile
 import Patching
 import Planning
+import Runbook
 import ScratchModels
 import Survival
 import SystemModel
@@ -52,6 +53,18 @@ struct IncompletePatchTests {
         #expect(try folder.read().model.name == reader.loaded.model.name)
         let model = try ModelReader.read([cluster.path, folder.path]).model
         return (files, ClusterState(model).unreadItems(affecting: .loseWorker).map(\.id))
+    }
+
+    private func loadModel(_ text: String) throws -> SystemModel {
+        let cluster = try ScratchModel()
+        try cluster.write(text, to: "all.yaml")
+        return try cluster.read().model
+    }
+
+    @Test func theAdvisedGracePeriodAllowsTheFullPause() throws {
+        let text = Self.servers().replacing("containers:", with: "terminationGracePeriodSeconds: 5\n      containers:")
+        let advice = try FailoverHook.shortfall(for: loadModel(text))
+        #expect(advice?.hasSuffix("by at least 18.") == true)
     }
 
     @Test(arguments: ["", "---\n", "kind: ConfigMap\nmetadata: {name: other}\n---\n"])

@@ -70,15 +70,18 @@ package enum FailoverHook {
         return lines.filter { !$0.isEmpty && !$0.hasPrefix("#") }
     }
 
-    /// How long the server keeps running after its handover, s. The rest of the grace period must cover the handover
-    /// (at most 5 s), a margin of 3 s, and the time in which the server saves its data.
-    package static func pause(for model: SystemModel) -> Int {
+    /// How long the server keeps running after its handover, s.
+    package static func pause(for model: SystemModel) -> Int { max(0, min(fullPause, spareSeconds(in: model))) }
+
+    /// What the grace period leaves after the handover (at most 5 s), a margin of 3 s, and the time in which the server
+    /// saves its data. Negative if it does not even cover those.
+    private static func spareSeconds(in model: SystemModel) -> Int {
         let handoverSeconds = 5
         let marginSeconds = 3
         // The cap keeps the conversion from overflowing.
         let saveSeconds = Int(min(model.shardLoad.saveSeconds, 1e6))
         let reserve = handoverSeconds + marginSeconds + saveSeconds
-        return max(0, min(fullPause, availableSeconds(in: model) - reserve))
+        return availableSeconds(in: model) - reserve
     }
 
     /// A warning if the grace period makes the pause too short for the Java client Lettuce, which can take 10 s to
@@ -87,7 +90,7 @@ package enum FailoverHook {
         let seconds = pause(for: model)
         guard seconds <= 10 else { return nil }
         return "An old master redirects its clients for only \(seconds) s. For the full \(fullPause) s, first raise "
-            + "terminationGracePeriodSeconds by at least \(fullPause - seconds)."
+            + "terminationGracePeriodSeconds by at least \(fullPause - spareSeconds(in: model))."
     }
 
     private static let fullPause: Int = Int(RolloutController.defaultRedirectionSeconds)
