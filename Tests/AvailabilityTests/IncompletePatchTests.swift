@@ -1,6 +1,7 @@
 import ModelFile
 import Patching
 import Planning
+import Rollouts
 import Runbook
 import ScratchModels
 import Survival
@@ -65,6 +66,16 @@ struct IncompletePatchTests {
         let text = Self.servers().replacing("containers:", with: "terminationGracePeriodSeconds: 5\n      containers:")
         let advice = try FailoverHook.shortfall(for: loadModel(text))
         #expect(advice?.hasSuffix("by at least 18.") == true)
+    }
+
+    @Test func theManualStepsEndWithThePlannedStrategy() throws {
+        var server = RolloutPlan.Server(name: "stock-0")
+        server.workload = "statefulset/stock"
+        let section = RolloutPlan.Section("Replace the pods", [.replacePods(newVolumes: false)])
+        var plan = RolloutPlan(servers: [server], nodeTimeout: 5, sections: [section])
+        plan.strategies = ["statefulset/stock": #"{"type":"OnDelete"}"#]
+        let text = try PlanReadme(plan: plan, model: loadModel(Self.servers())).file.text
+        #expect(text.contains("OnDelete") && !text.contains("RollingUpdate"))
     }
 
     @Test(arguments: ["", "---\n", "kind: ConfigMap\nmetadata: {name: other}\n---\n"])

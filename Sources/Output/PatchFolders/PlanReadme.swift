@@ -12,6 +12,8 @@ package struct PlanReadme {
     private let plan: RolloutPlan
     private let shell: ServerShell
     private let name: String
+    /// The update strategies before the plan, as JSON by workload.
+    private var originalStrategies: [String: String] = [:]
     private var changes: [String]
     package var cost: String?
     private var paths: [String]
@@ -26,6 +28,7 @@ package struct PlanReadme {
         name = model.kubernetes?.roster.sets.first?.name ?? model.name
         changes = plan.sections.flatMap(\.summaries).map { "\($0.capitalizedFirst)." }
         paths = (plan.change?.manifests ?? []) + (plan.change?.release?.valuesFiles ?? [])
+        for set in model.kubernetes?.roster.sets ?? [] { originalStrategies[set.resource] = set.strategyJSON }
     }
 
     /// - Parameter benefits: the reason for each fix; it may be empty.
@@ -120,10 +123,6 @@ package struct PlanReadme {
     ///
     /// - Parameter endsHold: no later step changes the objects, so the update strategy can go back from OnDelete.
     private func byHand(_ step: RolloutStep, endsHold: Bool) -> [String] {
-        func setStrategy(_ strategy: String) -> [String] {
-            let patch = #"{"spec":{"updateStrategy":\#(strategy)}}"#
-            return [shell.command("patch", plan.workloads + ["--type", "merge", "-p", patch])]
-        }
         switch step {
         case .hold where plan.change?.recreated.isEmpty == false:
             let hint =
@@ -137,7 +136,7 @@ package struct PlanReadme {
             return ["# raise spec.resources.requests.storage in each claim, and wait until status.capacity has grown"]
         case .hold:
             return ["# if your manifests or values state updateStrategy, set OnDelete there too until the last step"]
-                + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
+                + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#, of: plan.workloads)
         case .pinConfiguration(let maps):
             return ["# copy ConfigMap \(Phrase.list(maps)), and name the copy in the pod template until the next apply"]
         case .applyChange: return plan.change.map(applyCommands) ?? []
@@ -155,12 +154,25 @@ package struct PlanReadme {
             }
             lines.append(
                 "# wait until it is Ready and has master_link_status:up; on a former master, run CLUSTER FAILOVER")
-            return lines + (endsHold ? setStrategy(#"{"type":"RollingUpdate"}"#) : [])
+            return lines + (endsHold ? finalStrategyCommands : [])
         case .createCluster(let replicas):
             return ["# in one pod: \(shell.cli.program) --cluster create IP:PORT... --cluster-replicas \(replicas)"]
         case .secureLayout, .assignRoles: return ["# run kubectl rehearse, for the roles that fit the new placement"]
         default: return []
         }
+    }
+
+    private func setStrategy(_ strategy: String, of workloads: [String]) -> [String] {
+        let patch = #"{"spec":{"updateStrategy":\#(strategy)}}"#
+        return [shell.command("patch", workloads + ["--type", "merge", "-p", patch])]
+    }
+
+    /// Gives each workload its planned update strategy, or else the one that it had before the plan.
+    private var finalStrategyCommands: [String] {
+        let workloadsByStrategy = Dictionary(grouping: plan.workloads) { workload in
+            plan.strategies?[workload] ?? originalStrategies[workload, default: #"{"type":"RollingUpdate"}"#]
+        }
+        return workloadsByStrategy.sorted { $0.key < $1.key }.flatMap { setStrategy($0.key, of: $0.value) }
     }
 
     private func resizeCommands(_ step: RolloutStep) -> [String] {
