@@ -41,10 +41,11 @@ struct EndStateReader: Sendable {
         guard outcome.missing.contains(.keys) else { return nil }
         let emptied = simulation.emptiedShards
         let masters = model.initialState.masters(model.shape).count
+        let names = emptied.count > 4 ? "" : " (\(Self.list(emptied.map(faults.name(of:)))))"
         let loss =
             emptied.count == masters
             ? "All keys are lost"
-            : "All keys of \(emptied.count) of \(masters) shards are lost (\(shortened(emptied.map(faults.name(of:)))))"
+            : "All keys of \(emptied.count) of \(masters) shards are lost\(names)"
         return "\(loss): every server that held them restarted without its data files."
     }
 

@@ -102,7 +102,7 @@ extension RolloutStep {
         case .pinConfiguration(let maps): RolloutAction.pinConfiguration(maps).summary
         case .applyChange: RolloutAction.applyChange.summary
         case .replacePods(newVolumes: false):
-            "replace one pod at a time; a master with a replica hands over first, and gets its role back"
+            "replace one pod at a time; a master with a replica hands over first, and may get its role back"
         case .replacePods: "replace one server at a time with an empty one, which copies its shard's data"
         case .awaitRollout: "wait until every pod has been replaced"
         case .requireWorkers(let label, let value, _, _, let summary): "check that \(label)=\(value) is on \(summary)"

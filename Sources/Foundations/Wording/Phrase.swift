@@ -126,6 +126,12 @@ package enum Phrase {
         "\(Digits.grouped(number)) \(noun)\(number == 1 ? "" : "s")"
     }
 
+    /// A number of months with at most one decimal: "1 month", "2.5 months".
+    package static func months(_ months: Double) -> String {
+        let number = Digits.shortest(months, 1)
+        return number == "1" ? "1 month" : "\(number) months"
+    }
+
     /// Bytes in powers of 1024, as the Mi of manifests and the mb of redis.conf are.
     package static func bytes(_ bytes: Double) -> String {
         guard bytes.isFinite else { return "no end" }

@@ -42,7 +42,7 @@ struct CacheText {
         guard let months = limit.months else {
             return "From \(Phrase.factor(limit.factor)) times today's workload, \(evicted)"
         }
-        let when = date.map { "From \($0)" } ?? "After \(Digits.shortest(months, 1)) months"
+        let when = date.map { "From \($0)" } ?? "After \(Phrase.months(months))"
         return "\(when), \(evicted)"
     }
 
@@ -52,7 +52,7 @@ struct CacheText {
             return "To find out how long a key lives, set the rate of new keys, as in --set demand.newKeys=500/s."
         }
         guard let timeToLive else { return "In the full cache, a key lives for \(time(seconds)) on average." }
-        let when = months > 0 ? "After \(Digits.shortest(months, 1)) months" : "Today"
+        let when = months > 0 ? "After \(Phrase.months(months))" : "Today"
         if seconds < timeToLive {
             return "\(when), a key lives for \(time(seconds)) on average, although its TTL is \(time(timeToLive))."
         }

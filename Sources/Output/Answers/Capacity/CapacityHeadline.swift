@@ -57,7 +57,7 @@ struct CapacityHeadline {
         guard let monthsLeft = forecast.months else { return "\(limit.reached) \(atWorkload)" }
         let date = demand.asOf.map { " (\($0.adding(months: monthsLeft)))" } ?? ""
         let separator = growsAlike ? ", " : ", or "
-        return "\(limit.reached) in \(Digits.shortest(monthsLeft, 1)) months\(date)\(separator)\(atWorkload)"
+        return "\(limit.reached) in \(Phrase.months(monthsLeft))\(date)\(separator)\(atWorkload)"
     }
 
     private var missingInputText: String {

@@ -79,8 +79,10 @@ struct NewCluster {
             answer.result.answer = Self.refusal(obstacle)
         }
         if search.skipped > 0 {
+            let designs = Phrase.count(search.skipped, "design")
+            let verb = search.skipped == 1 ? "was" : "were"
             answer.result.notes.append(
-                "To save time, \(Phrase.count(search.skipped, "design")) that might also qualify were not simulated. "
+                "To save time, \(designs) that might also qualify \(verb) not simulated. "
                     + "Choose one with --set cluster.masters, cluster.replicas-per-master and cluster.workers.")
         }
         answer.result.provenance = provenance(evaluator.proofs.first?.written)

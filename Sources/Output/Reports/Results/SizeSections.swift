@@ -202,7 +202,7 @@ extension SizeSections {
         func row(_ name: String, _ cell: (CapacityCure) -> String) -> [String] { [name] + cures.map(cell) }
         func fullAgain(_ cure: CapacityCure) -> String {
             if let date = cure.date { return date }
-            return cure.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth"
+            return cure.months.map { "in \(Phrase.months($0))" } ?? "not at this growth"
         }
         let rows = [
             row("order", \.order),
