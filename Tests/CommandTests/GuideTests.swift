@@ -18,7 +18,7 @@ struct GuideTests {
         let result = try Tool.shell(script, in: scratch.url)
         let statuses = result.output.split(separator: "\n").compactMap { Int($0) }
         // A gate or a replay may end with 2 or 3. Any other status means that the command is wrong.
-        #expect(statuses.allSatisfy([0, 2, 3].contains), "\(result.errors)")
+        #expect(Set(statuses).isSubset(of: [0, 2, 3]), "\(result.errors)")
         #expect(statuses.count == commands.count, "\(result.errors.suffix(2000))")
         return statuses
     }
