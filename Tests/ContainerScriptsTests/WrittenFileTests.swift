@@ -39,9 +39,9 @@ struct WrittenFileTests {
 
     @Test("The result of tr is unknown if a set has a range or a class")
     func translation() {
-        #expect(known(written("echo a,b | tr , ' ' > /f")) == ["a b"])
+        #expect(known(written("echo $(echo a,b | tr , ' ') > /f")) == ["a b"])
         for sets in ["a-z A-Z", "-d '[:space:]'"] {
-            #expect(known(written("echo save | tr \(sets) > /f")) ?? [] == [])
+            #expect(known(written("echo $(echo save | tr \(sets)) > /f")) ?? [] == [])
         }
     }
 
