@@ -65,7 +65,7 @@ struct GuideTests {
         # Three replicas are in sync, and all six servers know them and suspect no server.
         is_healthy() {
           [ $(ask_all role | grep -cx connected) = 3 ] && [ $(ask_all cluster nodes | grep -c 'slave ') = 18 ] &&
-            ! ask_all cluster nodes | grep -q fail
+            ! ask_all cluster nodes | grep -qE 'fail|slave -'
         }
         has_failed_over() { [ $(ask_all role | grep -cx master) = 3 ]; }
         # fault RECORDING kills a master other than the seed after the recording has begun, and sets VICTIM.

@@ -113,6 +113,8 @@ class Cluster:
         views = self.everywhere("CLUSTER", "NODES")
         return (
             all(2 * view.count(b"slave") == view.count(b" connected") == len(views) for view in views)
+            # A server that hears of a replica before it knows its master lists no master until the next ping.
+            and not any(b"slave -" in view for view in views)
             and all(b"cluster_state:ok" in info for info in self.everywhere("CLUSTER", "INFO"))
             and not any(b"link_status:down" in info for info in self.everywhere("INFO", "replication"))
         )
