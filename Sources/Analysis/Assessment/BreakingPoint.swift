@@ -54,7 +54,7 @@ extension Assessment {
 /// simulation finds anything that fails before that.
 ///
 /// The search follows a path: a function from a positive number, the position, to a workload that grows with it. The
-/// position is a multiple of some workload, or stands for a date.
+/// position is a multiple of some workload, or represents a date.
 private struct BreakingPointSearch {
     let scale: WorkloadModel
     let ceiling: WorkloadCeiling?

@@ -3,7 +3,7 @@ import Synchronization
 
 /// The files that a reader sees: those on disk, pipes, and texts that exist only in memory.
 package struct InputFiles: Sendable {
-    /// Generated texts, such as a rendered chart, keyed by the placeholder that stands for each among a model's paths.
+    /// Generated texts, such as a rendered chart, keyed by the placeholder that represents each among a model's paths.
     package var generated: [String: GeneratedText] = [:]
     /// Texts that replace files, by path, while a change is evaluated.
     package var edited: [String: String]

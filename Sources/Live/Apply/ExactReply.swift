@@ -33,7 +33,7 @@ struct ExactReply {
     private(set) var values: [[UInt8]] = []
     private var isError: Bool = false
 
-    /// The bytes that `\a`, `\b`, `\t`, `\n` and `\r` stand for.
+    /// The bytes that `\a`, `\b`, `\t`, `\n` and `\r` encode.
     private static let escapes: [UInt8: UInt8] = Dictionary(uniqueKeysWithValues: zip("abtnr".utf8, [7, 8, 9, 10, 13]))
 
     init(_ reply: RESPValue) {

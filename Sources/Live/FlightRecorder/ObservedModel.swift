@@ -22,7 +22,7 @@ struct ObservedModel {
         let ids = masters + replicas.map(\.id)
         self.liveState = liveState
         self.shards = shards
-        // One server's version and settings stand for the cluster. The other servers record only their differences.
+        // One server's version and settings represent the cluster. The other servers record only their differences.
         let reference = ids.lazy.compactMap { liveState.servers[$0]?.found }.first
         let commonSettings = reference?.configuration ?? []
         let version = reference.flatMap { ServerVersion(product: $0.product, version: $0.version) }

@@ -99,7 +99,7 @@ struct ObjectFilter {
     }
 
     /// The fields that show that a container manages the cluster. Its real script may hold secrets, so a minimal loop
-    /// with the same CLUSTER subcommand stands in for it.
+    /// with the same CLUSTER subcommand replaces it.
     private func controllerHints(of container: JSONObject, in item: JSONObject) -> JSONObject {
         var hints: JSONObject = [:]
         let image = container.string("image")

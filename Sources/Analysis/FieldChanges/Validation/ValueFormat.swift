@@ -91,7 +91,7 @@ enum ValueFormat: String {
         }
     }
 
-    /// The formats for text, names and paths accept an empty string, which stands for an absent value. `ObjectSchema`
+    /// The formats for text, names and paths accept an empty string, which means an absent value. `ObjectSchema`
     /// checks separately that required fields are not empty.
     private func accepts(string: String) -> Bool {
         func isWord(upTo length: Int, with punctuation: Set<Character>) -> Bool {

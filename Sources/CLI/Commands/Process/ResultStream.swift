@@ -32,7 +32,7 @@ final class ResultStream: TextOutput {
     /// Writes the buffered output, and ends the program if that fails. A closed pipe is not an error (`rehearse run ...
     /// | head`): the output is dropped, and the program goes on to its files and its exit status.
     func flush() {
-        // The forced exit after SIGTERM must not cut the output short. It applies again afterwards, because the
+        // The forced exit after a signal must not cut the output short. It applies again afterwards, because the
         // overview goes on simulating after it has printed its events.
         ExitDeadline.lift()
         defer { if !Interruption.isRequested { ExitDeadline.restore() } }

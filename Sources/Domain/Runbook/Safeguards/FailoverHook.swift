@@ -73,7 +73,7 @@ package enum FailoverHook {
     /// How long the server keeps running after its handover, s.
     package static func pause(for model: SystemModel) -> Int { max(0, min(fullPause, spareSeconds(in: model))) }
 
-    /// What the grace period leaves after the handover (at most 5 s), a margin of 3 s, and the time in which the server
+    /// The grace period minus the handover (at most 5 s), a margin of 3 s, and the time in which the server
     /// saves its data. Negative if it does not even cover those.
     private static func spareSeconds(in model: SystemModel) -> Int {
         let handoverSeconds = 5

@@ -26,7 +26,7 @@ package struct ManifestSet {
         sources.first { $0.kind == kind && $0.namespace == namespace && $0.name == name }
     }
 
-    /// Adds a StatefulSet that stands for another kind of workload, or that was inferred from its pods.
+    /// Adds a StatefulSet that represents another kind of workload, or that was inferred from its pods.
     package mutating func adopt(_ set: StatefulSet, _ node: YAMLNode) {
         objects.statefulSets.append(set)
         sources.append(Source(kind: "StatefulSet", namespace: set.namespace, name: set.name, node: node))

@@ -14,7 +14,7 @@ package struct ModelPatch: Sendable {
     /// resource that the input lacks. They are used if Helm or the operator can't be asked for the result.
     package var equivalentObjects: [YAMLNode] = []
     package var equivalentPatches: [YAMLNode] = []
-    /// The equivalents stand for chart values, so they are skipped if Helm renders the chart.
+    /// The equivalents replace chart values, so they are skipped if Helm renders the chart.
     package var areEquivalentsOfValues = false
     /// New texts of other files, by path.
     package var texts: [String: String] = [:]

@@ -43,7 +43,7 @@ package struct AnnouncedAddressReader {
             read(domain: domain, pods, &notes)
             return
         }
-        // The value is computed at run time. `.fixed(nil)` stands for a stable address whose value is unknown.
+        // The value is computed at run time. `.fixed(nil)` means a stable address whose value is unknown.
         switch variables.field(in: written) {
         case "status.hostIP":
             address = .workerAddress

@@ -133,7 +133,7 @@ struct NodeLines {
 
     /// Terminals wrap anywhere and mail wraps between words. Use the first way of joining that yields a node.
     private static func node(of lines: ArraySlice<Substring>, _ width: Int) -> (String, last: Int)? {
-        // What to put after a line: a space unless the line is full, always a space, or nothing.
+        // The separator after a line: a space unless the line is full, always a space, or nothing.
         let separators: [(Substring) -> String] = [{ $0.count >= width ? "" : " " }, { _ in " " }, { _ in "" }]
         for end in lines.indices.reversed() {
             for separator in separators {

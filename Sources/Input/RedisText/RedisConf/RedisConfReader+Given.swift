@@ -25,7 +25,7 @@ extension RedisConfReader {
     /// `--port $PORT appendonly yes` the second option lacks its dashes.
     package mutating func checkValueCount(of words: [String], at location: InputLocation) {
         guard words.count > 2, let directive = RedisDirective.named(words[0].lowercased()) else { return }
-        // "1" stands in for an unknown value.
+        // "1" replaces an unknown value.
         let firstValue = [ShellText.isKnown(words[1]) ? words[1] : "1"]
         let allValues = firstValue + words.dropFirst(2).filter { ShellText.isKnown($0) }
         guard (try? directive.value(of: firstValue, for: engine.version)) != nil,

@@ -37,7 +37,7 @@ struct TimelineReport {
 
 extension StoryEvent {
     init(_ line: StoryLine, in model: SystemModel) {
-        // A line stands for several servers if they all did the same thing.
+        // A line covers several servers if they all did the same thing.
         let isShared = line.others > 0
         self.init(
             time: line.time.inMilliseconds, who: line.process < 0 ? nil : model.name(ofProcess: line.process),

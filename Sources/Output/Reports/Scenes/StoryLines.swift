@@ -20,7 +20,7 @@ enum StoryLines {
         }
     }
 
-    /// The line of one event. In a large cluster, the event itself may already stand for several servers.
+    /// The line of one event. In a large cluster, the event itself may already cover several servers.
     static func line(_ event: StoryEvent) -> Line {
         Line(
             time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
