@@ -4,15 +4,19 @@ import Testing
 
 @Suite("Client recovery times")
 struct ClientsPageTests {
-    private func page(_ clients: String) throws -> Report {
-        let result = try Samples.result(
+    private func result(_ clients: String) throws -> ResultFile {
+        try Samples.result(
             """
             {"format": "rehearse.clients/v1", "model": "m", "scenario": "kill", "horizon": 60000,
              "servers": {"count": 4, "unended": 0, "p50": 8000, "p90": 9000, "p99": 9500},
              "version": "0.1.0", "engine": "redis:7.0", "seed": 1, "replications": 4, "set": [], "complete": true,
              "answer": "", "notes": [], "clients": [\(clients)], "others": [], \(Samples.provenance)}
             """)
-        return try #require(ReportBuilder.reports(of: [result]).first)
+    }
+
+    private func page(_ clients: String) throws -> Report {
+        let file = try result(clients)
+        return try #require(ReportBuilder.reports(of: [file]).first)
     }
 
     private func client(_ name: String, _ access: String, _ p50: String, _ p90: String) -> String {
@@ -50,6 +54,17 @@ struct ClientsPageTests {
         let text = MarkdownPage([report]).text
         #expect(text.contains("| quick \\* |") || text.contains("| quick * |"), "\(text)")
         #expect(text.contains("and not measured"))
+    }
+
+    @Test("A narrow page keeps the Service row that the headline quotes")
+    func quotedRow() throws {
+        let clients = [
+            client("quick", "addresses", "8500", "9500"), client("quick", "service", "8600", "9500"),
+            client("slow", "addresses", "9100", "9500"), client("slow", "service", "9200", "9500"),
+        ]
+        let report = try result(clients.joined(separator: ", ")).result.report(in: .narrow)
+        let text = TerminalPage(report).markdown
+        #expect(text.contains("9.20") && !text.contains("8.60"), "\(text)")
     }
 
     @Test("No chart is drawn if no client ever recovers")

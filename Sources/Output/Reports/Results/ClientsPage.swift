@@ -67,10 +67,14 @@ struct ClientsPage {
     }
 
     /// The rows to show. A client may have a second row for connecting through a Service. A narrow page shows that
-    /// row only if its times differ.
+    /// row only if its times differ, or if the headline quotes it as the fastest or the slowest.
     private func shown(_ fault: Fault) -> [Row] {
         guard room == .narrow else { return fault.clients }
+        let times = fault.clients.map { (p50: $0.back.p50 ?? Double.infinity, p90: $0.back.p90 ?? Double.infinity) }
+        let fastestIndex = times.indices.min { times[$0].p50 < times[$1].p50 }
+        let slowestIndex = times.indices.max { times[$0] < times[$1] }
         return fault.clients.enumerated().filter { index, client in
+            if index == fastestIndex || index == slowestIndex { return true }
             guard let first = fault.clients[..<index].first(where: { $0.client == client.client })
             else { return true }
             return differ(first.back, client.back)
