@@ -78,6 +78,12 @@ struct ClientGateTests {
         #expect([1, 64].contains(result.status) && result.errors.contains("client"), "\(result)")
     }
 
+    @Test("A wrong limit causes no warning about --client")
+    func wrongLimitWithClient() throws {
+        let result = try run("--no-advice --fail-on clients:soon --client jedis", in: cluster())
+        #expect(result.status != 0 && !result.errors.contains("has no effect"), "\(result)")
+    }
+
     @Test("An earlier hook of ours is replaced, and not run a second time")
     func update() throws {
         let scratch = try Scratch()

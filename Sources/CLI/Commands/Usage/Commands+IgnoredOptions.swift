@@ -7,7 +7,8 @@ extension OverviewCommand: OptionIgnoring {
         // A policy file is not read here, because it may be a pipe, which can be read only once.
         let conditions: Gate? = gate.failOn != nil && gate.policy == nil ? try? gate.read() : nil
         let skipsYear = noAdvice && slo == nil && conditions?.availabilityTargets.isEmpty == true
-        let skipsClients = noAdvice && gate.policy == nil && conditions?.clientLimit == nil
+        let hasUnreadConditions = conditions == nil && (gate.failOn != nil || gate.policy != nil)
+        let skipsClients = noAdvice && !hasUnreadConditions && conditions?.clientLimit == nil
         return [
             .scenarioSettings(),
             IgnoredOptions(["--client"], if: skipsClients, because: "--no-advice skips the client libraries"),
