@@ -58,10 +58,10 @@ struct ClientGate {
 
     /// No setting of a client helps while the servers refuse writes.
     private func remedy(for waits: [Wait]) -> String {
-        guard let outage = waits.first(where: { $0.downtime > limit }) else {
+        guard let worst = waits.max(by: { $0.downtime < $1.downtime }), worst.downtime > limit else {
             return "For settings, see rehearse clients"
         }
-        return "The servers themselves are down for too long in \(outage.kind.rawValue)"
+        return "The servers themselves are down for too long in \(worst.kind.rawValue)"
     }
 
     /// Whether every library in use is simulated. Nil if none is known, so that common libraries are simulated instead.
