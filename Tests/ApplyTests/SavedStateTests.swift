@@ -38,6 +38,15 @@ struct SavedStateTests {
         #expect(try error(reading: .drainShards(keeping: 1, leaving: ["a"])) == "")
     }
 
+    @Test("The replica count that an undo restores can't be negative")
+    func originalReplicas() {
+        var saved = RolloutProgress(plan(), on: ObservedCluster(servers: []))
+        saved.original.replicas["redis"] = 0
+        #expect(saved.defect(for: plan()) == nil)
+        saved.original.replicas["redis"] = -1
+        #expect(saved.defect(for: plan()) == "it says that a workload had -1 replicas")
+    }
+
     @Test("The saved step is within the plan, and counts can't overflow")
     func progress() throws {
         for step in [-1, 3, Int.max] {

@@ -63,6 +63,9 @@ extension RolloutProgress {
         // A finished rollout is one past its last step.
         let stepCount = RolloutController(plan, progress: self).steps.count
         guard (0...stepCount).contains(step) else { return "its step is \(step), but must be 0 to \(stepCount)" }
+        if let fewest = original.replicas.values.min(), fewest < 0 {
+            return "it says that a workload had \(fewest) replicas"
+        }
         if let audit, !audit.allCounts.allSatisfy({ Self.validCounts.contains($0) }) {
             return "a count in its audit is out of range"
         }
