@@ -70,6 +70,14 @@ struct RedactorTests {
         #expect(try redacted().after.observers != after.observers)
     }
 
+    @Test("A time of day is kept, but not an address that begins like one")
+    func timeOfDay() throws {
+        var redactor = Redactor()
+        let note = Note(at: 0, text: "12:30:45 12:30:45::1 12:30:45:1:2:3:4:5 at 9:05:00.250.")
+        guard case .note(let result) = redactor.redact(.note(note)) else { throw Unexpected() }
+        #expect(result.text == "12:30:45 2001:db8::1 2001:db8::2 at 9:05:00.250.")
+    }
+
     @Test("More than 256 addresses stay distinct")
     func many() {
         var redactor = Redactor()

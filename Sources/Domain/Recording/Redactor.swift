@@ -153,6 +153,8 @@ package struct Redactor {
         if word.isEmpty { return word }
         if let known = pseudonyms[word] { return known }
         if isID(word) { return redactIfID(word) }
+        // A time such as 12:30:45 is never an IPv6 address, which has `::` or at least six colons.
+        if word.wholeMatch(of: /[0-2]?[0-9]:[0-5][0-9]:[0-5][0-9](\.[0-9]+)?[.:]?/) != nil { return word }
         if let kind = Redactor.addressKind(word) { return pseudonym(word, kind) }
         // An address with its port, or the end of a sentence.
         guard let mark = word.lastIndex(where: { $0 == ":" || $0 == "." }) else { return word }
