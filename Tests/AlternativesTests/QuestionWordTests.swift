@@ -56,6 +56,12 @@ struct QuestionWordTests {
         #expect(workload.demand.writes.value == 5000 && workload.directives.maxMemory == 0x1p31)
     }
 
+    @Test(arguments: ["count=2", "pod=redis-app-0"])
+    func theSuggestedEventKeepsTheParameter(word: String) {
+        let error = #expect(throws: QuestionError.self) { try meaning(of: word) }
+        #expect(error?.correctedWords == ["kill-master", word])
+    }
+
     @Test func aNewShardLeavesTheOthersAlone() throws {
         let model = try ClusterInput([Self.reference], overrides: ["shards=4"]).read().model
         let situation = try #require(model.placedPods)

@@ -66,7 +66,7 @@ private struct QuestionParser {
             throw question.error(at: pendingThen, "an event must follow it", use: ["then", "kill-master"])
         }
         if let parameter = pendingParameters.first {
-            let event = ["node": "lose-worker", "zone": "lose-zone", "for": "freeze-master"][parameter.name]
+            let event = exampleEvent(taking: parameter.name)
             let word = question.words[parameter.position]
             throw question.error(
                 at: parameter.position, "it belongs to an event", use: event.map { [$0, word] } ?? ["kill-master"])
@@ -76,6 +76,18 @@ private struct QuestionParser {
     }
 
     // MARK: Steps and events
+
+    /// An event to suggest for a parameter that was given without one; nil if no usual event takes the parameter.
+    private func exampleEvent(taking parameter: String) -> String? {
+        switch parameter {
+        case "node": "lose-worker"
+        case "zone": "lose-zone"
+        case "rack" where today.scenarioNames.contains("lose-rack"): "lose-rack"
+        case "for": "freeze-master"
+        case "pod", "count": "kill-master"
+        default: nil
+        }
+    }
 
     private func event(named word: String) -> String? { AskedEvent.name(meantBy: word, scenarios: today.scenarioNames) }
 
