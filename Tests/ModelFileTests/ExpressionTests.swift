@@ -124,6 +124,13 @@ struct ExperimentFileTests {
         #expect(throws: ModelError.self) { try Factor.read(["key=\(text)"], option: "--vary") }
     }
 
+    @Test("A duplicate key is reported at its own option, even after an invalid one")
+    func duplicateAfterInvalidOption() throws {
+        let error = #expect(throws: ModelError.self) { try Factor.read(["wrong", "a=1", "a=2"], option: "--vary") }
+        let duplicate = error?.diagnostics.first { $0.what.hasSuffix("varied twice") }
+        #expect(duplicate?.location == InputLocation.argument(option: "--vary", text: "a=2", column: 1))
+    }
+
     @Test("Too many alternatives and duplicate keys are rejected")
     func together() {
         #expect(throws: ModelError.self) { try Factor.read(["a=1..40:1", "b=1..40:1"], option: "--vary") }

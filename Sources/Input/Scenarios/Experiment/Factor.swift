@@ -13,6 +13,8 @@ package struct Factor: Sendable, Equatable {
     package static func read(_ texts: [String], option: String) throws(ModelError) -> [Factor] {
         let log = DiagnosticLog()
         var factors: [Factor] = []
+        // Invalid options yield no factor, so an index into `factors` is not one into `texts`.
+        var factorLocations: [InputLocation] = []
         for text in texts {
             let location = { (column: Int) in InputLocation.argument(option: option, text: text, column: column) }
             guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
@@ -27,8 +29,9 @@ package struct Factor: Sendable, Equatable {
             let key = text[..<equals].trimmed
             guard let factor = read(key: key, values: String(values), at: location(column), log) else { continue }
             factors.append(factor)
+            factorLocations.append(location(1))
         }
-        check(factors, at: { .argument(option: option, text: texts[$0], column: 1) }, log)
+        check(factors, at: { factorLocations[$0] }, log)
         try log.throwIfFailed()
         return factors
     }
