@@ -84,6 +84,17 @@ struct RunPictureTests {
         #expect(pictures[2].text.contains("is 100 ms instead of longer than 60 s"))
     }
 
+    @Test("Without the downtime of the pictured run, the measure has its own unit")
+    func unitOfMeasure() throws {
+        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
+        result.picture = try decoded(Self.picture([Self.death]))
+        result.advice.bestChange = AdvisedChange(
+            title: "A hook", measure: "m", unit: .ms, before: EstimateValue(value: 7000, interval: nil),
+            after: EstimateValue(value: 100, interval: nil), apply: ["x"], picture: result.picture)
+        let text = RunPictures(result: result).all.last?.text
+        #expect(text == "A hook. M: 100 ms instead of 7.00 s. See the notes below.")
+    }
+
     @Test("If a server is still missing at the end, the picture shows the end")
     func missing() throws {
         let changes = [Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]

@@ -10,21 +10,25 @@ struct BestChangeText {
     let blocks: [Report.Block]
 
     init(_ change: AdvisedChange) {
-        func figure(_ estimate: EstimateValue) -> String {
-            guard let value = estimate.value else { return "indefinite" }
-            return switch change.unit {
-            case .ms: Amounts.duration(value)
-            case .share: Phrase.percent(value)
-            case .amount: Phrase.small(value)
-            }
-        }
         let condition = change.onlyIf.map { " if \($0)" } ?? ""
         summary =
             "Best fix\(condition): \(change.title). "
-            + "\(MeasureNames.of(change.measure).capitalizedFirst): \(figure(change.before)) before, "
-            + "\(figure(change.after)) after."
+            + "\(MeasureNames.of(change.measure).capitalizedFirst): \(change.text(of: change.before)) before, "
+            + "\(change.text(of: change.after)) after."
         sentence = summary + (change.command.map { " Details: \($0)" } ?? "")
         let code = change.command == nil ? change.apply : []
         blocks = [.paragraph(sentence)] + (code.isEmpty ? [] : [.code(code)])
+    }
+}
+
+extension AdvisedChange {
+    /// Formats `before` or `after` in the unit of the measure.
+    func text(of estimate: EstimateValue) -> String {
+        guard let value = estimate.value else { return "indefinite" }
+        return switch unit {
+        case .ms: Amounts.duration(value)
+        case .share: Phrase.percent(value)
+        case .amount: Phrase.small(value)
+        }
     }
 }

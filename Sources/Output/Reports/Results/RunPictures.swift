@@ -57,8 +57,7 @@ struct RunPictures {
                 ? "Write downtime is \(Amounts.duration(shorter)) instead of \(usual)"
                 : "No write downtime, instead of \(usual)"
         }
-        func share(_ side: EstimateValue) -> String { side.value.map(Phrase.percent) ?? "?" }
         let measure = MeasureNames.of(change.measure).capitalizedFirst
-        return "\(measure): \(share(change.after)) instead of \(share(change.before))"
+        return "\(measure): \(change.text(of: change.after)) instead of \(change.text(of: change.before))"
     }
 }
