@@ -25,7 +25,7 @@ struct RunCosts {
         if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
         let writeLoad = assumed("environment.load").flatMap(Double.init) ?? 0
         guard writeLoad > 0 || occurs(.writesLost) else {
-            return "Data loss: not counted, because no write load is set (--set environment.load=\(load))"
+            return "Data loss: not counted, because no write load is set (\(loadHint))"
         }
         return "Data loss: \(amount(figures[.writesLost]?.mean)) acknowledged writes on average, "
             + "\(amount(figures[.writesLost]?.p99)) at p99"
@@ -39,13 +39,13 @@ struct RunCosts {
         return "Keys lost: \(amount(keys.count * lost / Double(keys.shards))) of \(amount(keys.count)) on average"
     }
 
-    /// The value to suggest for `environment.load`: one master's writes per second, or a placeholder.
-    private var load: String {
+    /// The option that sets the write load, with one master's writes per second if the workload is known.
+    private var loadHint: String {
         guard let keys = result.keys, keys.writesPerSecond > 0, keys.shards > 0 else {
-            return "WRITES-PER-SECOND-AND-MASTER"
+            return "--set environment.load=WRITES-PER-SECOND-PER-MASTER"
         }
         let writes = (keys.writesPerSecond / Double(keys.shards)).rounded(.up)
-        return "\(Digits.fixed(writes, 0)) is the load in demand.yaml"
+        return "for your workload, add --set environment.load=\(Digits.fixed(writes, 0))"
     }
 
     var emptyDataset: String? {
