@@ -87,7 +87,7 @@ package struct ComposeCluster {
                 return Int(words[option + 1].filter { $0.isNumber })
             }
             for name in ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"] {
-                if let replicas = service.settings[name].flatMap({ Int($0) }) { return replicas }
+                if let replicas = service.settings[name].flatMap({ Int($0) }), replicas >= 0 { return replicas }
             }
         }
         return nil
