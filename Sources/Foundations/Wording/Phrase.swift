@@ -132,6 +132,12 @@ package enum Phrase {
         return number == "1" ? "1 month" : "\(number) months"
     }
 
+    /// The time until a limit is reached, with the precision of `small`: "in 0.02 months", "in 1 month".
+    package static func inMonths(_ months: Double) -> String {
+        let number = small(months)
+        return number == "1" ? "in 1 month" : "in \(number) months"
+    }
+
     /// Bytes in powers of 1024, as the Mi of manifests and the mb of redis.conf are.
     package static func bytes(_ bytes: Double) -> String {
         guard bytes.isFinite else { return "no end" }

@@ -79,7 +79,7 @@ struct DiffFigures {
                 if factor < 1 {
                     ", exceeded"
                 } else if let months = growth.months {
-                    " in \(Phrase.small(months)) months"
+                    " \(Phrase.inMonths(months))"
                 } else {
                     " at \(Phrase.factor(factor))x the load"
                 }

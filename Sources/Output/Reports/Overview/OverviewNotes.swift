@@ -167,7 +167,7 @@ extension ClusterOverview {
 extension ClusterOverview.Growth {
     /// "at 1.8x today's workload (in 7.4 months)"
     var distance: String {
-        let when = months.map { "in \(Phrase.small($0)) months" } ?? "no growth set"
+        let when = months.map(Phrase.inMonths) ?? "no growth set"
         return "at \(Phrase.small(factor ?? 1))x today's workload (\(status == .warn ? "exceeded already" : when))"
     }
 }

@@ -107,7 +107,7 @@ package struct OverviewScreen {
     private var capacity: ClusterOverview.Note {
         guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
         let when =
-            growth.months.map { "in \(Phrase.small($0)) months" }
+            growth.months.map(Phrase.inMonths)
             ?? "at \(Phrase.small(growth.factor ?? 1))x today's workload"
         let state = ["thread", "cpu", "network"].contains(growth.resource) ? "saturated" : "full"
         let caveat = growth.enforced == false ? " (not enforced)" : ""
