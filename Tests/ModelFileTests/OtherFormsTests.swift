@@ -49,6 +49,15 @@ struct OtherFormsTests {
         #expect(try ModelReader.read(["\(model.path)/docker-compose.yml"]).model.conf.nodeTimeout == 3000)
     }
 
+    @Test(arguments: [6, 7])
+    func leftoverComposeServers(count: Int) throws {
+        let model = try ScratchModel()
+        let services = (1...count).map { "  r\($0): {image: redis, command: redis-server --cluster-enabled yes}\n" }
+        try model.write("services:\n" + services.joined(), to: "compose.yaml")
+        let loaded = try ModelReader.read([model.path + "/compose.yaml"])
+        #expect(loaded.warns("it is read as a cluster of 6 servers") == (count == 7))
+    }
+
     @Test func composeFilesWithoutACluster() throws {
         let text = "services:\n  web: {image: nginx}\n"
         #expect(try errors(text).first?.what == "a docker-compose file without a cluster")

@@ -276,6 +276,13 @@ struct ProcessModelReader {
     }
 
     private mutating func readEvidence(of compose: ComposeCluster) {
+        if compose.simulatedServerCount != compose.serverCount {
+            notes.warn(
+                at: file.location,
+                "the compose file's server count, \(compose.serverCount), does not divide into equal shards",
+                "it is read as a cluster of \(compose.simulatedServerCount) servers",
+                instead: "pass the output of redis-cli cluster nodes in place of this file")
+        }
         conf.markComplete(.manifest)
         guard directory.redisConf?.isNamed != true, let clause = compose.unreadConfiguration else { return }
         conf.markUnread(clause)

@@ -101,15 +101,24 @@ package struct ComposeCluster {
             location: root.location)
     }
 
-    /// The cluster as an environment.yaml document.
-    var environment: YAMLNode {
-        let count = servers.reduce(0) { $0 + $1.count }
+    /// The number of servers in the file. One service may run several.
+    package var serverCount: Int { servers.reduce(0) { $0 + $1.count } }
+
+    /// Differs from `serverCount` if the servers don't divide into shards of equal size.
+    package var simulatedServerCount: Int { shape.masters * (1 + shape.replicasPerMaster) }
+
+    private var shape: (masters: Int, replicasPerMaster: Int) {
         // Six servers are the fewest that allow a replica for each of three masters.
-        let defaultReplicas = count >= 6 ? 1 : 0
+        let defaultReplicas = serverCount >= 6 ? 1 : 0
         let maxReplicas = 20
         let replicas = min(replicasPerMaster ?? defaultReplicas, maxReplicas)
-        var cluster = [("masters", text("\(max(1, count / (1 + replicas)))"))]
-        cluster.append(("replicasPerMaster", text("\(replicas)")))
+        return (masters: max(1, serverCount / (1 + replicas)), replicasPerMaster: replicas)
+    }
+
+    /// The cluster as an environment.yaml document.
+    var environment: YAMLNode {
+        var cluster = [("masters", text("\(shape.masters)"))]
+        cluster.append(("replicasPerMaster", text("\(shape.replicasPerMaster)")))
         var spec = [("cluster", mapping(cluster))]
         let image = ImageVersion(of: servers[0].image)
         if let product = image.product, let version = image.written {
