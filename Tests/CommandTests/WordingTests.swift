@@ -13,6 +13,12 @@ struct WordingTests {
         #expect(Phrase.change(value, low: low, high: high) == text)
     }
 
+    @Test("One month is singular, and a short time is not rounded to zero")
+    func months() {
+        let values: [Double] = [0.02, 1.01, 7.4]
+        #expect(values.map(Phrase.inMonths) == ["in 0.02 months", "in 1 month", "in 7.4 months"])
+    }
+
     @Test("Values that the user chose are printed without trailing zeros")
     func settings() {
         #expect([5e9, 1.5e9, 250e6, 600e9].map(Phrase.setting) == ["5 s", "1.5 s", "250 ms", "10 min"])
