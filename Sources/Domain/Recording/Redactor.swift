@@ -10,6 +10,7 @@ package struct Redactor {
     private let key = (UInt64.random(in: .min ... .max), UInt64.random(in: .min ... .max))
     /// The pseudonym of each real name or address so far.
     private var pseudonyms: [String: String] = [:]
+    /// The number of pseudonyms of each kind so far.
     private var counts: [Kind: Int] = [:]
 
     private enum Kind: String { case ipv4, ipv6, host, pod, worker, name }
@@ -25,10 +26,10 @@ package struct Redactor {
             server.pod = server.pod.map { pseudonym($0, .pod) }
             server.worker = server.worker.map { pseudonym($0, .worker) }
             return .server(server)
-        case .view(var seen):
-            seen.observer = redact(seen.observer)
-            seen.view = ClusterView(nodes: seen.view.nodes.map { redact($0) })
-            return .view(seen)
+        case .view(var observation):
+            observation.observer = redact(observation.observer)
+            observation.view = ClusterView(nodes: observation.view.nodes.map { redact($0) })
+            return .view(observation)
         case .change(var change):
             change.observer = redact(change.observer)
             change.lines = change.lines.map { redact($0) }
@@ -49,14 +50,14 @@ package struct Redactor {
     }
 
     private mutating func redact(_ node: ClusterView.Node) -> ClusterView.Node {
-        var line = node
-        line.id = redact(node.id)
-        line.address = redact(node.address)
-        line.master = node.master.map { redact($0) }
-        line.moves = node.moves.map { move in
+        var redacted = node
+        redacted.id = redact(node.id)
+        redacted.address = redact(node.address)
+        redacted.master = node.master.map { redact($0) }
+        redacted.moves = node.moves.map { move in
             ClusterView.SlotMove(slot: move.slot, direction: move.direction, node: redact(move.node))
         }
-        return line
+        return redacted
     }
 
     private mutating func redact(_ address: NodeAddress) -> NodeAddress {
@@ -67,11 +68,11 @@ package struct Redactor {
             guard let equals = field.firstIndex(of: "=") else { return pseudonym(field, .name) }
             let value = String(field[field.index(after: equals)...])
             // Only ports and shard ids are known fields; any other value may be a name.
-            var hidden = value
+            var redactedValue = value
             if Int(value) == nil, !value.isEmpty {
-                hidden = isID(value) ? redactIfID(value) : redactAddressOrName(value)
+                redactedValue = isID(value) ? redactIfID(value) : redactAddressOrName(value)
             }
-            return field[...equals] + hidden
+            return field[...equals] + redactedValue
         }
         return redacted
     }
@@ -119,7 +120,7 @@ package struct Redactor {
 
     private func redactIfID(_ text: String) -> String { NodeName(text).map { redact($0).text } ?? text }
 
-    /// SipHash, with both the process's key and the redactor's own.
+    /// Three hashes, enough for a 160-bit ID. `Hasher` is SipHash with a key per process; `key` is mixed in too.
     private func hashed(_ text: String) -> (UInt64, UInt64, UInt64) {
         func word(_ number: Int) -> UInt64 {
             var hasher = Hasher()
@@ -156,12 +157,13 @@ package struct Redactor {
         // A time such as 12:30:45 is never an IPv6 address, which has `::` or at least six colons.
         if word.wholeMatch(of: /[0-2]?[0-9]:[0-5][0-9]:[0-5][0-9](\.[0-9]+)?[.:]?/) != nil { return word }
         if let kind = Redactor.addressKind(word) { return pseudonym(word, kind) }
-        // An address with its port, or the end of a sentence.
-        guard let mark = word.lastIndex(where: { $0 == ":" || $0 == "." }) else { return word }
-        let head = redact(word: String(word[..<mark]))
-        return head == word[..<mark] ? word : head + word[mark...]
+        // The word may end with a port or a full stop, so try again without its last part.
+        guard let separator = word.lastIndex(where: { $0 == ":" || $0 == "." }) else { return word }
+        let head = redact(word: String(word[..<separator]))
+        return head == word[..<separator] ? word : head + word[separator...]
     }
 
+    /// `.ipv4` or `.ipv6`; nil for other text. The test for IPv6 is loose, so it errs on the side of redacting.
     private static func addressKind(_ text: String) -> Kind? {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         if parts.count == 4, parts.allSatisfy({ UInt8($0) != nil }) { return .ipv4 }

@@ -28,6 +28,7 @@ extension RolloutPlan {
             nodeTimeout, nameCacheSeconds, cost?.seconds, cost?.downtime, cost?.singleCopySeconds,
         ]
         for wait in cost?.clients ?? [] { seconds.append(wait.seconds) }
+        // The limits for `used_memory` after an undo and after the plan.
         let bytes = [oldRoom, newRoom]
         let validSeconds: Range<Double> = 0..<1e9
         let validBytes: Range<Double> = 0..<1e18

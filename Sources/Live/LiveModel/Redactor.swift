@@ -2,6 +2,8 @@ import PodAnalysis
 
 /// Replaces the passwords in commands, scripts and configuration files, and keeps their syntax intact. References such
 /// as `$REDIS_PASSWORD` stay, because they tell the model how to log in.
+///
+/// It learns as it reads. A finding is a password, or a variable that holds one, and applies to all later texts.
 struct Redactor {
     /// `$name` is a reference if this set contains the name. Otherwise it may be a password that begins with a dollar
     /// sign.
@@ -22,7 +24,7 @@ struct Redactor {
         secretVariables.contains(name) || SecretNames.isSecret(name, value: value)
     }
 
-    /// The value of a variable or an option that `isSecret`.
+    /// Redacts the value of a variable or an option that `isSecret`.
     mutating func redact(value: String, of name: String) -> String {
         if SecretNames.isBoolean(value), !secretVariables.contains(name) { return value }
         guard isLiteral(value) else { return redact(value) }
@@ -30,21 +32,25 @@ struct Redactor {
         return ImportedText.placeholder
     }
 
-    /// A command whose words are already split.
+    /// Redacts a command whose words are already split.
     mutating func redact(arguments: [String]) -> [String] {
         let isClient = arguments.contains { $0.hasSuffix("-cli") || $0.hasSuffix("-benchmark") }
-        let ruleStart = arguments.firstIndex { ["--user", "setuser"].contains($0.lowercased()) } ?? arguments.count
-        let loginStart = isClient ? arguments.firstIndex { $0.lowercased() == "auth" } : nil
+        let aclKeywordIndex =
+            arguments.firstIndex { ["--user", "setuser"].contains($0.lowercased()) } ?? arguments.count
+        let authIndex = isClient ? arguments.firstIndex { $0.lowercased() == "auth" } : nil
         return arguments.enumerated().map { index, word in
             let previous = index > 0 ? arguments[index - 1] : ""
-            let isOption = previous.hasPrefix("-") && !previous.contains { $0 == "=" || $0 == " " }
-            let isAuthArgument = loginStart.map { index > $0 } ?? false
+            let followsOption = previous.hasPrefix("-") && !previous.contains { $0 == "=" || $0 == " " }
+            let isAuthArgument = authIndex.map { index > $0 } ?? false
             if SecretNames.isDirective(previous) || (isClient && previous == "-a") || isAuthArgument {
                 return isLiteral(word) ? ImportedText.placeholder : redact(word)
             }
-            if isOption, SecretNames.isSecret(previous, value: word) { return redact(value: word, of: "") }
+            // The empty name keeps the value from being remembered as a password.
+            if followsOption, SecretNames.isSecret(previous, value: word) { return redact(value: word, of: "") }
             // After the user's name in an ACL rule, these signs introduce a password or its hash.
-            if index > ruleStart + 1, let sign = word.first, "><#!".contains(sign), isLiteral("\(word.dropFirst())") {
+            if index > aclKeywordIndex + 1, let sign = word.first, "><#!".contains(sign),
+                isLiteral("\(word.dropFirst())")
+            {
                 return "\(sign)\(ImportedText.placeholder)"
             }
             guard let option = word.wholeMatch(of: /(?s)(?<name>-[\w.-]+)=(?<value>.*)/)?.output,
@@ -54,9 +60,10 @@ struct Redactor {
         }
     }
 
+    /// Redacts a script or a configuration file.
     mutating func redact(_ text: String) -> String {
         if let known = cache[text] { return known }
-        let findings = findingCount
+        let earlierFindingCount = findingCount
         var result = Self.logicalLines(of: text).map { redact(line: $0) }.joined(separator: "\n")
         if result.contains("PRIVATE KEY-----") {
             result.replace(/(?s)(PRIVATE KEY-----\s*).+?(\s*-----END)/) { "\($0.1)\(ImportedText.placeholder)\($0.2)" }
@@ -65,7 +72,7 @@ struct Redactor {
         for password in passwords.sorted(by: { ($0.count, $0) > ($1.count, $1) }) {
             result = result.replacing(password, with: ImportedText.placeholder)
         }
-        if findingCount == findings { cache[text] = result }
+        if findingCount == earlierFindingCount { cache[text] = result }
         return result
     }
 
@@ -97,7 +104,7 @@ struct Redactor {
 
     /// Whether a value contains a literal password. If it only refers to variables, those are marked as secret.
     private mutating func isLiteral(_ value: String) -> Bool {
-        // The next option, several options, or a regular expression.
+        // Not a password: the value is the next option, several options, or a regular expression.
         if value.prefixMatch(of: /--[a-z][a-z-]*(\s|=|$)|-a\s|\.\*|\\?\(\.\*/) != nil { return false }
         // A substitution that only prints a constant, such as `$(echo secret)`.
         if value.prefixMatch(of: /(\$\(|`) *(echo|printf) [^$]*$/) != nil { return true }
@@ -110,7 +117,7 @@ struct Redactor {
             names += [braced, parenthesised, bare].compactMap(\.self)
             return ""
         }
-        // Commands, positional parameters, and the placeholders of printf and of templates.
+        // Also remove quotes, commands, positional parameters, and the placeholders of printf and of templates.
         rest.replace(/^(\\?["'])*(`.*`|\$[0-9@*]|%s|%[A-Z_]+%|__[A-Z_]+__|\{\{.*\}\})?(\\?["'])*$/, with: "")
         guard rest.isEmpty else { return true }
         if !secretVariables.isSuperset(of: names.map(String.init)) {

@@ -1,11 +1,16 @@
 import Requests
 
 // The options that each command ignores, and when. `OptionEffectTests` finds those that are missing here.
+//
+// A rule prints "OPTION has no effect: REASON" if the user has typed the option and the condition holds.
+// `.scenarioSettings()` is the rule for `--set scenario.*`. It and the other shared rules are in IgnoredOptions.swift.
 
 extension OverviewCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
         // A policy file is not read here, because it may be a pipe, which can be read only once.
-        let conditions: Gate? = gate.failOn != nil && gate.policy == nil ? try? gate.read() : nil
+        let hasOnlyFailOn = gate.failOn != nil && gate.policy == nil
+        let conditions: Gate? = hasOnlyFailOn ? try? gate.read() : nil
+        // With --no-advice, the year and the clients are still forecast if a condition needs them.
         let skipsYear = noAdvice && slo == nil && conditions?.availabilityTargets.isEmpty == true
         let hasUnreadConditions = conditions == nil && (gate.failOn != nil || gate.policy != nil)
         let skipsClients = noAdvice && !hasUnreadConditions && conditions?.clientLimit == nil
@@ -20,11 +25,11 @@ extension OverviewCommand: OptionIgnoring {
 extension AvailabilityCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
         let acceptsLostKeys = (try? Gate().accepting(planning.accepted))?.acceptedLostKeys != nil
-        let names = ["--goal", "--with", "--skip"] + (acceptsLostKeys ? [] : ["--accept"])
+        let planOptions = ["--goal", "--with", "--skip"] + (acceptsLostKeys ? [] : ["--accept"])
         return [
             .scenarioSettings(),
             IgnoredOptions(
-                names, if: noAdvice, because: "it changes the plan, which --no-advice skips"),
+                planOptions, if: noAdvice, because: "it changes the plan, which --no-advice skips"),
         ]
     }
 }
@@ -61,11 +66,11 @@ extension ApplyCommand: OptionIgnoring {
 
 extension CapacityCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        let access = DeclaredOption.all(of: ConnectionArguments.self).map(\.name)
+        let connectionOptions = DeclaredOption.all(of: ConnectionArguments.self).map(\.name)
         return [
             .scenarioSettings(),
             IgnoredOptions(
-                access + ["--watch", "--sample"], if: from.isEmpty,
+                connectionOptions + ["--watch", "--sample"], if: from.isEmpty,
                 because: "it is for a live cluster; add --from HOST:PORT"),
             IgnoredOptions(["--runs"], if: goal != nil, because: "--goal chooses its own number of runs"),
         ]
@@ -106,7 +111,8 @@ extension PlaceCommand: OptionIgnoring {
 
 extension ClientsCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        [.scenarioSettings(if: (try? options.system.named(scenario)) == nil)]
+        let namedScenario = try? options.system.named(scenario)
+        return [.scenarioSettings(if: namedScenario == nil)]
     }
 }
 
@@ -127,7 +133,8 @@ extension RareCommand: OptionIgnoring {
 
 extension ReportCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        [.figures(if: output.flatMap { try? ReportWriter.Form(of: $0) } != .html)]
+        let form = output.flatMap { try? ReportWriter.Form(of: $0) }
+        return [.figures(if: form != .html)]
     }
 }
 

@@ -8,10 +8,15 @@ package import SystemModel
 
 /// A docker-compose file whose services are the servers of a cluster, as is common in tutorials. It is read as bare
 /// processes on one host.
+///
+/// `environment` translates the file into an environment.yaml, from which the model is read. The other properties give
+/// the facts that such a document lacks, such as the restart policy.
 package struct ComposeCluster {
     private let root: YAMLNode
     private let path: String
+    /// The services that run cluster servers. Never empty.
     private let servers: [ComposeService]
+    /// All services, including those that only create the cluster.
     private let services: [ComposeService]
 
     /// Whether a document is a compose file at all.
@@ -30,14 +35,16 @@ package struct ComposeCluster {
         self.path = path
         let services = Self.services(root, at: path)
         self.services = services
+        // `mode` is nil if the file does not show whether cluster mode is enabled.
         let candidates = services.filter(\.isServer).map { (service: $0, mode: $0.isInClusterMode) }
-        let confirmed = candidates.filter { $0.mode == true }.map(\.service)
-        let isCreated = Self.replicasPerMaster(services) != nil || services.contains { $0.words.contains("--cluster") }
+        let knownClusterServers = candidates.filter { $0.mode == true }.map(\.service)
+        let hasCreationCommand =
+            Self.replicasPerMaster(services) != nil || services.contains { $0.words.contains("--cluster") }
         servers = candidates.filter { service, isInClusterMode in
             if let isInClusterMode { return isInClusterMode }
             // The configuration is not visible, so anything that suggests a cluster is enough.
-            if confirmed.isEmpty { return isCreated || service.mentionsCluster }
-            return confirmed.contains { $0.image == service.image }
+            if knownClusterServers.isEmpty { return hasCreationCommand || service.mentionsCluster }
+            return knownClusterServers.contains { $0.image == service.image }
         }.map(\.service)
         guard !servers.isEmpty else { return nil }
     }
@@ -60,10 +67,10 @@ package struct ComposeCluster {
                     + "cluster nodes"
             )
         }
-        if topology == .standalone, let unseen = servers.first(where: { $0.isInClusterMode == nil }) {
+        if topology == .standalone, let server = servers.first(where: { $0.isInClusterMode == nil }) {
             return Diagnostic(
-                at: unseen.node.location, "a docker-compose file that shows no cluster",
-                "the configuration of \(PrintableText.line(of: unseen.name)) is not next to it, and nothing else "
+                at: server.node.location, "a docker-compose file that shows no cluster",
+                "the configuration of \(PrintableText.line(of: server.name)) is not next to it, and nothing else "
                     + "suggests cluster mode",
                 instead: "put the mounted redis.conf next to it, or pipe in the output of redis-cli cluster nodes")
         }
@@ -93,7 +100,9 @@ package struct ComposeCluster {
         return nil
     }
 
-    private func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: root.location) }
+    private func scalar(_ text: String) -> YAMLNode {
+        YAMLNode(content: .scalar(text, .quoted), location: root.location)
+    }
 
     private func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
         YAMLNode(
@@ -117,28 +126,29 @@ package struct ComposeCluster {
 
     /// The cluster as an environment.yaml document.
     var environment: YAMLNode {
-        var cluster = [("masters", text("\(shape.masters)"))]
-        cluster.append(("replicasPerMaster", text("\(shape.replicasPerMaster)")))
+        var cluster = [("masters", scalar("\(shape.masters)"))]
+        cluster.append(("replicasPerMaster", scalar("\(shape.replicasPerMaster)")))
         var spec = [("cluster", mapping(cluster))]
         let image = ImageVersion(of: servers[0].image)
         if let product = image.product, let version = image.written {
-            spec.append(("engine", text(ImageVersion.engine(product, version).engine.rawValue)))
+            spec.append(("engine", scalar(ImageVersion.engine(product, version).engine.rawValue)))
         }
         let options = options(of: servers[0])
-        if !options.isEmpty { spec.append(("redisConf", mapping(options.map { ($0.name, text($0.value)) }))) }
+        if !options.isEmpty { spec.append(("redisConf", mapping(options.map { ($0.name, scalar($0.value)) }))) }
         return mapping([
-            ("apiVersion", text(FileHeader.apiVersion)), ("kind", text("Environment")),
-            ("metadata", mapping([("name", text(PathText.stem(of: path)))])), ("spec", mapping(spec)),
+            ("apiVersion", scalar(FileHeader.apiVersion)), ("kind", scalar("Environment")),
+            ("metadata", mapping([("name", scalar(PathText.stem(of: path)))])), ("spec", mapping(spec)),
         ])
     }
 
     /// Reports a server whose options differ from the first server's, since a model has one configuration for all.
     var difference: Diagnostic? {
-        let first = options(of: servers[0])
+        let firstOptions = options(of: servers[0])
         for server in servers.dropFirst() {
             let serverOptions = options(of: server)
-            guard let differing = serverOptions.first(where: { one in !first.contains { $0 == one } }) else { continue }
-            let firstValue = first.first { $0.name == differing.name }?.value ?? "no such directive"
+            let differing = serverOptions.first { option in !firstOptions.contains { $0 == option } }
+            guard let differing else { continue }
+            let firstValue = firstOptions.first { $0.name == differing.name }?.value ?? "no such directive"
             return Diagnostic(
                 at: server.node.location,
                 "\(differing.name) \(differing.value) of \(PrintableText.line(of: server.name))",
@@ -153,16 +163,17 @@ package struct ComposeCluster {
     private func options(of server: ComposeService) -> [(name: String, value: String)] {
         guard let line = server.commandLine else { return [] }
         let lines = ServerCommandLine.lines(of: line.options, hasFile: line.file != nil, for: Engine.redis70.version)
-        var found: [(name: String, value: String)] = []
+        var directives: [(name: String, value: String)] = []
         for line in lines {
             guard let words = RedisConfText.words(of: line), words.count > 1,
                 let directive = RedisDirective.named(words[0].text.lowercased()), directive.isSimulated,
                 !directive.isHostSpecific
             else { continue }
-            found.removeAll { $0.name == directive.name }
-            found.append((directive.name, words.dropFirst().map(\.text).joined(separator: " ")))
+            // The last occurrence of a directive wins.
+            directives.removeAll { $0.name == directive.name }
+            directives.append((directive.name, words.dropFirst().map(\.text).joined(separator: " ")))
         }
-        return found
+        return directives
     }
 
     /// Whether the file specifies how many of the servers are replicas.
@@ -183,13 +194,13 @@ package struct ComposeCluster {
             if let file = line.file, configuration == nil {
                 return "\(YAMLNode.shortened(file)) of \(name) is not next to \(path)"
             }
-            let isAlike =
+            let hasSameFile =
                 if let first, let configuration {
                     first.difference(configuration) == nil
                 } else {
                     first == nil && configuration == nil
                 }
-            guard isAlike, options(of: server).count == options(of: servers[0]).count else {
+            guard hasSameFile, options(of: server).count == options(of: servers[0]).count else {
                 return "\(name) is configured differently from \(PrintableText.line(of: servers[0].name))"
             }
         }

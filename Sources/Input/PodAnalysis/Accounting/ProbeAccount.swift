@@ -11,7 +11,9 @@ import SystemModel
 /// certain.
 struct ProbeAccount {
     private(set) var notes = Notes()
+    /// The probe's field: `livenessProbe`, `readinessProbe` or `startupProbe`.
     private let name: String
+    /// The probe's YAML.
     private let node: YAMLNode
     private let pods: PodConfigurationReader
 
@@ -54,19 +56,23 @@ struct ProbeAccount {
     }
 
     private var isReadiness: Bool { name == "readinessProbe" }
+    /// The events that are undecided if the probe may never pass. Once the cluster has formed, readiness matters only
+    /// for pods that restart.
     private var scope: UnreadItem.Scope { isReadiness && clusterExists ? .restarts : .everything }
 
     /// OrderedReady creates the second pod, and redis-operator the cluster, only after pods are Ready.
     private var needsReadinessToForm: Bool {
-        pods.operatorKind != nil
-            || pods.set.podManagementPolicy == .orderedReady && pods.set.replicas > 1
-                && pods.set.controller != .deployment
+        if pods.operatorKind != nil { return true }
+        let createsPodsInOrder = pods.set.podManagementPolicy == .orderedReady && pods.set.controller != .deployment
+        return createsPodsInOrder && pods.set.replicas > 1
     }
 
+    /// Whether the input has CLUSTER NODES, or several pods of a Deployment. A StatefulSet's pods are not counted.
     private var clusterExists: Bool {
         pods.finder.directory.listing != nil || pods.finder.manifests.objects.pods.count(where: pods.set.ownsPod) > 1
     }
 
+    /// Leaves the events in `scope` undecided, unless the running cluster provides `proof`.
     private mutating func doubt(
         _ clause: String, affecting scope: UnreadItem.Scope, settledBy proof: UnreadInput.Proof? = nil
     ) {
@@ -75,6 +81,7 @@ struct ProbeAccount {
             affecting: scope, settledBy: proof)
     }
 
+    /// Whether a tcpSocket, httpGet or grpc probe can pass. It is assumed to if the ports are unknown.
     private var resultOfNetworkProbe: AccessResult {
         let access = pods.access
         guard let text = (node["tcpSocket"] ?? node["httpGet"] ?? node["grpc"])?["port"]?.text, access.knowsPorts else {
@@ -87,12 +94,15 @@ struct ProbeAccount {
             let result = AccessResult.fails(
                 "the server does not listen on port \(port)", advice: "use the server's port")
             let isOnlyProcess = pods.set.template.spec.containers.count == 1 && pods.start.pid1Shell == nil
-            return isOnlyProcess && pods.showsAllSettings && node["tcpSocket"] != nil ? result : result.withoutCertainty
+            // Another process, or a setting that the input lacks, could open the port.
+            let isCertain = isOnlyProcess && pods.showsAllSettings && node["tcpSocket"] != nil
+            return isCertain ? result : result.withoutCertainty
         }
         return node["tcpSocket"] != nil
             ? .works : .fails("the server speaks neither HTTP nor gRPC", advice: "use tcpSocket, or redis-cli ping")
     }
 
+    /// Whether an exec probe can pass.
     private func result(of command: ProbeCommand) -> AccessResult {
         if let denial = command.denial {
             return .fails(
@@ -111,13 +121,15 @@ struct ProbeAccount {
             return .all([connection, command.rejectsErrors ? reply : .works])
         }
         var result = AccessResult.all(answers)
+        // A failure is certain only if every call fails, and the script has no other way to succeed.
         if !answers.allSatisfy(\.isFailure) || command.hasFallback { result = result.withoutCertainty }
-        // A startup probe keeps the pod from being Ready too.
+        // A readiness or startup probe that waits for the cluster may keep the cluster from being created.
         guard name != "livenessProbe", !clusterExists, command.needsFormedCluster else { return result }
         guard needsReadinessToForm else {
-            let hasNames = pods.publishesUnreadyPods(service: pods.set.serviceName) != false
+            let unreadyPodsHaveDNS = pods.publishesUnreadyPods(service: pods.set.serviceName) != false
             return .all([
-                result, hasNames ? .works : .unknown("it waits for a cluster, and only Ready pods have DNS names"),
+                result,
+                unreadyPodsHaveDNS ? .works : .unknown("it waits for a cluster, and only Ready pods have DNS names"),
             ])
         }
         let deadlock = AccessResult.fails(

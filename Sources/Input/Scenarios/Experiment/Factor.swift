@@ -25,6 +25,7 @@ package struct Factor: Sendable, Equatable {
                 continue
             }
             let values = text[text.index(after: equals)...]
+            // The one-based column at which the values begin.
             let column = text.unicodeScalars.distance(from: text.startIndex, to: values.startIndex) + 1
             let key = text[..<equals].trimmed
             guard let factor = read(key: key, values: String(values), at: location(column), log) else { continue }
@@ -50,6 +51,7 @@ package struct Factor: Sendable, Equatable {
         }
     }
 
+    /// Makes a factor, unless it has too many values or a duplicate.
     static func checked(_ key: String, _ values: [String]) throws(Refusal) -> Factor {
         guard values.count <= maxValues else {
             throw Refusal("\(values.count) values", "the limit is \(maxValues)", "use a larger step")
@@ -62,14 +64,14 @@ package struct Factor: Sendable, Equatable {
         return Factor(key: key, values: values)
     }
 
-    /// Checks that involve several factors.
+    /// Checks that involve several factors. `location` takes an index into `factors`.
     static func check(_ factors: [Factor], at location: (Int) -> InputLocation, _ log: DiagnosticLog) {
         for (index, factor) in factors.enumerated() where factors[..<index].contains(where: { $0.key == factor.key }) {
             log.error(
                 at: location(index), "\"\(YAMLNode.shortened(factor.key))\" varied twice",
                 "it can have one value at a time", instead: "list all its values in one place")
         }
-        // Each factor has at least one value, and none has more than a thousand: this can't overflow.
+        // The product is capped just above the limit, so that it can't overflow.
         let product = factors.reduce(1) { min($0 * $1.values.count, maxAlternatives + 1) }
         if product > maxAlternatives, let last = factors.indices.last {
             log.error(
@@ -79,6 +81,7 @@ package struct Factor: Sendable, Equatable {
         }
     }
 
+    /// A diagnostic without a location: the wrong input, the reason, and the advice.
     struct Refusal: Error, Equatable {
         var what: String
         var why: String
@@ -95,15 +98,15 @@ package struct Factor: Sendable, Equatable {
     private static func list(_ text: String) -> [String] {
         var values: [String] = []
         var value = ""
-        var depth = 0
+        var bracketDepth = 0
         for character in text {
-            if character == "," && depth == 0 {
+            if character == "," && bracketDepth == 0 {
                 values.append(value.trimmed)
                 value = ""
                 continue
             }
-            if "([{".contains(character) { depth += 1 }
-            if ")]}".contains(character) { depth -= 1 }
+            if "([{".contains(character) { bracketDepth += 1 }
+            if ")]}".contains(character) { bracketDepth -= 1 }
             value.append(character)
         }
         return values + [value.trimmed]
@@ -111,12 +114,12 @@ package struct Factor: Sendable, Equatable {
 
     // MARK: Ranges
 
-    private static let example = "write 1s..30s:1s, 2..10:2, or 1s..64s:*2 to double each time"
+    private static let rangeAdvice = "write 1s..30s:1s, 2..10:2, or 1s..64s:*2 to double each time"
 
     /// `lo..hi:step`, of durations or numbers; `:*2` multiplies instead of adding.
     private static func range(_ text: String) throws(Refusal) -> [String] {
         guard let dots = text.firstRange(of: ".."), let colon = text.lastIndex(of: ":"), colon > dots.upperBound else {
-            throw Refusal("\"\(YAMLNode.shortened(text))\" as a range", "its step is missing", example)
+            throw Refusal("\"\(YAMLNode.shortened(text))\" as a range", "its step is missing", rangeAdvice)
         }
         let low = text[..<dots.lowerBound].trimmed
         let high = text[dots.upperBound..<colon].trimmed
@@ -124,7 +127,7 @@ package struct Factor: Sendable, Equatable {
         let isGeometric = step.first == "*"
         if let from = number(low), let to = number(high) {
             guard let by = number(isGeometric ? String(step.dropFirst()) : step) else { throw refusal(ofStep: step) }
-            return try steps(from, to, by, isGeometric) { plain($0) }
+            return try steps(from, to, by, isGeometric) { numberText($0) }
         }
         let from = try duration(low)
         let to = try duration(high)
@@ -133,6 +136,7 @@ package struct Factor: Sendable, Equatable {
         return try steps(from, to, by, isGeometric) { DurationText.text(ofNanoseconds: $0) }
     }
 
+    /// The values of a range as text. `by` is a multiplier if `isGeometric`, and otherwise an increment.
     private static func steps(
         _ from: Double, _ to: Double, _ by: Double, _ isGeometric: Bool, _ displayName: (Double) -> String
     ) throws(Refusal) -> [String] {
@@ -143,7 +147,7 @@ package struct Factor: Sendable, Equatable {
         }
         let advances = isGeometric ? (by > 1 && from > 0) : by > 0
         guard advances else {
-            throw Refusal("a step that does not advance", "the range would never end", example)
+            throw Refusal("a step that does not advance", "the range would never end", rangeAdvice)
         }
         var values: [String] = []
         // Allow for rounding error in the last step.
@@ -168,9 +172,11 @@ package struct Factor: Sendable, Equatable {
 
     private static func refusal(ofStep step: String) -> Refusal {
         Refusal(
-            "\"\(YAMLNode.shortened(step))\" as a step", "it must be of the same kind as the ends, or *FACTOR", example)
+            "\"\(YAMLNode.shortened(step))\" as a step", "it must be of the same kind as the ends, or *FACTOR",
+            rangeAdvice)
     }
 
+    /// A number without a unit; nil for other text, or if it is too large to be printed as an exact integer.
     private static func number(_ text: String) -> Double? {
         guard let first = text.first, first.isNumber || first == "-", let value = Double(text),
             value.magnitude < 1e15
@@ -178,7 +184,8 @@ package struct Factor: Sendable, Equatable {
         return value
     }
 
-    private static func plain(_ value: Double) -> String {
+    /// Rounds to nine decimals to hide floating-point error. Integers get no decimal point.
+    private static func numberText(_ value: Double) -> String {
         let rounded = (value * 1e9).rounded() / 1e9
         return rounded == rounded.rounded() ? "\(Int64(rounded))" : "\(rounded)"
     }

@@ -12,23 +12,25 @@ struct DiffFigures {
     /// The events that can happen on both sides, but that were simulated on one only.
     var incomparable: Set<String> = []
 
+    /// The rows in order: the events (changed ones first), the yearly figures, the first capacity limit, and the sizes.
     func figures(of cluster: DiffResult.Cluster) -> [DiffResult.Figure] {
         var ids: [String] = []
         for id in cluster.changes.map(\.id) + (old.events + new.events).map(\.id) where !ids.contains(id) {
             ids.append(id)
         }
+        // No event was simulated, so only the verdicts can be compared.
         if ids.isEmpty { ids = (new.verdicts ?? []).map(\.id) }
-        let events = ids.map { id in event(id, cluster.changes.first { $0.id == id }) }
+        let events = ids.map { id in eventRow(id, cluster.changes.first { $0.id == id }) }
         let sizes = (cluster.sizes ?? []).map { size in
             Figure(
                 id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),
                 after: .init(text: size.after), differs: true, verdict: size.verdict)
         }
-        let yearlyFigures = (cluster.year ?? []).reversed().map(year)
+        let yearlyFigures = (cluster.year ?? []).reversed().map(yearRow)
         return events + yearlyFigures + firstLimit + sizes
     }
 
-    private func event(_ id: String, _ change: DiffResult.Change?) -> Figure {
+    private func eventRow(_ id: String, _ change: DiffResult.Change?) -> Figure {
         var figure = Figure(
             id: id, kind: .event, words: id, before: cell(id, in: old), after: cell(id, in: new),
             differs: change != nil || incomparable.contains(id), verdict: change?.verdict)
@@ -43,19 +45,20 @@ struct DiffFigures {
         return figure
     }
 
+    /// One side of an event's row: the simulated result, or else the verdict alone.
     private func cell(_ id: String, in cluster: ClusterOverview) -> Figure.Cell {
         if let event = cluster.events.first(where: { $0.id == id }) { return Figure.Cell(event) }
         if incomparable.contains(id) { return .init(text: "not simulated", effect: "is not simulated") }
-        let kind = cluster.verdicts?.first { $0.id == id }
-        return switch kind?.verdict.verdict {
+        let judgement = cluster.verdicts?.first { $0.id == id }
+        return switch judgement?.verdict.verdict {
         case .survives?: .init(text: "survived", effect: "is survived")
-        case .fails?: .init(text: "not survived", effect: "is not survived", detail: kind?.remark)
-        case .undecided?: .init(text: "unknown", effect: "can't be judged from the input", detail: kind?.remark)
+        case .fails?: .init(text: "not survived", effect: "is not survived", detail: judgement?.remark)
+        case .undecided?: .init(text: "unknown", effect: "can't be judged from the input", detail: judgement?.remark)
         case nil: .init(text: "can't happen", value: 0)
         }
     }
 
-    private func year(_ figure: DiffResult.YearFigure) -> Figure {
+    private func yearRow(_ figure: DiffResult.YearFigure) -> Figure {
         let words =
             switch figure.id {
             case .downtimeMinutes: "downtime a year"
@@ -69,9 +72,11 @@ struct DiffFigures {
             verdict: figure.verdict)
     }
 
+    /// The row for the resource that runs out first; empty if neither side has a capacity forecast.
     private var firstLimit: [Figure] {
         func cell(_ growth: ClusterOverview.Growth?) -> Figure.Cell {
             guard let growth else { return .init(text: "unknown") }
+            // `factor` is the multiple of today's workload at which the limit is reached.
             guard let factor = growth.factor else { return .init(text: "none") }
             // The cell has no room for the server's name or for a remark in parentheses.
             let name = growth.what.replacing(/\s(of|on)\s.*|\s\(.*/, with: "")
@@ -125,6 +130,7 @@ extension DiffResult.Figure.Cell {
 
     /// Times below 10 s get a decimal, so that small differences show.
     private static func time(_ milliseconds: Double?) -> String {
+        // Values outside this range would be rounded to 0.0 s, or to 10.0 s and more.
         guard let milliseconds, (50..<9950).contains(milliseconds) else {
             return ClusterOverview.Event.time(milliseconds)
         }
@@ -147,6 +153,7 @@ extension DiffResult.Figure.Cell {
         default: return "may not recover"
         }
         if event.onlyDrifts == true { return "next loss may be fatal" }
+        // The p99 is mentioned if it exceeds twice the median by more than 1 s.
         let slowTailMilliseconds = 2 * (downtime.p50 ?? 0) + 1000
         let hasSlowTail = (downtime.p99 ?? 0) > slowTailMilliseconds
         return hasSlowTail ? "p99 \(time(downtime.p99))" : nil

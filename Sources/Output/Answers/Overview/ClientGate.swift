@@ -9,13 +9,16 @@ import SystemModel
 import Wording
 
 /// `--fail-on clients:LIMIT`: no client of a library in use waits longer than that in a planned event.
+///
+/// Planned events are drains and the like: see `ClientEvent.plannedKinds`. A preset is the model of one client library
+/// with certain settings.
 struct ClientGate {
     /// The most workers whose drain is simulated.
     private static let maxTargets: Int = 6
 
-    /// In ns.
+    /// The longest allowed wait, in ns.
     let limit: Double
-    /// The presets of `--client`.
+    /// The preset names given with `--client`. If empty, the libraries come from the input's CLIENT LIST.
     let named: [String]
 
     /// Fails if a simulated library waits too long. Passes only if the input also shows all libraries in use.
@@ -36,6 +39,7 @@ struct ClientGate {
         guard let longest = waits.max(by: { $0.time < $1.time }) else {
             return condition(.undecided, "unknown: planned events are simulated only on Kubernetes")
         }
+        // Each library is named once, with its longest wait.
         var listedClients: Set<String> = []
         let longestFirst = waits.filter { $0.time > limit }.sorted { $0.time > $1.time }
         let tooSlow = longestFirst.filter { listedClients.insert($0.client).inserted }
@@ -43,11 +47,12 @@ struct ClientGate {
             let clauses = tooSlow.map(\.clause).joined(separator: "; ")
             return condition(.failed, "\(clauses). \(remedy(for: waits))")
         }
-        let needs = Set(ClientEvent.plannedKinds.flatMap { state.verdict(of: $0).needs })
-        let gaps = MissingEvidence.allCases.filter(needs.contains).map(evidence.gap)
-        let unknown = [doubt].compactMap(\.self) + gaps.map(\.text)
-        guard unknown.isEmpty else {
-            var undecided = condition(.undecided, "unknown: \(unknown.joined(separator: "; "))")
+        // No wait is too long, but missing input can still leave the verdict undecided.
+        let neededEvidence = Set(ClientEvent.plannedKinds.flatMap { state.verdict(of: $0).needs })
+        let gaps = MissingEvidence.allCases.filter(neededEvidence.contains).map(evidence.gap)
+        let unknownFacts = [doubt].compactMap(\.self) + gaps.map(\.text)
+        guard unknownFacts.isEmpty else {
+            var undecided = condition(.undecided, "unknown: \(unknownFacts.joined(separator: "; "))")
             undecided.needs = gaps.isEmpty ? nil : gaps
             return undecided
         }
@@ -56,7 +61,7 @@ struct ClientGate {
         return condition(.passed, "in the slowest planned event, \(longest.clause)\(sample)")
     }
 
-    /// No setting of a client helps while the servers refuse writes.
+    /// The advice after a failure. No setting of a client helps while the servers refuse writes.
     private func remedy(for waits: [Wait]) -> String {
         guard let worst = waits.max(by: { $0.downtime < $1.downtime }), worst.downtime > limit else {
             return "For settings, see rehearse clients"
@@ -87,10 +92,11 @@ struct ClientGate {
         return clauses.isEmpty ? nil : "\(Phrase.list(clauses)), so \(remedy)"
     }
 
+    /// One library's longest wait in one event.
     private struct Wait {
         let client: String
         let kind: FaultKind
-        /// In ns.
+        /// In ns; infinite if the client never recovers.
         let time: Double
         /// The servers' median downtime in the same event, ns.
         let downtime: Double
@@ -106,14 +112,16 @@ struct ClientGate {
         let model = assessment.model
         guard model.kubernetes != nil else { return [] }
         let effort = assessment.effort
+        // Unless the number of runs is fixed, use as many as for the simulation of a fix.
         let runs = effort.isFixed ? effort.runCount : SampleSize(model).runsWithFix
         var waits: [Wait] = []
         for kind in ClientEvent.plannedKinds {
             let faults = assessment.state.faults(of: kind)
-            let count = min(faults.count, Self.maxTargets)
-            for index in 0..<count {
-                let event = ClientEvent(faults[index * faults.count / count], in: model)
-                let study = ClientStudy(model, event, clients: presets, effort.with(runCount: max(2, runs / count)))
+            let targetCount = min(faults.count, Self.maxTargets)
+            for index in 0..<targetCount {
+                let event = ClientEvent(faults[index * faults.count / targetCount], in: model)
+                let runsPerTarget = max(2, runs / targetCount)
+                let study = ClientStudy(model, event, clients: presets, effort.with(runCount: runsPerTarget))
                 guard study.isComplete else { throw Interrupted() }
                 let downtime = study.downtime?.p50.value ?? 0
                 waits += study.rows.map { Wait(client: $0.client.name, kind: kind, time: $0.worst, downtime: downtime) }

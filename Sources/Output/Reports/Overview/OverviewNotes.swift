@@ -7,6 +7,7 @@ extension ClusterOverview {
     struct Note {
         let status: Status
         let text: String
+        /// The user has accepted this risk.
         var isAccepted = false
 
         var label: String { isAccepted ? ClusterOverview.acceptedLabel : status.label }
@@ -40,6 +41,7 @@ extension ClusterOverview {
         return parts.isEmpty ? nil : parts.joined(separator: "; ")
     }
 
+    /// Each explanation that several harmless events (neither DOWN nor WARN) have, with the IDs of those events.
     private var repeatedNotes: [(text: String, ids: [String])] {
         var notes: [(text: String, ids: [String])] = []
         for event in events where event.isHarmless {
@@ -55,18 +57,18 @@ extension ClusterOverview {
 
     /// The notes that several harmless events have, each said once.
     var sharedNotes: [String] {
-        func list(_ ids: [String]) -> String {
+        func uniqueList(_ ids: [String]) -> String {
             ids.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
         }
         // An event "drifts" if it leaves the masters or pods in a less safe layout.
         let drifting = events.filter { $0.isHarmless && $0.drift != nil }
-        let isLasting = drifting.contains { ($0.drift?.lasting.value ?? 0) > 0 }
+        let outlastsFailback = drifting.contains { ($0.drift?.lasting.value ?? 0) > 0 }
         let drift =
             "afterwards some \(workerNoun) or zone may be a single point of failure"
-            + (isLasting ? "" : ", until the failback job runs")
+            + (outlastsFailback ? "" : ", until the failback job runs")
         var notes = repeatedNotes
         if !drifting.isEmpty { notes.append((drift, drifting.map(\.id))) }
-        return notes.map { "\(list($0.ids)): \($0.text)" }
+        return notes.map { "\(uniqueList($0.ids)): \($0.text)" }
     }
 
     /// The number of lines with each status. CLOSE is left out unless it occurs.
@@ -109,9 +111,11 @@ extension ClusterOverview {
             + "(\(YearFormat.availability(year.availability)) available). \(exposureNote(year))"
     }
 
+    /// The percentage of the year in which one worker, or one zone, is a single point of failure.
     func exposureNote(_ year: YearSummary) -> String {
         let hasZones = (zones?.count ?? 0) > 1
-        let zone = year.zoneExposure.flatMap { hasZones ? ", and some zone for \(YearFormat.percent($0))" : nil } ?? ""
+        var zone = ""
+        if hasZones, let exposure = year.zoneExposure { zone = ", and some zone for \(YearFormat.percent(exposure))" }
         let caveat = missing?.isEmpty == false ? " The unknown facts above could change these figures." : ""
         return "Some \(workerNoun) is a single point of failure for \(YearFormat.percent(year.workerExposure)) of the "
             + "year\(zone).\(caveat)"
@@ -151,21 +155,25 @@ extension ClusterOverview {
         }
         let counts = events.map(\.downtime.count)
         guard let runs = range(counts) else { return "No event was simulated to the end." }
-        let withFix = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
-        var sentences = ["Forecast from \(runs) \(Set(counts) == [1] ? "run" : "runs") per event\(withFix)."]
+        let runsWithFixes = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
+        var sentences = ["Forecast from \(runs) \(Set(counts) == [1] ? "run" : "runs") per event\(runsWithFixes)."]
+        // `.alone` means that the cluster recovers without intervention.
         if events.contains(where: { $0.ends == .alone && $0.downtime.count < 100 }) {
             sentences.append("Below 100 runs, p99 is about the longest run.")
         }
-        let skipped = events.filter { ($0.notSimulated ?? 0) > 0 }
-            .map { "\($0.alike - ($0.notSimulated ?? 0)) of \($0.alike) for \"\($0.words)\"" }
-        if !skipped.isEmpty { sentences.append("Among similar faults, only \(Phrase.list(skipped)) were simulated.") }
+        let samples = events.compactMap { event -> String? in
+            guard let skippedCount = event.notSimulated, skippedCount > 0 else { return nil }
+            let similarCount = event.alike
+            return "\(similarCount - skippedCount) of \(similarCount) for \"\(event.words)\""
+        }
+        if !samples.isEmpty { sentences.append("Among similar faults, only \(Phrase.list(samples)) were simulated.") }
         if guesses > 0 { sentences.append("Latencies are estimates.") }
         return sentences.joined(separator: " ")
     }
 }
 
 extension ClusterOverview.Growth {
-    /// "at 1.8x today's workload (in 7.4 months)"
+    /// How far away the capacity limit is: "at 1.8x today's workload (in 7.4 months)"
     var distance: String {
         let when = months.map(Phrase.inMonths) ?? "no growth set"
         return "at \(Phrase.small(factor ?? 1))x today's workload (\(status == .warn ? "exceeded already" : when))"

@@ -24,10 +24,12 @@ package struct OverviewScreen {
 
     package var lines: [StyledLine] { eventLines + laterLines }
 
-    /// The headline and the events, which are known first.
+    /// The headline and the events, which can be printed before the plan is ready.
     package var eventLines: [StyledLine] {
+        // `keepGreen`, the command for CI, is set only if nothing is left to fix.
         let style: StyledLine.Style = cluster.keepGreen == nil ? .strong : .good
         let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", style) + [counts]
+        // The other events get notes instead of table rows: see `otherEvents`.
         let urgent = cluster.eventsByStatus.filter { $0.accepted == nil && $0.status != .ok && $0.onlyDrifts != true }
         let table = EventTable(events: urgent, shards: cluster.masters, labelWidth: labelWidth, width: width).lines
         let notes = otherEvents + cluster.verdictNotes + [capacity]
@@ -36,22 +38,24 @@ package struct OverviewScreen {
 
     /// The forecasts, the plan and the next command.
     var laterLines: [StyledLine] {
-        let before = forecasts
-        let after = plan + assumptions + nextSteps
-        let hasRoom = eventLines.count + before.count + after.count < Self.height
-        return before + (hasRoom ? [StyledLine()] : []) + after
+        let forecastLines = forecasts
+        let closingLines = plan + assumptions + nextSteps
+        let hasRoomForBlankLine = eventLines.count + forecastLines.count + closingLines.count < Self.height
+        return forecastLines + (hasRoomForBlankLine ? [StyledLine()] : []) + closingLines
     }
 
     static func whereFilesAre(_ patch: String?) -> String {
         patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the plan as files, add --patch fix."
     }
 
+    /// The width of the label column, which must be wider if UNKNOWN occurs.
     private var labelWidth: Int { cluster.counts.unknown > 0 ? 8 : 6 }
 
     private func paragraph(_ text: String, _ style: StyledLine.Style = .plain) -> [StyledLine] {
         StyledLine.paragraph(text, style, width: width)
     }
 
+    /// A paragraph with a label in its left margin; empty if `text` is nil.
     private func labelled(_ label: String, _ style: StyledLine.Style, _ text: String?, indent: Int? = nil)
         -> [StyledLine]
     {
@@ -70,6 +74,7 @@ package struct OverviewScreen {
         }
     }
 
+    /// The number of lines with each status, followed by the size of the cluster.
     private var counts: StyledLine {
         let counts = cluster.statusCounts.map { status, count in
             StyledLine("\(count) \(status.label)", count > 0 ? status.style : .plain)
@@ -82,28 +87,30 @@ package struct OverviewScreen {
     /// One note for the events that only leave a fatal layout, one for each accepted risk, and one for the OK events.
     private var otherEvents: [ClusterOverview.Note] {
         // Several events may have the same ID. Only the first is named, which is the worst.
-        let worst = cluster.eventsByStatus.reduce(into: [Event]()) { found, event in
-            if !found.contains(where: { $0.id == event.id }) { found.append(event) }
+        let worstPerID = cluster.eventsByStatus.reduce(into: [Event]()) { kept, event in
+            if !kept.contains(where: { $0.id == event.id }) { kept.append(event) }
         }
-        let drifting = worst.filter { $0.onlyDrifts == true && $0.accepted == nil }
+        // An event "only drifts" if its sole problem is a layout in which the next loss would be fatal.
+        let drifting = worstPerID.filter { $0.onlyDrifts == true && $0.accepted == nil }
         let domainNoun = drifting.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
         let drift =
             "\(drifting.map(\.id).joined(separator: ", ")): afterwards, the loss of a \(domainNoun) can be fatal"
         var notes: [ClusterOverview.Note] = drifting.isEmpty ? [] : [.init(status: .warn, text: drift)]
-        for event in worst {
+        for event in worstPerID {
             guard let reason = event.accepted else { continue }
             let text = "\(event.id) \(event.downtimeText); \(ClusterOverview.acceptance(reason))"
             notes.append(.init(status: event.status, text: text, isAccepted: true))
         }
-        var fine = worst.filter { $0.status == .ok }.map { event in
+        var okTexts = worstPerID.filter { $0.status == .ok }.map { event in
             let exceedsLimit = (event.downtime.p50 ?? 0) > event.limit
             return "\(event.id) \(event.downtimeText)" + (exceedsLimit ? " (unavoidable)" : "")
         }
-        let unnamed = cluster.events.count { $0.status == .ok } - fine.count
-        if unnamed > 0 { fine.append(Phrase.count(unnamed, "milder case")) }
-        return notes + (fine.isEmpty ? [] : [.init(status: .ok, text: fine.joined(separator: ", "))])
+        let unnamedCount = cluster.events.count { $0.status == .ok } - okTexts.count
+        if unnamedCount > 0 { okTexts.append(Phrase.count(unnamedCount, "milder case")) }
+        return notes + (okTexts.isEmpty ? [] : [.init(status: .ok, text: okTexts.joined(separator: ", "))])
     }
 
+    /// The first capacity limit, in a shorter form if its status is OK.
     private var capacity: ClusterOverview.Note {
         guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
         let when =
@@ -137,9 +144,9 @@ package struct OverviewScreen {
         let steps = cluster.fixes.flatMap {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
-        let remarks =
-            (plan.cautions ?? []) + plan.leftovers + [isRolloutCheap ? nil : plan.rollout].compactMap(\.self)
-            + plan.notes
+        var remarks = (plan.cautions ?? []) + plan.leftovers
+        if !isRolloutCheap, let rollout = plan.rollout { remarks.append(rollout) }
+        remarks += plan.notes
         return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }
 
@@ -151,33 +158,32 @@ package struct OverviewScreen {
     /// Whether applying the plan stops writes for at most 2 s. If so, `briefCost` replaces the full description.
     private var isRolloutCheap: Bool { (cluster.plan?.rolloutDowntimeSeconds ?? .infinity) <= 2 }
 
-    /// The servers' cost, and the libraries that fare worse.
+    /// The rollout's duration and downtime, and the client libraries that wait longer. Nil unless `isRolloutCheap`.
     private var briefCost: String? {
         guard isRolloutCheap, let plan = cluster.plan, let seconds = plan.rolloutSeconds,
             let downtime = plan.rolloutDowntimeSeconds
         else { return nil }
-        let slow = ClientWaitText.slow(plan.rolloutClients?.pairs ?? [], downtime: downtime).map(\.client)
+        let slowClients = ClientWaitText.slow(plan.rolloutClients?.pairs ?? [], downtime: downtime).map(\.client)
         let minutes = Int(max(1, seconds / 60).rounded(.up))
         return "Applying this takes about \(minutes) min, with "
             + "\(ClientWaitText.time(downtime)) of downtime on the servers"
-            + (slow.isEmpty ? "." : ", more for \(slow.joined(separator: ", ")).")
+            + (slowClients.isEmpty ? "." : ", more for \(slowClients.joined(separator: ", ")).")
     }
 
     private var nextSteps: [StyledLine] {
-        // `keepGreen` is the command for CI. A cluster has it only if nothing is left to fix.
-        guard let gate = cluster.keepGreen else {
-            let accepting = cluster.plan?.acceptanceHint.map { "\($0)." }
+        guard let ciCommand = cluster.keepGreen else {
+            let acceptanceHint = cluster.plan?.acceptanceHint.map { "\($0)." }
             guard !cluster.fixes.isEmpty else {
                 let details = "For details, add -o wide or --report FILE.html."
-                return paragraph([accepting, details].compactMap(\.self).joined(separator: " "))
+                return paragraph([acceptanceHint, details].compactMap(\.self).joined(separator: " "))
             }
             let files = patch == nil ? "To write it: --patch fix." : Self.whereFilesAre(patch)
             return paragraph(
-                [briefCost, files, accepting, "More: -o wide"].compactMap(\.self).joined(
+                [briefCost, files, acceptanceHint, "More: -o wide"].compactMap(\.self).joined(
                     separator: " "))
         }
         // A command is never wrapped, so that it can be copied.
         return paragraph("The servers have nothing left to fix. To catch regressions, run this in CI:", .good)
-            + [StyledLine("  \(gate)")]
+            + [StyledLine("  \(ciCommand)")]
     }
 }

@@ -1,6 +1,9 @@
 import Results
 
 /// The recovery times of applications after a fault (`rehearse.clients/v1`) as a report.
+///
+/// The report has a table for each fault, then the waits in planned events such as a drain, and the advised settings.
+/// Unless the page is narrow, it ends with a description of each library.
 struct ClientsPage {
     let result: ClientsResult
     let room: Report.Room
@@ -8,6 +11,7 @@ struct ClientsPage {
     /// The recovery of one client from one fault.
     struct Row {
         var client: String
+        /// Whether the client's seeds are the servers' addresses or a Service.
         var access: ClientsResult.Access?
         var accessText: String
         /// The time until the client can write to every slot again.
@@ -24,11 +28,13 @@ struct ClientsPage {
     /// A fault with its horizon, and the recovery times of the servers and of each client.
     private struct Fault {
         var name: String
+        /// The simulated time after the fault, as text.
         var horizon: String
         var horizonInSeconds: Double
         var servers: DurationSummary?
         var clients: [Row] = []
 
+        /// - Parameter horizon: in ms.
         init(_ name: String, horizon: Double) {
             self.name = name
             self.horizon = Amounts.written(horizon)
@@ -36,7 +42,8 @@ struct ClientsPage {
         }
     }
 
-    /// The first fault is at the top level of the result; the others are in a list.
+    /// The first fault is at the top level of the result; the others are in a flat list, grouped by fault.
+    /// A row without a client has the servers' times.
     private var faults: [Fault] {
         var first = Fault(result.scenario, horizon: result.horizon)
         first.servers = result.servers
@@ -57,9 +64,9 @@ struct ClientsPage {
         let planned = result.planned ?? []
         let faults = faults.filter { fault in !planned.contains { $0.scenario == fault.name } }
         let names = faults.map(\.name) + planned.map(\.scenario)
-        var sections = faults.map { section($0, isOnly: names.count == 1) }
+        var sections = faults.map { section($0, isOnlyFault: names.count == 1) }
         sections += PlannedWaitsTable(events: planned, unmeasured: result.unmeasuredClients).sections
-        sections += cures + (room == .narrow ? [] : [presets])
+        sections += adviceSections + (room == .narrow ? [] : [librariesSection])
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "clients", question: "How soon can each client library write to every slot again?",
             subject: "\(names.count == 1 ? "Fault" : "Faults"): \(names.joined(separator: ", ")). Clients of",
@@ -68,7 +75,7 @@ struct ClientsPage {
 
     /// The rows to show. A client may have a second row for connecting through a Service. A narrow page shows that
     /// row only if its times differ, or if the headline quotes it as the fastest or the slowest.
-    private func shown(_ fault: Fault) -> [Row] {
+    private func visibleRows(_ fault: Fault) -> [Row] {
         guard room == .narrow else { return fault.clients }
         let times = fault.clients.map { (p50: $0.back.p50 ?? Double.infinity, p90: $0.back.p90 ?? Double.infinity) }
         let fastestIndex = times.indices.min { times[$0].p50 < times[$1].p50 }
@@ -81,18 +88,20 @@ struct ClientsPage {
         }.map(\.element)
     }
 
-    /// Whether the medians' intervals don't overlap, or one has far more runs that never recover.
+    /// Whether the medians' intervals don't overlap, or the fractions of runs that never recover differ by over 0.5.
     private func differ(_ one: DurationSummary, _ other: DurationSummary) -> Bool {
-        func unended(_ back: DurationSummary) -> Double { Double(back.unended) / Double(max(1, back.count)) }
-        if abs(unended(one) - unended(other)) > 0.5 { return true }
+        func unrecoveredFraction(_ back: DurationSummary) -> Double {
+            Double(back.unended) / Double(max(1, back.count))
+        }
+        if abs(unrecoveredFraction(one) - unrecoveredFraction(other)) > 0.5 { return true }
         guard let one = one.intervals?.p50, let other = other.intervals?.p50 else { return false }
         return (one.high ?? .infinity) < (other.low ?? 0) || (other.high ?? .infinity) < (one.low ?? 0)
     }
 
-    private func section(_ fault: Fault, isOnly: Bool) -> Report.Section {
-        let clients = shown(fault)
-        let untried = result.unmeasuredClients
-        func name(_ row: Row) -> String { untried.contains(row.client) ? "\(row.client) *" : row.client }
+    private func section(_ fault: Fault, isOnlyFault: Bool) -> Report.Section {
+        let clients = visibleRows(fault)
+        let unmeasured = result.unmeasuredClients
+        func name(_ row: Row) -> String { unmeasured.contains(row.client) ? "\(row.client) *" : row.client }
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
         // No client recovers unless the servers do.
         let serversNeverRecover = fault.servers.map { $0.unended == $0.count } ?? false
@@ -100,21 +109,23 @@ struct ClientsPage {
         rows += listed.map { [name($0), $0.accessText] + cells($0.back, fault) }
         var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
         // All clients connect the same way: omit that column to leave room for the times.
-        if room == .narrow, Set(clients.map(\.accessText)).count == 1 {
+        let omitsAccess = room == .narrow && Set(clients.map(\.accessText)).count == 1
+        if omitsAccess {
             header.remove(at: 1)
             for index in rows.indices { rows[index].remove(at: 1) }
         }
-        let table = Report.Table(header: header, rows: rows, left: header.count == 6 ? [0, 1] : [0])
+        let table = Report.Table(header: header, rows: rows, left: omitsAccess ? [0] : [0, 1])
         let figure = ClientsFigure(
             servers: fault.servers, clients: clients, horizon: fault.horizonInSeconds, name: name)
         return Report.Section(
-            "Application downtime after \(isOnly ? "the fault" : fault.name): until writes succeed on every slot",
+            "Application downtime after \(isOnlyFault ? "the fault" : fault.name): until writes succeed on every slot",
             [figure.figure(table).map(Report.Block.figure) ?? .table(table)]
-                + (listed.contains { untried.contains($0.client) } ? [.paragraph(ClientsPage.untestedNote)] : []))
+                + (listed.contains { unmeasured.contains($0.client) } ? [.paragraph(ClientsPage.untestedNote)] : []))
     }
 
     static let untestedNote = "* Modelled from the library's source code, and not measured."
 
+    /// The cells for p50, p90, p99 and the number of runs that never recover.
     private func cells(_ back: DurationSummary, _ fault: Fault) -> [String] {
         // A terminal has room only for the first quantile's interval. Nothing is known beyond the horizon.
         let times = [SummaryStatistic.p50, .p90, .p99].map { quantile in
@@ -125,11 +136,16 @@ struct ClientsPage {
         return times + ["\(back.unended) of \(back.count)"]
     }
 
-    private var cures: [Report.Section] {
-        let usual: ClientsResult.Access = result.clients.contains { $0.access == .service } ? .service : .addresses
+    /// The advice for slow clients; empty if there is none.
+    private var adviceSections: [Report.Section] {
+        let usualAccess: ClientsResult.Access =
+            result.clients.contains { $0.access == .service } ? .service : .addresses
         // The settings have their own paragraphs, except in results of earlier releases.
-        let slow = result.clients.filter { $0.access == usual && (result.settings == nil || $0.cure?.client == nil) }
-        let items = slow.compactMap { $0.cure?.sentence(for: $0.client) }
+        let listed = result.clients.filter { client in
+            let hasOwnParagraph = result.settings != nil && client.cure?.client != nil
+            return client.access == usualAccess && !hasOwnParagraph
+        }
+        let items = listed.compactMap { $0.cure?.sentence(for: $0.client) }
         var blocks: [Report.Block] = items.isEmpty ? [] : [.list(items)]
         for settings in result.settings ?? [] {
             blocks += [.paragraph("\(settings.client) (\(settings.language)):"), .code(settings.code)]
@@ -137,7 +153,7 @@ struct ClientsPage {
         return blocks.isEmpty ? [] : [Report.Section("Cures for the slow clients", blocks)]
     }
 
-    private var presets: Report.Section {
+    private var librariesSection: Report.Section {
         var rows: [[String]] = []
         for client in result.clients where !rows.contains(where: { $0[0] == client.client }) {
             rows.append([client.client, client.summary, validation(client), client.source])
@@ -146,6 +162,7 @@ struct ClientsPage {
         return Report.Section("Client libraries", [.table(header, rows, left: [0, 1, 2, 3])])
     }
 
+    /// The median measured with the real library beside its forecast, or else whether the library was run at all.
     private func validation(_ client: ClientsResult.Client) -> String {
         guard let validation = client.measured?.value, let measured = validation.p50.measured,
             let forecast = validation.p50.forecast

@@ -3,6 +3,7 @@ import Results
 import Wording
 
 /// The costs of a fault besides write downtime: lost data, failed reads, frozen servers and elections.
+/// Each optional property is one line of the section, and is nil if it does not apply.
 struct RunCosts {
     let result: RunResult
 
@@ -17,13 +18,14 @@ struct RunCosts {
     private func duration(_ value: Double?) -> String { value.map(Amounts.duration) ?? "-" }
     private func occurs(_ figure: Figure) -> Bool { (figures[figure]?.mean ?? 0) > 0 }
 
-    private func assumed(_ subject: String) -> String? {
+    /// The value that the simulation used for a setting, as text.
+    private func assumedValue(_ subject: String) -> String? {
         result.provenance.assumptions.first { $0.subject == subject }?.value
     }
 
     var dataLoss: String {
         if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
-        let writeLoad = assumed("environment.load").flatMap(Double.init) ?? 0
+        let writeLoad = assumedValue("environment.load").flatMap(Double.init) ?? 0
         guard writeLoad > 0 || occurs(.writesLost) else {
             return "Data loss: not counted, because no write load is set (\(loadHint))"
         }
@@ -49,7 +51,7 @@ struct RunCosts {
     }
 
     var emptyDataset: String? {
-        guard assumed("environment.process.loading") == "0s", (result.keys?.count ?? 0) == 0 else { return nil }
+        guard assumedValue("environment.process.loading") == "0s", (result.keys?.count ?? 0) == 0 else { return nil }
         return "Dataset: assumed empty, so a server needs no time to load it "
             + "(--set environment.process.loading=20s, or demand.yaml)"
     }

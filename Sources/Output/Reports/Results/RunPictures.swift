@@ -6,6 +6,7 @@ import Wording
 struct RunPictures {
     let result: RunResult
 
+    /// The simulated time after the fault, in ms.
     private var horizon: Double { result.horizon }
 
     /// Empty if the fault has no visible effect.
@@ -21,12 +22,13 @@ struct RunPictures {
         return [
             ScenePicture(title: "Before the fault", text: "Server placement and slot ownership.", scene: before),
             ScenePicture(title: title, text: "In this run, \(RunPictures.damageText(after)).", scene: after),
-        ] + [changed(at: moment, without: after)].compactMap(\.self)
+        ] + [pictureWithFix(at: moment, without: after)].compactMap(\.self)
     }
 
     /// Whether most runs end with a problem. The end state then matters more than the downtime.
     private var endsWithProblem: Bool {
         guard let remains = result.remains else { return false }
+        // `wrong` counts the runs with a problem, and is nil if all have one.
         return (remains.wrong ?? result.replications) * 2 >= result.replications
     }
 
@@ -39,7 +41,8 @@ struct RunPictures {
 
     // MARK: With a change
 
-    private func changed(at moment: Double, without: ClusterScene) -> ScenePicture? {
+    /// The same moment of the run with the fix; nil if there is none, or if more slot ranges are down with it.
+    private func pictureWithFix(at moment: Double, without: ClusterScene) -> ScenePicture? {
         guard let change = result.advice.change, let scene = change.picture.map(SceneHistory.init)?.scene(at: moment),
             scene.unserved.count <= without.unserved.count
         else { return nil }
@@ -51,11 +54,11 @@ struct RunPictures {
     /// The improved measure, beside its value without the change.
     private func gain(_ change: AdvisedChange) -> String {
         let outage = result.outage.anySlot.p50
-        if let shorter = change.outage?.value, change.unit == .ms || outage == nil {
-            let usual = outage.map(Amounts.duration) ?? "longer than \(Amounts.setting(horizon))"
-            return shorter > 0
-                ? "Write downtime is \(Amounts.duration(shorter)) instead of \(usual)"
-                : "No write downtime, instead of \(usual)"
+        if let withFix = change.outage?.value, change.unit == .ms || outage == nil {
+            let withoutFix = outage.map(Amounts.duration) ?? "longer than \(Amounts.setting(horizon))"
+            return withFix > 0
+                ? "Write downtime is \(Amounts.duration(withFix)) instead of \(withoutFix)"
+                : "No write downtime, instead of \(withoutFix)"
         }
         let measure = MeasureNames.of(change.measure).capitalizedFirst
         return "\(measure): \(change.text(of: change.after)) instead of \(change.text(of: change.before))"

@@ -24,8 +24,12 @@ extension WhatIfQuestion {
 
 /// Reads the words of a question from left to right. Each is a change (`timeout=2s`), a step of the plan (`hook`), an
 /// event (`drain`), a parameter of an event (`for=10min`), or `then`, which chains two events into one run.
+///
+/// A position is an index into `question.words`. In an error, `use:` gives the words that replace the wrong one in the
+/// suggested command.
 private struct QuestionParser {
     var question: WhatIfQuestion
+    /// The cluster without the changes of the question.
     let today: LoadedModel
     /// The position of a `then` whose event has not come yet.
     var pendingThen: Int?
@@ -54,6 +58,7 @@ private struct QuestionParser {
         if let parameter = parameter(named: name, value: value) {
             add(AskedEvent.Parameter(position: position, name: parameter, value: value))
         } else if let event = event(named: name), let parameter = parameter(withValue: value) {
+            // A short form, such as `drain=node1`.
             add(AskedEvent(position: position, name: event))
             add(AskedEvent.Parameter(position: position, name: parameter, value: value))
         } else {
@@ -61,6 +66,7 @@ private struct QuestionParser {
         }
     }
 
+    /// Refuses words that still lack their event, and expands lists of parameter values.
     mutating func finish() throws(QuestionError) -> WhatIfQuestion {
         if let pendingThen {
             throw question.error(at: pendingThen, "an event must follow it", use: ["then", "kill-master"])
@@ -91,6 +97,7 @@ private struct QuestionParser {
 
     private func event(named word: String) -> String? { AskedEvent.name(meantBy: word, scenarios: today.scenarioNames) }
 
+    /// Reads a word without an equals sign.
     private mutating func readBare(_ word: String, at position: Int) throws(QuestionError) {
         let known = WhatIfQuestion.bareWords + today.scenarioNames
         if word.lowercased() == "then" {
@@ -106,7 +113,7 @@ private struct QuestionParser {
             add(AskedEvent.Parameter(position: position, name: name, value: word))
         } else if case .word(let meant)? = SettingName.meanings(of: word, value: "").first {
             throw question.error(at: position, "it needs a value", use: ["\(meant.name)=\(meant.example)"])
-        } else if let meant = Self.onlyTypo(word, of: known) {
+        } else if let meant = Self.uniqueCorrection(word, of: known) {
             try readBare(meant, at: position)
         } else {
             throw unknownWord(word, at: position, known: known)
@@ -116,8 +123,8 @@ private struct QuestionParser {
     /// The error for an unknown word. The suggested question drops the word and its parameters, because guessing its
     /// meaning could answer another question.
     private func unknownWord(_ word: String, at position: Int, known: [String]) -> QuestionError {
-        if word.count > 3, let whole = known.first(where: { $0.hasPrefix(word) }) {
-            return question.error(at: position, "that is only the start of a name", use: [whole])
+        if word.count > 3, let fullName = known.first(where: { $0.hasPrefix(word) }) {
+            return question.error(at: position, "that is only the start of a name", use: [fullName])
         }
         let parameters = question.words.indices.dropFirst(position + 1).prefix { index in
             let parts = question.words[index].split(separator: "=", omittingEmptySubsequences: false).map(String.init)
@@ -143,6 +150,7 @@ private struct QuestionParser {
         pendingThen = nil
     }
 
+    /// Adds the parameter to the latest event, or keeps it for the next one.
     private mutating func add(_ parameter: AskedEvent.Parameter) {
         guard pendingThen == nil, var chain = question.chains.popLast() else {
             return pendingParameters.append(parameter)
@@ -160,9 +168,11 @@ private struct QuestionParser {
         if name.hasPrefix("scenario.") { return String(name.trimmingPrefix("scenario.")) }
         if let parameter = Self.parameterNames[name] { return parameter }
         if let place = Self.placeNames[name] {
+            // A worker or zone may have a number as its name.
             let isNumber = value.wholeMatch(of: /[-+]?[\d,.]+[x%]?/) != nil && parameter(withValue: value) != place
             return isNumber ? nil : place
         }
+        // The latest event's scenario may declare parameters of its own.
         let scenario = question.chains.last?.last.flatMap { try? today.scenario(named: $0.name) }
         return scenario?.parameters.first { $0.name == name }?.name
     }
@@ -202,33 +212,33 @@ private struct QuestionParser {
 
     // MARK: Changes
 
-    private mutating func readChange(_ written: String, _ value: String, at position: Int) throws(QuestionError) {
+    private mutating func readChange(_ typedName: String, _ value: String, at position: Int) throws(QuestionError) {
         let values = try values(in: value, at: position)
         if let pendingThen {
             throw question.error(
                 at: [pendingThen, position], "a change applies from the start, and can't follow an event",
                 use: [question.words[position]])
         }
-        var meanings = SettingName.meanings(of: written, value: values[0])
-        if meanings.isEmpty, let meant = Self.onlyTypo(written, of: SettingName.known) {
+        var meanings = SettingName.meanings(of: typedName, value: values[0])
+        if meanings.isEmpty, let meant = Self.uniqueCorrection(typedName, of: SettingName.known) {
             meanings = SettingName.meanings(of: meant, value: values[0])
         }
-        guard let name = meanings.first else { throw unknownName(written, value, at: position) }
+        guard let name = meanings.first else { throw unknownName(typedName, value, at: position) }
         guard meanings.count == 1 else {
             let choices = Phrase.list(meanings.prefix(5).map(\.text), "or")
-            throw question.error(at: position, "it may mean \(choices)", use: [usable(name, value)])
+            throw question.error(at: position, "it may mean \(choices)", use: [suggestedWord(name, value)])
         }
         if let earlier = question.changes.first(where: { $0.name.text == name.text }) {
-            let all = earlier.values + values.filter { !earlier.values.contains($0) }
+            let allValues = earlier.values + values.filter { !earlier.values.contains($0) }
             throw question.error(
                 at: [position, earlier.position], "\(name.text) is given twice; to compare values, list them",
-                use: ["\(name.text)=\(all.joined(separator: ","))"])
+                use: ["\(name.text)=\(allValues.joined(separator: ","))"])
         }
         if let other = question.changes.first(where: { Self.overlaps.contains([$0.name.text, name.text]) }) {
             throw question.error(at: position, "\(other.name.text) sets that too, so give only one")
         }
         question.changes.append(
-            WhatIfQuestion.Change(position: position, name: name, typedName: written, values: values))
+            WhatIfQuestion.Change(position: position, name: name, typedName: typedName, values: values))
     }
 
     private func unknownName(_ name: String, _ value: String, at position: Int) -> QuestionError {
@@ -245,11 +255,11 @@ private struct QuestionParser {
             "\(YAMLNode.shortened(name)) is not a setting that Rehearse simulates. It takes "
                 + "\(words.joined(separator: ", ")), the directives of redis.conf, "
                 + "and the keys in rehearse man settings",
-            use: meant.map { [usable($0, value)] } ?? [])
+            use: meant.map { [suggestedWord($0, value)] } ?? [])
     }
 
     /// The setting with the user's value, or with an example if it does not take that.
-    private func usable(_ name: SettingName, _ value: String) -> String {
+    private func suggestedWord(_ name: SettingName, _ value: String) -> String {
         do {
             _ = try Setting(name, String(value.prefix { $0 != "," }), for: today)
             return "\(name.text)=\(value)"
@@ -276,13 +286,14 @@ private struct QuestionParser {
             return values.dropLast().map { $0 + last.unit } + values.suffix(1)
         } catch {
             let problem = error.diagnostics[0]
+            // Suggest the word with only its first value.
             let first = question.words[position].replacing(/(,|\.\.).*/, with: "")
             throw question.error(at: position, "\(problem.what): \(problem.why); \(problem.instead)", use: [first])
         }
     }
 
     /// The name that differs from a word by one typo, if only one does.
-    private static func onlyTypo(_ word: String, of names: [String]) -> String? {
+    private static func uniqueCorrection(_ word: String, of names: [String]) -> String? {
         let near = Set(names.filter { Suggestion.typoCorrection(word, of: [$0]) != nil })
         return near.count == 1 ? near.first : nil
     }
