@@ -6,8 +6,11 @@ package import SystemModel
 
 /// The files of a model, which are in its directory or are named one by one. They are parsed, but not yet interpreted.
 ///
-/// It is a view of four stages: the files are found, one of each kind is chosen, written manifests are laid over a dump
-/// of the live objects, and patches are applied.
+/// Its properties forward to the results of four stages:
+/// 1. `FoundFiles` sorts the files by kind.
+/// 2. `ChosenFiles` picks one file of each kind that must be unique.
+/// 3. `OverlaidFiles` replaces live objects (from `kubectl get`) with the user's manifests for them.
+/// 4. `PatchedFiles` applies patch folders and edits.
 ///
 /// It is immutable. It is a class only because many readers keep it, and copying it would be costly.
 package final class ModelDirectory {
@@ -65,6 +68,7 @@ package final class ModelDirectory {
     package var inputFiles: InputFiles { patched.texts.inputFiles }
     /// The texts that were read, by path.
     package var files: [String: SourceFile] { patched.texts.files }
+    /// The files and folders that were skipped.
     package var unread: [IgnoredField] { patched.texts.unread }
     package var notes: Notes { patched.notes }
 
@@ -95,6 +99,7 @@ package final class ModelDirectory {
     ///
     /// - Parameter names: candidate file names, without an extension.
     package func newFile(_ names: String...) -> String {
+        // Nil if the model is a directory, where a new file is picked up without being named.
         let folder = root.firstFile.map { file in file.lastIndex(of: "/").map { String(file[...$0]) } ?? "" }
         let prefix = folder ?? manifestRoot + "/"
         let candidates = (names + names.map { "more-\($0)" }).map { "\(prefix)\($0).yaml" }
@@ -113,12 +118,14 @@ package final class ModelDirectory {
     /// False if the manifests change the settings that the servers report.
     package var usesReportedSettings: Bool { overlaid.usesReportedSettings }
 
-    /// The clients of the running cluster. Without CLUSTER NODES, only the model shows how many servers it has.
-    package func clients(ofServers count: Int) -> ConnectedClients? {
+    /// The clients that the servers report; nil if there are no such reports.
+    ///
+    /// - Parameter serverCount: used to count the servers without a report if the input lacks CLUSTER NODES.
+    package func clients(ofServers serverCount: Int) -> ConnectedClients? {
         guard var clients = overlaid.reportedClients else { return nil }
         if chosen.listingFile == nil {
-            let answered = reports.filter { $0.clients != nil }
-            clients.unaskedServers = max(clients.unaskedServers, count - answered.count)
+            let reportsWithClients = reports.filter { $0.clients != nil }
+            clients.unaskedServers = max(clients.unaskedServers, serverCount - reportsWithClients.count)
         }
         return clients
     }

@@ -1,5 +1,4 @@
 import Glibc
-import YAML
 
 /// Decodes a file's bytes in the encoding that they were saved in.
 ///
@@ -28,18 +27,18 @@ package enum DecodedText {
     }
 
     private static func withLineFeeds(_ bytes: [UInt8]) -> [UInt8] {
-        var lines: [UInt8] = []
-        lines.reserveCapacity(bytes.count)
-        var last: UInt8 = 0
+        var normalized: [UInt8] = []
+        normalized.reserveCapacity(bytes.count)
+        var previousByte: UInt8 = 0
         for byte in bytes {
             if byte == .carriageReturn {
-                lines.append(.lineFeed)
-            } else if byte != .lineFeed || last != .carriageReturn {
-                lines.append(byte)
+                normalized.append(.lineFeed)
+            } else if byte != .lineFeed || previousByte != .carriageReturn {
+                normalized.append(byte)
             }
-            last = byte
+            previousByte = byte
         }
-        return lines
+        return normalized
     }
 
     /// Whether a byte occurs in the text. Uses the C library, because this runs on every file and files are large.
@@ -80,24 +79,24 @@ package enum DecodedText {
     /// Bytes that are not UTF-8 belong to an unknown code page. They are tolerated in comments.
     private static func decodeLegacy(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
         var text = ""
-        var number = 1
+        var lineNumber = 1
         for line in bytes.split(separator: .lineFeed, omittingEmptySubsequences: false) {
-            if number > 1 { text += "\n" }
+            if lineNumber > 1 { text += "\n" }
             if let plain = String(validating: line, as: UTF8.self) {
                 text += plain
             } else {
                 let offset = SourceFile.firstInvalidByte(of: line)
-                guard let comment = startOfComment(in: line), comment < offset else {
+                guard let commentOffset = startOfComment(in: line), commentOffset < offset else {
                     let column = String(decoding: line.prefix(offset), as: UTF8.self).unicodeScalars.count + 1
                     throw Diagnostic(
-                        at: .file(path, line: number, column: column),
+                        at: .file(path, line: lineNumber, column: column),
                         "bytes that are not UTF-8 (the first is \(line[line.startIndex + offset]))",
                         "the file is saved in an older code page, and the characters can't be identified",
                         instead: "save the file as UTF-8, or use these characters only in comments")
                 }
                 text += String(decoding: line, as: UTF8.self)
             }
-            number += 1
+            lineNumber += 1
         }
         return text
     }
@@ -105,17 +104,18 @@ package enum DecodedText {
     /// Where a comment begins: at `#` or `//` after white space, or at the line's start, outside of quotes.
     private static func startOfComment(in line: ArraySlice<UInt8>) -> Int? {
         var quote: UInt8?
-        var last = UInt8(ascii: " ")
+        var previousByte = UInt8(ascii: " ")
         for (offset, byte) in line.enumerated() {
-            let followsSpace = last.isSpaceOrTab
-            if let open = quote {
-                if byte == open { quote = nil }
+            let followsSpace = previousByte.isSpaceOrTab
+            if let openingQuote = quote {
+                if byte == openingQuote { quote = nil }
             } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") {
-                if followsSpace || "([{,:=".utf8.contains(last) { quote = byte }
+                // A quote inside a word is an apostrophe, and opens no string.
+                if followsSpace || "([{,:=".utf8.contains(previousByte) { quote = byte }
             } else if followsSpace {
                 if byte == UInt8(ascii: "#") || line.dropFirst(offset).starts(with: "//".utf8) { return offset }
             }
-            last = byte
+            previousByte = byte
         }
         return nil
     }
@@ -147,10 +147,13 @@ enum WideText {
             for (width, isBig) in [(4, false), (4, true), (2, false), (2, true)] {
                 // In the code unit of a Latin letter, only the least significant byte is not zero.
                 let lowByte = isBig ? width - 1 : 0
-                let units = min(4, bytes.count / width)
-                guard bytes.count % width == 0, units > 1 else { continue }
-                let isWide = (0..<units).allSatisfy { unit in
-                    (0..<width).allSatisfy { (bytes[unit * width + $0] == 0) == ($0 != lowByte) }
+                let sampledUnits = min(4, bytes.count / width)
+                guard bytes.count % width == 0, sampledUnits > 1 else { continue }
+                let isWide = (0..<sampledUnits).allSatisfy { unit in
+                    (0..<width).allSatisfy { offset in
+                        let byte = bytes[unit * width + offset]
+                        return offset == lowByte ? byte != 0 : byte == 0
+                    }
                 }
                 if isWide {
                     self.width = width
@@ -184,9 +187,9 @@ enum WideText {
                 unit = unit << 8 | UInt32(byte)
             }
             index += form.width
-            if let first = highSurrogate {
+            if let high = highSurrogate {
                 guard form.width == 2, (0xDC00...0xDFFF).contains(unit) else { throw refusal() }
-                unit = 0x10000 + (first - 0xD800) << 10 + (unit - 0xDC00)
+                unit = 0x10000 + ((high - 0xD800) << 10) + (unit - 0xDC00)
                 highSurrogate = nil
             } else if form.width == 2, (0xD800...0xDBFF).contains(unit) {
                 highSurrogate = unit

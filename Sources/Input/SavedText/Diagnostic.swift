@@ -4,8 +4,11 @@
 /// editors can jump to it: `file:line:column: what: why; write instead`.
 package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
     package var location: InputLocation
+    /// The offending input, such as "a second document".
     package var what: String
+    /// The reason, such as "an environment is one document".
     package var why: String
+    /// The correction, such as "merge it into the first".
     package var instead: String
 
     package init(at location: InputLocation, _ what: String, _ why: String, instead: String) {

@@ -27,16 +27,16 @@ package enum DurationText {
     /// must be non-negative and less than ten years.
     package static func parse(_ text: String) throws(Refusal) -> Int64 {
         let trimmed = text.trimmed
-        guard let split = trimmed.firstIndex(where: { $0.isLetter }) else {
+        guard let unitStart = trimmed.firstIndex(where: { $0.isLetter }) else {
             guard let value = try? NumberText.value(trimmed) else { throw formatRefusal }
             // Zero needs no unit.
             if value == 0 { return 0 }
             throw Refusal(
                 why: "a time needs its unit", instead: "write \(trimmed)ms or \(trimmed)s, whichever you mean")
         }
-        if let nanoseconds = compound(trimmed) { return try checked(nanoseconds) }
-        let number = trimmed[..<split].trimmed
-        let unit = String(trimmed[split...])
+        if let nanoseconds = compound(trimmed) { return try roundedWithinLimit(nanoseconds) }
+        let number = trimmed[..<unitStart].trimmed
+        let unit = String(trimmed[unitStart...])
         guard !number.isEmpty, number.first != "+" else { throw formatRefusal }
         let value: Double
         do throws(NumberText.Refusal) {
@@ -49,10 +49,10 @@ package enum DurationText {
         guard value >= 0, number.first != "-" else {
             throw Refusal(why: "a time can't be negative", instead: "write a duration of 0s or more")
         }
-        return try checked(value * scale)
+        return try roundedWithinLimit(value * scale)
     }
 
-    private static func checked(_ nanoseconds: Double) throws(Refusal) -> Int64 {
+    private static func roundedWithinLimit(_ nanoseconds: Double) throws(Refusal) -> Int64 {
         guard nanoseconds.rounded() < Double(limit) else {
             throw Refusal(
                 why: "that is ten years or more", instead: "write a shorter time, or forever if that is allowed here")
@@ -64,21 +64,22 @@ package enum DurationText {
     private static func compound(_ text: String) -> Double? {
         let units: [(name: String, nanoseconds: Double)] = [("h", 3600e9), ("m", 60e9), ("s", 1e9), ("ms", 1e6)]
         var sum = 0.0
-        var parts = 0
+        var partCount = 0
         // The index of the largest unit that may still follow.
-        var next = 0
+        var nextUnitIndex = 0
         var rest = text[...]
         while !rest.isEmpty {
             let number = rest.prefix { $0.isASCII && $0.isNumber }
             let unit = rest.dropFirst(number.count).prefix { $0.isLetter }
-            guard let value = Double(number), let index = units.firstIndex(where: { $0.name == unit }), index >= next
+            guard let value = Double(number), let index = units.firstIndex(where: { $0.name == unit }),
+                index >= nextUnitIndex
             else { return nil }
             sum += value * units[index].nanoseconds
-            parts += 1
-            next = index + 1
+            partCount += 1
+            nextUnitIndex = index + 1
             rest = rest.dropFirst(number.count + unit.count)
         }
-        return parts > 1 ? sum : nil
+        return partCount > 1 ? sum : nil
     }
 
     /// Nanoseconds of a duration with its unit; nil for anything else.
@@ -98,8 +99,9 @@ package enum DurationText {
     /// A duration as a user would write it, with up to three decimals: `250us`, `1.5s`, `2min`.
     package static func text(ofNanoseconds nanoseconds: Double) -> String {
         guard nanoseconds > 0 else { return "0s" }
-        let whole = nanoseconds.rounded() == nanoseconds
-        for (name, scale) in [("h", 3600e9), ("min", 60e9)] where whole && nanoseconds >= 2 * scale {
+        let isWholeNumber = nanoseconds.rounded() == nanoseconds
+        // Hours and minutes are used only for exact multiples from 2 on: 60s and 90s, but 2min.
+        for (name, scale) in [("h", 3600e9), ("min", 60e9)] where isWholeNumber && nanoseconds >= 2 * scale {
             if nanoseconds.truncatingRemainder(dividingBy: scale) == 0 { return "\(Int64(nanoseconds / scale))\(name)" }
         }
         for (name, scale) in [("s", 1e9), ("ms", 1e6), ("us", 1e3)] where nanoseconds >= scale {

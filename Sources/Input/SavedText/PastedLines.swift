@@ -1,9 +1,7 @@
-import YAML
-
 /// Stray lines in a file that was copied from a terminal, a chat or a web page: prompts, code fences, headings and
 /// tables above the first line, and kubectl's warnings.
 package struct PastedLines {
-    /// The replacement of each stray line: empty, or a document separator.
+    /// The replacement of each stray line, by zero-based index: empty, or a document separator.
     private(set) var replacements: [Int: String] = [:]
     private let lines: [Substring]
     /// The indices of the unindented lines. The output of kubectl has very few.
@@ -12,7 +10,7 @@ package struct PastedLines {
     init(_ lines: [Substring]) {
         self.lines = lines
         unindented = TextBytes.unindentedIndices(of: lines)
-        readFences()
+        removeFences()
         for index in unindented where replacements[index] == nil {
             let line = lines[index]
             if Self.isPrompt(line) || Self.isHorizontalRule(line) {
@@ -21,8 +19,8 @@ package struct PastedLines {
                 replacements[index] = ""
             }
         }
-        readHead()
-        readTail()
+        removeHeadings()
+        removeTrailer()
         separateListings()
     }
 
@@ -42,6 +40,7 @@ package struct PastedLines {
         }
     }
 
+    /// The replacement for the line with this one-based number; nil if the line is kept.
     func edit(_ line: Substring, _ number: Int) -> EditedLine? {
         guard let replacement = replacements[number - 1] else { return nil }
         var edited = EditedLine(line)
@@ -58,7 +57,7 @@ package struct PastedLines {
     // MARK: Fences
 
     /// Text outside the code fences is prose about the files.
-    private mutating func readFences() {
+    private mutating func removeFences() {
         let fences = unindented.filter { index in
             let first = lines[index].utf8.first
             guard first == UInt8(ascii: "`") || first == UInt8(ascii: "~") else { return false }
@@ -66,11 +65,11 @@ package struct PastedLines {
         }
         for fence in fences { replacements[fence] = "---" }
         guard fences.count > 1, fences.count % 2 == 0 else { return }
-        var inside = false
+        var isInsideFence = false
         for index in lines.indices {
             if replacements[index] != nil {
-                inside.toggle()
-            } else if !inside, !lines[index].isEmpty {
+                isInsideFence.toggle()
+            } else if !isInsideFence, !lines[index].isEmpty {
                 replacements[index] = ""
             }
         }
@@ -88,11 +87,12 @@ package struct PastedLines {
         // A comment may show a command.
         if line.hasPrefix("#") { return false }
         let words = line.split(separator: " ", maxSplits: 4, omittingEmptySubsequences: true)
-        guard let prompt = words.prefix(3).firstIndex(where: endsPrompt), prompt + 1 < words.count,
-            !words[..<prompt].contains(where: { $0.hasSuffix(":") })
+        guard let promptIndex = words.prefix(3).firstIndex(where: endsPrompt), promptIndex + 1 < words.count,
+            !words[..<promptIndex].contains(where: { $0.hasSuffix(":") })
         else { return false }
         // `ops@bastion:~$ exit`
-        return commands.contains(String(words[prompt + 1])) || words[prompt].contains("@") && words[prompt].count > 2
+        let isUserAtHost = words[promptIndex].contains("@") && words[promptIndex].count > 2
+        return commands.contains(String(words[promptIndex + 1])) || isUserAtHost
     }
 
     /// More hyphens than YAML's three.
@@ -118,18 +118,19 @@ package struct PastedLines {
     // MARK: Above and below
 
     /// Removes headings, tables and commands above the first line that could begin YAML, if there is one.
-    private mutating func readHead() {
-        var head: [Int] = []
+    private mutating func removeHeadings() {
+        var headingIndices: [Int] = []
         for (index, line) in lines.enumerated() where replacements[index] == nil {
             if line.isBlank || line.hasPrefix("#") { continue }
             guard isUnindented(line), isHeading(line, at: index) else {
-                for line in head { replacements[line] = "" }
+                for heading in headingIndices { replacements[heading] = "" }
                 return
             }
-            head.append(index)
+            headingIndices.append(index)
         }
     }
 
+    /// Whether an unindented line is prose or decoration, rather than the start of YAML.
     private func isHeading(_ line: Substring, at index: Int) -> Bool {
         guard let first = line.unicodeScalars.first else { return false }
         guard first.properties.isAlphabetic || first.properties.numericType != nil else {
@@ -153,15 +154,15 @@ package struct PastedLines {
         }
     }
 
-    /// Removes a trailing shell prompt.
-    private mutating func readTail() {
+    /// Removes Helm's notes and a trailing shell prompt.
+    private mutating func removeTrailer() {
         // helm prints its notes below the manifests.
         if let notes = unindented.first(where: { lines[$0] == "NOTES:" }) {
             for index in notes..<lines.count { replacements[index] = "" }
         }
         guard let last = lines.lastIndex(where: { !$0.isBlank }), last > 0, isUnindented(lines[last]) else { return }
         let line = lines[last].trimmed
-        let isName = line.contains("@") || line.hasPrefix("PS ") || line.count == 1
-        if isName, Self.endsPrompt(line[...]), Self.endOfKey(line[...]) == nil { replacements[last] = "" }
+        let looksLikePrompt = line.contains("@") || line.hasPrefix("PS ") || line.count == 1
+        if looksLikePrompt, Self.endsPrompt(line[...]), Self.endOfKey(line[...]) == nil { replacements[last] = "" }
     }
 }

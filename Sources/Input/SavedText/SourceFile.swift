@@ -1,5 +1,4 @@
 import Glibc
-import YAML
 
 /// The text of one input file, and the mapping from an offset to a line.
 package struct SourceFile: Sendable {
@@ -23,8 +22,8 @@ package struct SourceFile: Sendable {
     package init(path: String, text: String, sha256: String) {
         self.path = path
         self.sha256 = sha256
-        let isMarked = text.unicodeScalars.first == "\u{FEFF}"
-        self.text = DecodedText.withLineFeeds(isMarked ? String(text.unicodeScalars.dropFirst()) : text)
+        let hasByteOrderMark = text.unicodeScalars.first == "\u{FEFF}"
+        self.text = DecodedText.withLineFeeds(hasByteOrderMark ? String(text.unicodeScalars.dropFirst()) : text)
         lines = Self.lines(of: self.text)
     }
 
@@ -36,11 +35,11 @@ package struct SourceFile: Sendable {
         try decoded(contents(of: path), path)
     }
 
-    /// Whether a name stands for standard input or a pipe.
+    /// Whether a name refers to standard input or a pipe.
     package static func isPiped(_ name: String) -> Bool {
+        if name == standardInput || isStandardInput(name) { return true }
         var status = stat()
-        return name == standardInput || isStandardInput(name)
-            || stat(name, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO
+        return stat(name, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO
     }
 
     /// Whether a name is one of the names of standard input.
@@ -53,8 +52,8 @@ package struct SourceFile: Sendable {
         SourceFile(path: path, text: lines.joined(separator: "\n"), sha256: sha256)
     }
 
-    /// Keeps only the lines from `first` up to `end`, both one-based. The others are emptied, so line numbers don't
-    /// change.
+    /// Keeps the lines from `first` up to but not including `end`, both one-based; a nil `end` keeps the rest. The
+    /// other lines are emptied, so line numbers don't change.
     package func part(from first: Int, to end: Int?) -> SourceFile {
         replacing(
             lines.enumerated().map { index, line in
@@ -64,7 +63,7 @@ package struct SourceFile: Sendable {
             })
     }
 
-    /// The size of a file in bytes; 0 if it can't be read.
+    /// The size of a file in bytes, capped at `sizeLimit + 1`; 0 if it can't be read.
     package static func size(of path: String) -> Int {
         var status = stat()
         return stat(path, &status) == 0 ? min(max(0, Int(status.st_size)), sizeLimit + 1) : 0

@@ -7,6 +7,9 @@ import Settings
 package import SystemModel
 
 /// The scenarios that a model offers.
+///
+/// A model whose servers are all on one host has no rack or zone to lose. Scenarios that need one use `spread`, a copy
+/// of the model with its servers in the default layout of racks and zones (`HostLayout.usual`).
 extension LoadedModel {
     /// The model's own scenarios first, then the built-in ones that they don't override.
     package var scenarioFiles: [ScenarioFile] {
@@ -46,18 +49,19 @@ extension LoadedModel {
         return model
     }
 
-    /// Why a built-in scenario does not suit the cluster; nil for other names.
+    /// For a scenario that this model does not offer, explains why the built-in one of that name does not suit the
+    /// cluster. Nil if there is no specific explanation.
     package func unsuitableReason(_ name: String) -> Diagnostic? {
         if name == BuiltInScenarios.nameOfMassFailure {
-            let isOfProcesses = if case .processes = model.deployment { true } else { false }
+            let isWithoutKubernetes = if case .processes = model.deployment { true } else { false }
             return Diagnostic(
                 at: location, "no scenario \"\(name)\"",
                 "there is one master",
-                instead: isOfProcesses
+                instead: isWithoutKubernetes
                     ? "add --set cluster.masters=\(BuiltInScenarios.minMastersForMassFailure), or run kill-master"
                     : "run kill-master")
         }
-        if case .processes(let bare) = model.deployment, bare.hosts.count > 1,
+        if case .processes(let processDeployment) = model.deployment, processDeployment.hosts.count > 1,
             ["lose-worker", "cut-worker"].contains(name)
         {
             return Diagnostic(
@@ -67,18 +71,18 @@ extension LoadedModel {
         }
         guard BuiltInScenarios.topologyScenarioNames.contains(name) else { return nil }
         let kind = name == "lose-rack" ? "rack" : "zone"
-        let kinds = kind + "s"
+        let pluralKind = kind + "s"
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
                 at: location, "no scenario \"\(name)\"",
-                "the scheduler places the pods, and no label distinguishes the nodes' \(kinds)",
+                "the scheduler places the pods, and no label distinguishes the nodes' \(pluralKind)",
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kind)")
         }
         let why =
             switch deployment.domains.count(where: { $0.kind == kind }) {
-            case 0: "the files don't say in which \(kinds) the servers run"
+            case 0: "the files don't say in which \(pluralKind) the servers run"
             case 1: "there is only one, and it holds all servers"
-            default: "each of the \(kinds) has one server"
+            default: "each of the \(pluralKind) has one server"
             }
         return Diagnostic(
             at: location, "no scenario \"\(name)\"", why,

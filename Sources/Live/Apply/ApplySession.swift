@@ -6,7 +6,8 @@ import Rollouts
 import SavedText
 import Wording
 
-/// One run of `rehearse apply`: check, show, ask, lock, carry out, and forecast.
+/// One run of `rehearse apply`, which changes a real cluster according to a plan. It runs the preflight checks, shows
+/// the steps, asks for approval, takes the lock, carries out the steps, and prints a forecast for the result.
 package struct ApplySession {
     package enum Ending {
         /// The result is verified, or a dry run has found nothing wrong.
@@ -40,9 +41,9 @@ package struct ApplySession {
                 throw CallFailure("this plan can't be undone: \(reason)")
             }
             let driver = try LiveDriver(folder, request, prompts)
-            show(target(of: driver))
-            let check = Preflight(request: request, folder: folder, driver: driver, prompts: prompts)
-            guard let start = try retrying(check.start) else {
+            show(targetLines(of: driver))
+            let preflight = Preflight(request: request, folder: folder, driver: driver, prompts: prompts)
+            guard let start = try retrying(preflight.start) else {
                 if request.isUndo {
                     show(["", "This cluster has no rollout on record to undo."])
                 } else {
@@ -58,8 +59,8 @@ package struct ApplySession {
             try approve(start, driver)
             var record = start.record
             if !start.isResumed {
-                // The cluster may have changed while the question was open.
-                record = try retrying { () throws(CallFailure) in try check.repeated(start) }
+                // The cluster may have changed while the prompt waited for approval.
+                record = try retrying { () throws(CallFailure) in try preflight.repeated(start) }
             }
             if plan.change?.isInstallation == true { try driver.kubernetes?.client.createNamespace() }
             try driver.journal.lock()
@@ -69,14 +70,14 @@ package struct ApplySession {
         }
     }
 
-    // MARK: Before
+    // MARK: Before the rollout
 
-    private func target(of driver: LiveDriver) -> [String] {
+    private func targetLines(of driver: LiveDriver) -> [String] {
         guard let client = driver.kubernetes?.client else {
             let names = plan.servers.filter { !$0.isNew }.map(\.name)
-            let shown = names.prefix(6).joined(separator: ", ")
+            let firstNames = names.prefix(6).joined(separator: ", ")
             let ellipsis = names.count > 6 ? ", ..." : ""
-            return ["Servers:     \(shown)\(ellipsis)"]
+            return ["Servers:     \(firstNames)\(ellipsis)"]
         }
         return [
             "Context:     \(client.options.context ?? "none")", "API server:  \(client.server)",
@@ -104,8 +105,8 @@ package struct ApplySession {
             plan.oneWay.map { "Once a new server has started, there is no way back: \($0)." },
             plan.unverifiable.map { "The servers can't be checked, because \($0)." },
         ].compactMap(\.self)
-        let all = notes + plan.cautions + start.warnings.filter { !plan.cautions.contains($0) }
-        if !all.isEmpty { lines += [""] + all }
+        let remarks = notes + plan.cautions + start.warnings.filter { !plan.cautions.contains($0) }
+        if !remarks.isEmpty { lines += [""] + remarks }
         return lines
     }
 
@@ -131,6 +132,7 @@ package struct ApplySession {
         controller.redirectionSeconds = request.redirectionSeconds
         var runner = RolloutRunner(controller, driver: driver, patience: request.patience)
         let ending = runner.run()
+        // A completed undo or recovery deletes the record. A normal rollout keeps it, so that it can be undone.
         if ending == .finished, request.isUndo || request.isRecovery { try? driver.journal.write(nil) }
         driver.journal.unlock()
         let progress = runner.controller.progress
@@ -143,8 +145,12 @@ package struct ApplySession {
         }
         let report = ClosingReport(plan: plan, progress: progress, cluster: driver.lastObservation)
         show([""] + report.lines)
-        let manual = runner.controller.sections.flatMap(\.steps).count { if case .manual = $0 { true } else { false } }
-        if manual > 0 { show(["For \(Phrase.count(manual, "manual step")), this relies on your confirmation."]) }
+        let manualStepCount = runner.controller.sections.flatMap(\.steps).count {
+            if case .manual = $0 { true } else { false }
+        }
+        if manualStepCount > 0 {
+            show(["For \(Phrase.count(manualStepCount, "manual step")), this relies on your confirmation."])
+        }
         if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
         if request.forecasts { showForecast(driver) }
         if !request.isUndo { show(driver.claims?.closingLines(driver.record?.objects.volumes, progress) ?? []) }
@@ -154,8 +160,8 @@ package struct ApplySession {
     /// Tells the user how to continue a rollout that has stopped, and which temporary states remain until then.
     private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
         let cluster = driver.lastObservation
-        let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
-        var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
+        let pausedWorkloads = progress.isHolding ? progress.original.strategies.keys.sorted() : []
+        var lines = pausedWorkloads.map { "Until then, \($0) keeps updateStrategy OnDelete." }
         if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
         lines += Set(progress.barredReplicas.keys).union(progress.proofs?.barred ?? []).sorted().map {
             "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
@@ -173,16 +179,19 @@ package struct ApplySession {
         return (["Run the same command again to continue\(undo)."] + lines).joined(separator: "\n")
     }
 
-    /// It reads the cluster as `kubectl rehearse` or `rehearse import` do, in processes of their own.
+    /// Prints a forecast for the live cluster. Subprocesses do the work: the kubectl plug-in on Kubernetes, and
+    /// otherwise `rehearse import` followed by `rehearse overview`.
     private func showForecast(_ driver: LiveDriver) {
         show(["", "The cluster as it is now (Ctrl-C skips this forecast):"])
         let options = ["--no-advice", "--quiet"] + plan.forecastOptions
         let program = Invocation.ownProgram
-        let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)").path
+        let scratchDirectory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
+            .path
         // The plug-in's own files go there too, so none is left if it is cancelled.
-        mkdir(scratch, 0o700)
-        defer { try? FileManager.default.removeItem(atPath: scratch) }
-        let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratch]) { _, new in
+        mkdir(scratchDirectory, 0o700)
+        defer { try? FileManager.default.removeItem(atPath: scratchDirectory) }
+        let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratchDirectory]) {
+            _, new in
             new
         }
         func run(_ arguments: [String]) throws(CallFailure) -> String {
@@ -191,13 +200,13 @@ package struct ApplySession {
             }
         }
         do {
-            var command = [program, "overview", "\(scratch)/cluster"]
+            var command = [program, "overview", "\(scratchDirectory)/cluster"]
             if let client = driver.kubernetes?.client {
                 let script = String(decoding: PackageResources.kubectl_rehearse, as: UTF8.self)
                 command = ["sh", "-c", script, "sh", "--namespace", client.namespace] + client.options.forKubectl
             } else if let server = plan.servers.first(where: { !$0.isNew }) {
                 let seed = try driver.servers.address(of: server.name).description
-                _ = try run([program, "import", seed, "-o", "\(scratch)/cluster"] + request.clientOptions)
+                _ = try run([program, "import", seed, "-o", "\(scratchDirectory)/cluster"] + request.clientOptions)
             }
             show(try run(command + options).components(separatedBy: "\n").dropLast())
         } catch {

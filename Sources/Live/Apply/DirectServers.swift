@@ -19,13 +19,15 @@ final class DirectServers: ServerConnection {
         self.prompts = prompts
     }
 
+    /// The server's name if that is HOST:PORT; otherwise the value of ADDRESS_OF_NAME, which the user supplies.
     func address(of server: String) throws(CallFailure) -> ServerAddress {
         if server.contains(":"), let address = ServerAddress(server) { return address }
-        let letters = server.uppercased().map { character -> Character in
+        let variableSuffix = server.uppercased().map { character -> Character in
             let isAllowed = character.isASCII && (character.isLetter || character.isNumber)
             return isAllowed ? character : "_"
         }
-        let answer = try prompts.value(of: "ADDRESS_OF_\(String(letters))", "the address of \(server), as IP:PORT")
+        let answer = try prompts.value(
+            of: "ADDRESS_OF_\(String(variableSuffix))", "the address of \(server), as IP:PORT")
         guard let address = ServerAddress(answer) else {
             throw CallFailure("the address of \(server) must be IP:PORT", isFinal: true)
         }
@@ -37,32 +39,34 @@ final class DirectServers: ServerConnection {
     }
 
     private func send(_ commands: [[String]], to server: String) throws(CallFailure) -> [String] {
-        let naming = holdsLock ? [["CLIENT", "SETNAME", Self.clientName]] : []
-        let replies = try use(server) { try await $0.pipeline(naming + commands) }
-        return replies.dropFirst(naming.count).map(Self.text)
+        let lockCommands = holdsLock ? [["CLIENT", "SETNAME", Self.clientName]] : []
+        let replies = try withConnection(server) { try await $0.pipeline(lockCommands + commands) }
+        return replies.dropFirst(lockCommands.count).map(Self.text)
     }
 
     func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply] {
         var replies: [RESPValue] = []
         // Each command's timeout runs from the moment when it is sent, so a long list goes in batches.
         let batchSize = 500
-        for first in stride(from: 0, to: commands.count, by: batchSize) {
-            let batch = commands[first...].prefix(batchSize).map { RESPCommand(binary: $0.arguments) }
-            replies += try use(server) { try await $0.pipeline(encoded: batch) }
+        for batchStart in stride(from: 0, to: commands.count, by: batchSize) {
+            let batch = commands[batchStart...].prefix(batchSize).map { RESPCommand(binary: $0.arguments) }
+            replies += try withConnection(server) { try await $0.pipeline(encoded: batch) }
         }
         return replies.map { ExactReply($0) }
     }
 
     func password(on server: String) -> String? { request.connection.credentials?.password.secret }
 
-    /// A connection is kept only if the work on it succeeds.
-    private func use(_ server: String, _ work: @escaping @Sendable (RedisConnection) async throws -> [RESPValue])
+    /// Runs `work` on the server's cached connection, or on a new one. The connection is dropped if the work fails.
+    private func withConnection(
+        _ server: String, _ work: @escaping @Sendable (RedisConnection) async throws -> [RESPValue]
+    )
         throws(CallFailure) -> [RESPValue]
     {
         let address = try address(of: server)
-        let known = connections.removeValue(forKey: server)
+        let cached = connections.removeValue(forKey: server)
         let connection = try Self.wait { [options = request.connection] in
-            if let known { known } else { try await RedisConnection.connect(to: address, options: options) }
+            if let cached { cached } else { try await RedisConnection.connect(to: address, options: options) }
         }
         let replies = try Self.wait { try await work(connection) }
         connections[server] = connection
@@ -93,28 +97,30 @@ final class DirectServers: ServerConnection {
         return try result.withLock { $0 }.get()
     }
 
+    /// Runs `redis-cli --cluster` with these arguments on this machine, or valkey-cli if only that is installed.
     func manage(_ arguments: [String], from server: String) throws(CallFailure) {
         let script = #"exec "$(command -v redis-cli || command -v valkey-cli || echo redis-cli)" "$@""#
         let command = ["sh", "-c", script, "sh"] + request.clientOptions + ["--cluster"] + arguments
         try Subprocess(command, variables: request.passwordVariables, timeout: request.patience).output()
     }
 
-    /// The lock is the name of this run's connections, so it ends with the run, however that ends.
+    /// Takes the lock by giving this run's connections the name `clientName`. A second connection with that name
+    /// belongs to another run. The lock disappears with the connections, even after a crash.
     ///
     /// - Returns: false if the servers refuse CLIENT SETNAME or CLIENT LIST.
     @discardableResult
     func lock() throws(CallFailure) -> Bool {
         holdsLock = true
-        var isNamed = false
+        var seesOwnName = false
         for server in connections.keys.sorted() {
             let clients = try send([["CLIENT", "LIST"]], to: server)[0]
-            let count = clients.components(separatedBy: " name=\(Self.clientName) ").count - 1
-            if count > 1 {
+            let namedConnections = clients.components(separatedBy: " name=\(Self.clientName) ").count - 1
+            if namedConnections > 1 {
                 throw CallFailure("another rehearse apply is connected to \(server); wait until it has ended")
             }
-            isNamed = isNamed || count == 1
+            seesOwnName = seesOwnName || namedConnections == 1
         }
-        return isNamed
+        return seesOwnName
     }
 
     func unlock() {

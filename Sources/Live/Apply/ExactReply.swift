@@ -10,13 +10,16 @@ struct ExactCommand: ExpressibleByArrayLiteral, Sendable {
 
     init(arrayLiteral words: String...) { self.init(words) }
 
-    /// As redis-cli reads it from its standard input.
+    /// The command as a line for redis-cli's standard input: each argument in double quotes, with `\xHH` escapes.
     var line: String {
         var bytes: [UInt8] = []
         for argument in arguments {
             bytes.append(UInt8(ascii: "\""))
             for byte in argument {
-                if byte >= UInt8(ascii: "#"), byte <= UInt8(ascii: "~"), byte != UInt8(ascii: "\\") {
+                // The range starts after the space and the double quote.
+                let isSafeInQuotes =
+                    byte >= UInt8(ascii: "#") && byte <= UInt8(ascii: "~") && byte != UInt8(ascii: "\\")
+                if isSafeInQuotes {
                     bytes.append(byte)
                 } else {
                     bytes += "\\x\(String(byte >> 4, radix: 16))\(String(byte & 15, radix: 16))".utf8
@@ -47,7 +50,8 @@ struct ExactReply {
         }
     }
 
-    /// From a line of `redis-cli --csv`.
+    /// Parses a line of `redis-cli --csv`: quoted strings and integers, preceded by ERROR for an error reply. Other
+    /// unquoted words, such as NULL, are dropped.
     init(csv line: some StringProtocol) {
         var rest = ArraySlice(line.utf8)
         while let first = rest.first {
@@ -60,10 +64,12 @@ struct ExactReply {
                 if word.elementsEqual("ERROR".utf8) { isError = true }
                 if Int64(String(decoding: word, as: UTF8.self)) != nil { values.append(Array(word)) }
             }
+            // Skip the comma.
             rest = rest.dropFirst()
         }
     }
 
+    /// Consumes and unescapes a string, from after its opening quote through its closing quote.
     private static func takeString(from rest: inout ArraySlice<UInt8>) -> [UInt8] {
         var bytes: [UInt8] = []
         while let byte = rest.popFirst(), byte != UInt8(ascii: "\"") {

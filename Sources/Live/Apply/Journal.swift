@@ -8,8 +8,9 @@ struct ApplyRecord: Codable {
     static let currentFormat: String = "rehearse.apply/v1"
 
     var format: String = Self.currentFormat
-    /// The digest of the plan's file, and the name of its folder.
+    /// The digest of the plan's file.
     var plan: String
+    /// The name of the plan's folder.
     var folder: String
     var progress: RolloutProgress
     var objects = ObjectBackup()
@@ -61,8 +62,10 @@ protocol Journal: AnyObject {
 final class FileJournal: Journal {
     let location: String
     private let servers: DirectServers
-    private var contents: Data?
-    private var folder: Int32 = -1
+    /// Nil if there was no file. `lock` compares it with the file, to detect a run in between.
+    private var contentsWhenRead: Data?
+    /// The open folder on which flock(2) is held; -1 before `lock`.
+    private var folderDescriptor: Int32 = -1
 
     init(path: String, servers: DirectServers) {
         location = path
@@ -71,19 +74,19 @@ final class FileJournal: Journal {
 
     func read() throws(CallFailure) -> ApplyRecord? {
         guard FileManager.default.fileExists(atPath: location) else { return nil }
-        contents = FileManager.default.contents(atPath: location)
-        return try .parse(String(decoding: contents ?? Data(), as: UTF8.self), at: location)
+        contentsWhenRead = FileManager.default.contents(atPath: location)
+        return try .parse(String(decoding: contentsWhenRead ?? Data(), as: UTF8.self), at: location)
     }
 
     func lock() throws(CallFailure) {
         if try !servers.lock() {
             servers.prompts.terminal.show("warning: the servers refuse CLIENT, so only this folder is locked")
         }
-        folder = open(URL(filePath: location).deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
-        if flock(folder, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+        folderDescriptor = open(URL(filePath: location).deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
+        if flock(folderDescriptor, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
             throw CallFailure("another rehearse apply is using this folder; wait until it has ended")
         }
-        guard FileManager.default.contents(atPath: location) == contents else {
+        guard FileManager.default.contents(atPath: location) == contentsWhenRead else {
             throw CallFailure("another rehearse apply has run in the meantime; run this again")
         }
     }
@@ -102,6 +105,6 @@ final class FileJournal: Journal {
 
     func unlock() {
         servers.unlock()
-        close(folder)
+        close(folderDescriptor)
     }
 }

@@ -8,6 +8,9 @@ import SystemModel
 ///
 /// A member is a server of the listing, given by its index in `listing.members`. A seat identifies a pod by its
 /// StatefulSet and ordinal.
+///
+/// The initialiser does the matching. If the result `fits`, `ShapeReader` derives the pods' roles from `creation`. The
+/// methods that take a `PodRoster` then reorder the listing's data by pod number.
 struct ListedPods {
     let listing: ClusterListing
     /// For each member, the text that identifies its pod: a pod name, a host name or an address.
@@ -26,24 +29,25 @@ struct ListedPods {
     ///   - addresses: the addresses of each pod, by name.
     ///   - reports: a report that names both a pod and a node ID matches the two, regardless of addresses.
     init(
-        _ listing: ClusterListing, _ sets: [StatefulSet], pods objects: [Pod], addresses: [String: [String]],
+        _ listing: ClusterListing, _ sets: [StatefulSet], pods podObjects: [Pod], addresses: [String: [String]],
         reports: [ServerReport]
     ) {
-        let pods = PodNames(sets, pods: objects)
+        let pods = PodNames(sets, pods: podObjects)
         // Pods on the host's network share an address.
         var podsByAddress: [String: Set<String>] = [:]
         for (pod, ips) in addresses where !pods.seats(in: pod).isEmpty {
             for ip in ips { podsByAddress[ip, default: []].insert(pod) }
         }
+        /// The pod's name if a report or a unique address gives it; otherwise the listed host name or address.
         func identity(_ node: ClusterView.Node) -> String {
             if let pod = reports.first(where: { $0.id == node.id })?.pod { return pod }
             // A server's own line may have an old address, so its host name alone decides.
             if node.flags.has(.myself), let host = node.address.hostname, !pods.seats(in: host).isEmpty { return host }
-            let written = ClusterListing.identity(of: node)
+            let listedIdentity = ClusterListing.identity(of: node)
             guard pods.seats(in: node.address.hostname ?? "").isEmpty,
-                let found = podsByAddress[IPAddress.canonical(node.address.ip)], found.count == 1
-            else { return written }
-            return found.first ?? written
+                let podsAtAddress = podsByAddress[IPAddress.canonical(node.address.ip)], podsAtAddress.count == 1
+            else { return listedIdentity }
+            return podsAtAddress.first ?? listedIdentity
         }
         var names = listing.members.map(identity)
         leftOut = listing.leftOut.map(identity)
@@ -52,11 +56,14 @@ struct ListedPods {
         var freeSeats = pods.seats.filter { !matchedSeats.contains($0) }
         // The server that printed the listing keeps its old address after a restart. It was running, so its pod has
         // an address, unlike the pods that are pending or that a change adds.
-        let running = freeSeats.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
-        if running.count == 1, let observer = unmatched.first(where: { listing.members[$0].flags.has(.myself) }) {
-            names[observer] = sets[running[0].set].podName(ordinal: running[0].ordinal)
+        let runningFreeSeats = freeSeats.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
+        if runningFreeSeats.count == 1,
+            let observer = unmatched.first(where: { listing.members[$0].flags.has(.myself) })
+        {
+            let seat = runningFreeSeats[0]
+            names[observer] = sets[seat.set].podName(ordinal: seat.ordinal)
             unmatched.removeAll { $0 == observer }
-            freeSeats.removeAll { $0 == running[0] }
+            freeSeats.removeAll { $0 == seat }
         }
         podsWithoutMember = freeSeats.count
         // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
@@ -75,15 +82,15 @@ struct ListedPods {
     /// members.
     func completedArbitrarily(_ sets: [StatefulSet]) -> ListedPods? {
         guard names.count == pods.seats.count else { return nil }
-        var free = pods.seats
-        var seats: [PodRoster.Seat?] = []
+        var freeSeats = pods.seats
+        var seatOfMember: [PodRoster.Seat?] = []
         for name in names {
-            let index = pods.seats(in: name).first.flatMap { free.firstIndex(of: $0) }
-            seats.append(index.map { free.remove(at: $0) })
+            let freeIndex = pods.seats(in: name).first.flatMap { freeSeats.firstIndex(of: $0) }
+            seatOfMember.append(freeIndex.map { freeSeats.remove(at: $0) })
         }
         var completed = self
-        completed.names = seats.map { known in
-            let seat = known ?? free.removeFirst()
+        completed.names = seatOfMember.map { matchedSeat in
+            let seat = matchedSeat ?? freeSeats.removeFirst()
             return sets[seat.set].podName(ordinal: seat.ordinal)
         }
         completed.unmatched = []
@@ -91,7 +98,8 @@ struct ListedPods {
         return completed
     }
 
-    /// A master with slots that certainly runs in none of the pods. A result would omit its slots.
+    /// A member that owns slots and certainly runs in none of the pods, so that results would omit its slots. Nil if
+    /// there is no such member, or if no member matches a pod at all.
     var ownerWithoutPod: Int? {
         guard unmatched.count < names.count else { return nil }
         return unmatched.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
@@ -119,17 +127,17 @@ struct ListedPods {
 
     /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.
     func initialState(_ roster: PodRoster, _ shape: ClusterShape) -> InitialClusterState? {
-        let members = members(of: roster)
+        let members = memberOfEachPod(of: roster)
         let masters = (0..<listing.shape.masters).filter { !isEmptyMaster($0) }
         guard members.prefix(shape.masters).elementsEqual(masters, by: { $0 == $1 }) else { return nil }
         var initialState = listing.initialState
         initialState.slots = initialState.slots.map { slots in masters.map { slots[$0] } }
         initialState.configEpochs = initialState.configEpochs.map { epochs in masters.map { epochs[$0] } }
         initialState.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
-        initialState.endpoints = initialState.endpoints.map { known in
+        initialState.endpoints = initialState.endpoints.map { endpointOfMember in
             members.map { member in
                 guard let member else { return .init(ip: "", port: 0) }
-                return known[member]
+                return endpointOfMember[member]
             }
         }
         return initialState
@@ -137,10 +145,10 @@ struct ListedPods {
 
     /// Adds the listing's information about each pod to its record.
     func describe(_ roster: PodRoster, in servers: inout ServerRecords) {
-        let leftOut = leftOut.flatMap(pods.seats(in:))
-        for (pod, member) in members(of: roster).enumerated() {
+        let leftOutSeats = leftOut.flatMap(pods.seats(in:))
+        for (pod, member) in memberOfEachPod(of: roster).enumerated() {
             guard let member else {
-                let replicaProblem: ReplicaProblem = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                let replicaProblem: ReplicaProblem = leftOutSeats.contains(roster.seats[pod]) ? .outOfSync : .notAdded
                 servers[pod].report(.cannotTakeOver(replicaProblem), from: .server)
                 continue
             }
@@ -149,16 +157,16 @@ struct ListedPods {
         }
     }
 
-    /// The line of each pod that is listed.
+    /// The CLUSTER NODES line of each listed pod, by pod number.
     func lines(of roster: PodRoster) -> [Int: ClusterView.Node] {
-        let listed = members(of: roster).enumerated().compactMap { pod, member in
+        let listed = memberOfEachPod(of: roster).enumerated().compactMap { pod, member in
             member.map { (pod, listing.members[$0]) }
         }
         return Dictionary(uniqueKeysWithValues: listed)
     }
 
-    /// The index of each pod's member.
-    private func members(of roster: PodRoster) -> [Int?] {
+    /// The member in each pod, by pod number; nil for an unlisted pod. If several members match a pod, the first wins.
+    private func memberOfEachPod(of roster: PodRoster) -> [Int?] {
         var members = [Int?](repeating: nil, count: roster.count)
         for member in names.indices.reversed() {
             guard let seat = pods.seats(in: names[member]).first else { continue }

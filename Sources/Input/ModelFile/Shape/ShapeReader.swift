@@ -16,6 +16,7 @@ import SystemModel
 struct ShapeReader {
     private let file: EnvironmentFile
     private let directory: ModelDirectory
+    /// The commands that create the cluster: found in the manifests, or reconstructed from CLUSTER NODES.
     private(set) var creation: ClusterCreation?
     /// The Pod objects of the manifests.
     private let pods: [Pod]
@@ -47,29 +48,31 @@ struct ShapeReader {
         self.log = log
     }
 
-    /// `--set cluster.…` scales the StatefulSets and leaves other values unchanged. The files must agree with the
-    /// StatefulSets; returns nil, with an error logged, if they don't.
+    /// Numbers the pods and assigns their roles. A size from `--set cluster.…` scales the StatefulSets, whereas a size
+    /// in the files must agree with them. Returns nil, with an error logged, if the size is unusable.
     mutating func read(_ sets: [StatefulSet], _ notes: inout Notes) -> (roster: PodRoster, shape: ClusterShape)? {
         defer { notes += self.notes }
         matchClusterNodes(sets)
-        let count = sets.reduce(0) { $0 + $1.replicas }
-        guard count > 0 || file.masters != nil else {
+        let podCount = sets.reduce(0) { $0 + $1.replicas }
+        guard podCount > 0 || file.masters != nil else {
             log.error(
                 at: location, "\(subjectWithHave(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
             return nil
         }
-        var layout = SetLayout(sets, pods: pods, stated: written("masters"))
-        let created = created(sets, layout)
-        roles = file.isResized ? resizedRoles(count) : roles(layout, created)
-        let inFiles = writtenShape(count, layout, created)
+        var layout = SetLayout(sets, pods: pods, stated: numberInEnvironment("masters"))
+        let created = createdCluster(sets, layout)
+        roles = file.isResized ? resizedRoles(podCount) : roleKnowledge(layout, created)
+        let shapeInFiles = writtenShape(podCount, layout, created)
         let requested = ClusterShape(
-            masters: file.masters?.value ?? inFiles.masters,
-            replicasPerMaster: file.replicasPerMaster?.value ?? inFiles.replicasPerMaster)
-        if let created, requested.masters == inFiles.masters, requested.replicasPerMaster == inFiles.replicasPerMaster {
-            return adopt(created, sets, count)
+            masters: file.masters?.value ?? shapeInFiles.masters,
+            replicasPerMaster: file.replicasPerMaster?.value ?? shapeInFiles.replicasPerMaster)
+        if let created, requested.masters == shapeInFiles.masters,
+            requested.replicasPerMaster == shapeInFiles.replicasPerMaster
+        {
+            return adopt(created, sets, podCount)
         }
         if file.masters == nil || file.replicasPerMaster == nil {
-            assumeShape(layout.paired(includingAllPods(inFiles, layout)), count, layout, sets)
+            assumeShape(layout.paired(includingAllPods(shapeInFiles, layout)), podCount, layout, sets)
         }
         let sizeLocation = [file.masters, file.replicasPerMaster].compactMap { $0?.location }.first ?? location
         guard ModelLimits.admit(requested, at: sizeLocation, log) else { return nil }
@@ -90,7 +93,7 @@ struct ShapeReader {
         guard expectedPods == layout.order.count else {
             log.error(
                 at: sizeLocation, requested.displayName,
-                "that is \(requested.nodes) pods, and \(subjectWithHave(sets)) \(count)",
+                "that is \(requested.nodes) pods, and \(subjectWithHave(sets)) \(podCount)",
                 instead: "write numbers that fit: masters × (1 + replicasPerMaster) = replicas")
             return nil
         }
@@ -99,7 +102,7 @@ struct ShapeReader {
     }
 
     /// How well the roles are known, for a cluster that `--set` has not resized.
-    private func roles(_ layout: SetLayout, _ created: CreatedCluster?) -> RoleKnowledge {
+    private func roleKnowledge(_ layout: SetLayout, _ created: CreatedCluster?) -> RoleKnowledge {
         if directory.listing != nil {
             // The listing fits neither the pods nor environment.yaml, or the two name different pairs.
             guard let listed, let created else { return RoleKnowledge(.assumed) }
@@ -109,15 +112,17 @@ struct ShapeReader {
         }
         if file.follows != nil || file.created != nil { return RoleKnowledge(.stated) }
         if layout.hasCurrentRoles { return RoleKnowledge(.observed) }
-        let isCounted = layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
-        return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
+        let knowsReplicaCount =
+            layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
+        return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: knowsReplicaCount)
     }
 
     /// How well the roles are known after `--set` gives a size. Another size describes a new cluster, whose roles count
     /// as stated. A size that fits the existing pods does not say which of them are the masters.
-    private func resizedRoles(_ count: Int) -> RoleKnowledge {
-        let replicas = file.replicasPerMaster?.value ?? impliedReplicas(count)
-        let fitsPods = file.masters.map { $0.value * (1 + replicas) == count } ?? (replicas == impliedReplicas(count))
+    private func resizedRoles(_ podCount: Int) -> RoleKnowledge {
+        let replicas = file.replicasPerMaster?.value ?? impliedReplicas(podCount)
+        let fitsPods =
+            file.masters.map { $0.value * (1 + replicas) == podCount } ?? (replicas == impliedReplicas(podCount))
         return fitsPods && directory.listing == nil
             ? RoleKnowledge(.assumed, knowsReplicas: true) : RoleKnowledge(.stated)
     }
@@ -134,8 +139,8 @@ struct ShapeReader {
             return adopt(matched)
         }
         // The addresses don't match. If there are as many servers as pods, assign them to the pods in any order.
-        let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
-        if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
+        let arbitraryMatch = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
+        if arbitraryMatch == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
                 at: listing.location, "\(listing.displayName(owner)) owns slots, and no pod has its address",
                 "results for these pods would leave out its slots",
@@ -144,12 +149,13 @@ struct ShapeReader {
                         + "NODES again"
                     : "dump the pods of all servers, or pass only CLUSTER NODES")
         }
-        if let arbitrary { adopt(arbitrary) }
+        if let arbitraryMatch { adopt(arbitraryMatch) }
         guard !hasStaleAddresses else { return }
-        let count = matched.names.count - matched.unmatched.count
+        let matchedCount = matched.names.count - matched.unmatched.count
         notes.warn(
-            at: listing.location, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
-            arbitrary == nil
+            at: listing.location,
+            "CLUSTER NODES lists \(matchedCount == 0 ? "none" : "only \(matchedCount)") of the pods",
+            arbitraryMatch == nil
                 ? "it also has a different number of servers, so the roles and the number of replicas are unknown"
                 : "its masters, replicas and flags are used, but servers can't be matched to pods",
             instead: "save the dump and CLUSTER NODES at the same time, and include pods in kubectl get")
@@ -167,14 +173,14 @@ struct ShapeReader {
     }
 
     /// A number from environment.yaml's cluster section, before `--set` is applied. It may not have been validated.
-    private func written(_ key: String) -> Int? {
+    private func numberInEnvironment(_ key: String) -> Int? {
         let number = directory.environment?["spec"]?["cluster"]?[key]?.text.flatMap { Int($0) }
         return number.flatMap { (0...1000).contains($0) ? $0 : nil }
     }
 
     /// The cluster that the manifests' commands create. Role labels and names are newer, and environment.yaml overrides
     /// both; nil if they disagree with the commands.
-    private func created(_ sets: [StatefulSet], _ layout: SetLayout) -> CreatedCluster? {
+    private func createdCluster(_ sets: [StatefulSet], _ layout: SetLayout) -> CreatedCluster? {
         guard let creation, let created = CreatedCluster(creation, PodNames(sets, pods: pods)) else { return nil }
         switch layout.basis {
         case _ where creation.isObserved: break
@@ -188,40 +194,43 @@ struct ShapeReader {
         case .shards where !created.isByName: return nil
         case .shards, .none: break
         }
-        if let masters = written("masters"), masters != created.shape.masters { return nil }
-        if let replicas = written("replicasPerMaster"), replicas != created.shape.replicasPerMaster { return nil }
+        if let masters = numberInEnvironment("masters"), masters != created.shape.masters { return nil }
+        if let replicas = numberInEnvironment("replicasPerMaster"), replicas != created.shape.replicasPerMaster {
+            return nil
+        }
         return created
     }
 
     /// The shape according to the files alone: only the counts, without the pairing.
-    private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
+    private func writtenShape(_ podCount: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
         let perMaster: Int
-        if let stated = written("replicasPerMaster") {
+        if let stated = numberInEnvironment("replicasPerMaster") {
             perMaster = stated
         } else if layout.masters > 0 {
             perMaster = layout.pairing.count / layout.masters
-        } else if let masters = written("masters") {
-            perMaster = masters > 0 ? max(0, count / masters - 1) : 0
+        } else if let masters = numberInEnvironment("masters") {
+            perMaster = masters > 0 ? max(0, podCount / masters - 1) : 0
         } else {
-            perMaster = impliedReplicas(count)
+            perMaster = impliedReplicas(podCount)
         }
-        let masters = layout.masters > 0 ? layout.masters : max(1, count / (1 + max(0, perMaster)))
-        return ClusterShape(masters: written("masters") ?? masters, replicasPerMaster: perMaster)
+        let masters = layout.masters > 0 ? layout.masters : max(1, podCount / (1 + max(0, perMaster)))
+        return ClusterShape(masters: numberInEnvironment("masters") ?? masters, replicasPerMaster: perMaster)
     }
 
     /// The shape with all pods. If the number of replicas is not given, every pod that is not a master is one.
     private func includingAllPods(_ shape: ClusterShape, _ layout: SetLayout) -> ClusterShape {
-        let others = layout.order.count - shape.nodes
-        guard layout.basis == .none, file.replicasPerMaster == nil, others > 0 else { return shape }
+        let leftoverPods = layout.order.count - shape.nodes
+        guard layout.basis == .none, file.replicasPerMaster == nil, leftoverPods > 0 else { return shape }
         return ClusterShape(masters: shape.masters, servers: layout.order.count)
     }
 
-    /// One replica per master, or two if only that divides evenly; leftover pods become replicas too. Zero if there
-    /// would be fewer than three masters, which redis-cli refuses.
-    private func impliedReplicas(_ count: Int) -> Int {
-        if count % 3 == 0, count % 2 == 1, count >= 9 { return 2 }
-        return count % 2 == 0 || count > 6 ? 1 : 0
+    /// The replicas per master that the pod count alone suggests: 2 for an odd multiple of three from 9 on, 0 for an
+    /// odd count up to 5, and otherwise 1.
+    private func impliedReplicas(_ podCount: Int) -> Int {
+        let isEven = podCount % 2 == 0
+        if podCount % 3 == 0, !isEven, podCount >= 9 { return 2 }
+        return isEven || podCount > 6 ? 1 : 0
     }
 
     private mutating func assume(_ text: String, at location: InputLocation? = nil) {
@@ -229,9 +238,9 @@ struct ShapeReader {
     }
 
     private mutating func assumeShape(
-        _ shape: ClusterShape, _ count: Int, _ layout: SetLayout, _ sets: [StatefulSet]
+        _ shape: ClusterShape, _ podCount: Int, _ layout: SetLayout, _ sets: [StatefulSet]
     ) {
-        let summary = "\(count) pods are \(shape.displayName)"
+        let summary = "\(podCount) pods are \(shape.displayName)"
         switch layout.basis {
         case .roles(let phrase): return assume("\(summary), judging by \(phrase)")
         case .shards:
@@ -240,10 +249,10 @@ struct ShapeReader {
         case .none:
             assume(summary)
             // Six pods are almost always three masters with a replica each, so that needs no warning.
-            if count == 6, shape.masters == 3, creation == nil { return }
+            if podCount == 6, shape.masters == 3, creation == nil { return }
         }
         notes.warn(
-            at: location, "\(count) pods are assumed to be \(shape.displayName)",
+            at: location, "\(podCount) pods are assumed to be \(shape.displayName)",
             "the files don't specify this",
             instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
                 + "under spec in environment.yaml, with the real numbers")
@@ -253,7 +262,7 @@ struct ShapeReader {
 
     /// Uses the roles of the creation commands, unless `cluster.follows` in environment.yaml gives other pairs.
     private mutating func adopt(
-        _ created: CreatedCluster, _ sets: [StatefulSet], _ count: Int
+        _ created: CreatedCluster, _ sets: [StatefulSet], _ podCount: Int
     ) -> (roster: PodRoster, shape: ClusterShape)? {
         guard let creation, ModelLimits.admit(created.shape, at: creation.location, log) else { return nil }
         let roster = PodRoster(sets, order: created.order)
@@ -261,10 +270,13 @@ struct ShapeReader {
         if !isStated {
             let unused = creation.isUnused ? ", which nothing in the manifests runs" : ""
             assume(
-                "\(count) pods are \(created.shape.displayName), according to \(creation.source)\(unused)",
+                "\(podCount) pods are \(created.shape.displayName), according to \(creation.source)\(unused)",
                 at: creation.location)
         }
-        if sets.count == 1, zip(created.order, created.order.dropFirst()).contains(where: { $0.ordinal > $1.ordinal }) {
+        let isReordered = zip(created.order, created.order.dropFirst()).contains { seat, next in
+            seat.ordinal > next.ordinal
+        }
+        if sets.count == 1, isReordered {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
             assume("pods by number: \(names.joined(separator: ", "))")
         }
@@ -305,10 +317,11 @@ struct ShapeReader {
                 "redis-cli needs at least 3 masters to create a cluster",
                 instead: "use fewer replicas per master, or add pods")
         }
-        let alone = (0..<shape.masters).filter { !shape.hasReplicas($0) }
-        if !alone.isEmpty, alone.count < shape.masters {
+        let mastersWithoutReplica = (0..<shape.masters).filter { !shape.hasReplicas($0) }
+        if !mastersWithoutReplica.isEmpty, mastersWithoutReplica.count < shape.masters {
             notes.warn(
-                at: creation.location, "\(alone.map(roster.name).joined(separator: ", ")) without a replica",
+                at: creation.location,
+                "\(mastersWithoutReplica.map(roster.name).joined(separator: ", ")) without a replica",
                 "if such a master fails, its slots are down until it returns",
                 instead: "give each master a replica with --cluster-master-id")
         }
@@ -316,19 +329,21 @@ struct ShapeReader {
 
     private mutating func reportPairs(_ shape: ClusterShape, _ roster: PodRoster, _ explanation: String) {
         guard shape.nodes > shape.masters else { return }
-        let pairs = (shape.masters..<shape.nodes).prefix(6).map { replica in
+        let maxPairsShown = 6
+        let pairs = (shape.masters..<shape.nodes).prefix(maxPairsShown).map { replica in
             "\(roster.name(of: replica)) follows \(roster.name(of: shape.master(of: replica) ?? 0))"
         }
         assume(
             "replicas follow masters \(explanation): \(pairs.joined(separator: ", "))"
-                + "\(shape.nodes - shape.masters > 6 ? ", ..." : ""); if CLUSTER NODES says otherwise, write "
+                + "\(shape.nodes - shape.masters > maxPairsShown ? ", ..." : ""); "
+                + "if CLUSTER NODES says otherwise, write "
                 + "follows: \(shape.pairing.prefix(12)) under cluster, with each replica's master")
     }
 
     /// Pairs replicas with masters if the manifests don't specify it.
     private mutating func paired(_ shape: ClusterShape, _ layout: SetLayout, _ roster: PodRoster) -> ClusterShape? {
         if file.follows != nil { return file.paired(shape, log) }
-        let isStated = layout.basis != .none || file.masters != nil && file.replicasPerMaster != nil
+        let isStated = layout.basis != .none || (file.masters != nil && file.replicasPerMaster != nil)
         let isUneven = shape.nodes != shape.masters * (1 + shape.replicasPerMaster)
         let paired = isStated || isUneven ? shape : shape.asCreatedByRedisCLI
         reportPairs(paired, roster, isStated ? "in turn" : "as redis-cli --cluster create does")

@@ -4,7 +4,8 @@ import RedisCluster
 import Settings
 import SystemModel
 
-/// The part of a starter file that describes the system: placement and replication.
+/// Writes the placement and replication sections of a starter environment.yaml, which is generated for the user to
+/// edit. Each section is returned as lines of YAML, indented to go under `spec:`.
 extension StarterEnvironment {
     static func system(of model: SystemModel) -> [String] {
         switch model.deployment {
@@ -27,13 +28,15 @@ extension StarterEnvironment {
         }
         if let placement = deployment.placement, placement != listedPlacement {
             lines.append("    placement:")
-            lines += zip(roster.names, placement).map { "      \(Scalars.quoted($0)): \(Scalars.quoted($1 ?? ""))" }
+            lines += zip(roster.names, placement).map { pod, worker in
+                "      \(Scalars.quoted(pod)): \(Scalars.quoted(worker ?? ""))"
+            }
         }
         let names = roster.sets.map { set in
             let isUnique = objects.statefulSets.count { $0.name == set.name } < 2
             return Scalars.quoted(isUnique ? set.name : "\(set.namespace)/\(set.name)")
         }
-        lines.append("  redis: {statefulSet: \(names.count == 1 ? names[0] : list(names))}")
+        lines.append("  redis: {statefulSet: \(names.count == 1 ? names[0] : flowList(names))}")
         return lines
     }
 
@@ -47,26 +50,26 @@ extension StarterEnvironment {
         }
         lines.append("    # follows: the master of each replica, by number. See CLUSTER NODES.")
         lines.append("    follows: \(shape.pairing)")
-        var created: [String] = []
-        if let names = initialState.nodeIDs {
-            created.append("nodeIds: \(list(names.map { Scalars.quoted($0.text) }))")
+        var createdFields: [String] = []
+        if let nodeIDs = initialState.nodeIDs {
+            createdFields.append("nodeIds: \(flowList(nodeIDs.map { Scalars.quoted($0.text) }))")
         }
-        if let addresses = initialState.addresses { created.append("addresses: \(list(addresses))") }
+        if let addresses = initialState.addresses { createdFields.append("addresses: \(flowList(addresses))") }
         if case .processes(let deployment) = model.deployment, !deployment.names.isEmpty {
-            created.append("addresses: \(list(deployment.names.map(Scalars.quoted)))")
+            createdFields.append("addresses: \(flowList(deployment.names.map(Scalars.quoted)))")
         }
-        if let epochs = initialState.configEpochs { created.append("configEpochs: \(epochs)") }
+        if let epochs = initialState.configEpochs { createdFields.append("configEpochs: \(epochs)") }
         if let slots = initialState.slots {
             let ranges = slots.map { range in range.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none" }
-            created.append("slots: \(list(ranges))")
+            createdFields.append("slots: \(flowList(ranges))")
         }
-        if let epoch = initialState.currentEpoch { created.append("currentEpoch: \(epoch)") }
+        if let epoch = initialState.currentEpoch { createdFields.append("currentEpoch: \(epoch)") }
         if !initialState.lastAddresses.isEmpty {
-            let last = initialState.lastAddresses.map { "\(Scalars.quoted($0.worker)): \($0.address)" }
-            created.append("lastAddresses: {\(last.joined(separator: ", "))}")
+            let addressByWorker = initialState.lastAddresses.map { "\(Scalars.quoted($0.worker)): \($0.address)" }
+            createdFields.append("lastAddresses: {\(addressByWorker.joined(separator: ", "))}")
         }
-        if !created.isEmpty { lines.append("    created:") }
-        return lines + created.map { "      \($0)" }
+        if !createdFields.isEmpty { lines.append("    created:") }
+        return lines + createdFields.map { "      \($0)" }
     }
 
     /// Written instead of a host list if the hosts are unknown.
@@ -76,20 +79,22 @@ extension StarterEnvironment {
     ]
 
     static func hosts(of deployment: ProcessDeployment) -> [String] {
-        let hosts = deployment.hosts.enumerated().map { index, name in
-            let processes = deployment.placement.indices.filter { deployment.placement[$0] == index }
+        let hosts = deployment.hosts.enumerated().map { hostIndex, name in
+            let processes = deployment.placement.indices.filter { deployment.placement[$0] == hostIndex }
             let resources = deployment.resources[name] ?? HostResources()
-            let stated = [
+            let resourceFields = [
                 ("memory", resources.memoryBytes), ("cores", resources.cores), ("disk", resources.diskBytes),
             ].compactMap { key, value in value.map { ", \(key): \($0)" } }
-            let domains = deployment.domains.filter { $0.workers.contains(name) }.map {
+            let domainFields = deployment.domains.filter { $0.workers.contains(name) }.map {
                 ", \($0.kind): \(Scalars.quoted($0.name))"
             }
-            return "    - {name: \(Scalars.quoted(name))\(domains.joined()), processes: \(processes)\(stated.joined())}"
+            let nameAndDomains = "name: \(Scalars.quoted(name))\(domainFields.joined())"
+            return "    - {\(nameAndDomains), processes: \(processes)\(resourceFields.joined())}"
         }
         return ["  hosts:"] + hosts
     }
 
+    /// The `redisConf` section, with the directives that differ from the server's defaults.
     private static func directives(of model: SystemModel) -> [String] {
         var defaults = model.engine.defaults
         defaults.clusterEnabled = model.conf.clusterEnabled
@@ -101,14 +106,14 @@ extension StarterEnvironment {
             "  # redisConf: overrides a redis.conf in this directory, but not one given on the command line.",
             "  redisConf:",
         ]
-            + changed.map { "    \($0.name): \(directive($0.value))" }
+            + changed.map { "    \($0.name): \(yamlValue($0.value))" }
     }
 
     /// Most values are one word, or `""`. Other values have redis.conf quoting inside YAML quoting.
-    private static func directive(_ value: String) -> String {
+    private static func yamlValue(_ value: String) -> String {
         let isWord = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_./".contains($0)) }
         return isWord || value == "\"\"" ? value : Scalars.quoted(Scalars.quoted(value))
     }
 
-    private static func list(_ elements: [String]) -> String { "[\(elements.joined(separator: ", "))]" }
+    private static func flowList(_ elements: [String]) -> String { "[\(elements.joined(separator: ", "))]" }
 }

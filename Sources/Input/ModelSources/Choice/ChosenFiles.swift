@@ -5,6 +5,9 @@ import RedisText
 import SavedText
 
 /// The second stage of reading files: the one environment, workload, redis.conf and CLUSTER NODES that the model uses.
+///
+/// `FoundFiles` supplies the candidates of each kind. A candidate's claim is its priority: named on the command line
+/// (`.named`), then having the standard file name (`.usual`), then recognised by content (`.found`).
 struct ChosenFiles {
     private(set) var texts: FileTexts
     /// The objects, in the namespaces that their kustomizations give them.
@@ -103,15 +106,18 @@ struct ChosenFiles {
         // A server's reply overrides any file, but serves as the configuration file only if there is no other.
         let isConfigGet = candidates.configurations.all.isEmpty
         if isConfigGet { candidates.configurations = candidates.configGetReplies }
-        let all = candidates.configurations.all
-        candidates.configurations.keep { one in
-            !all.contains { $0.path != one.path && $0.claim >= one.claim && $0.value.includes(one.path) }
+        let configurations = candidates.configurations.all
+        candidates.configurations.keep { candidate in
+            let isIncluded = configurations.contains { other in
+                other.path != candidate.path && other.claim >= candidate.claim && other.value.includes(candidate.path)
+            }
+            return !isIncluded
         }
-        guard let winner = candidates.configurations.winner ?? all.first else { return }
-        let others = candidates.configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
+        guard let winner = candidates.configurations.winner ?? configurations.first else { return }
+        let equallyRanked = candidates.configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
         // Manifests have their own configuration, so files that were merely found beside them may disagree.
         let mustAgree = winner.claim == .named || (winner.claim == .found && !hasManifests)
-        for other in others where mustAgree {
+        for other in equallyRanked where mustAgree {
             guard let line = winner.value.difference(other.value) else { continue }
             rejectDuplicate("redis.conf", other.path, winner.path, log, at: .file(other.path, line: line, column: 1))
         }
@@ -130,12 +136,14 @@ struct ChosenFiles {
     ) -> [IncludedFile]? {
         let parts = pattern.split(separator: "/").map(String.init)
         guard !parts.isEmpty, !parts.contains("..") else { return nil }
-        for dropped in 0..<(pattern.hasPrefix("/") ? parts.count : 1) {
+        let suffixCount = pattern.hasPrefix("/") ? parts.count : 1
+        for firstPart in 0..<suffixCount {
             // A wildcard alone would match every file in the directory.
-            if dropped > 0, dropped == parts.count - 1, ShellPattern.isOne(parts[dropped]) { break }
-            let found = Self.files(matching: parts[dropped...], in: directory)
-            guard !found.isEmpty else { continue }
-            return found.compactMap { file in
+            let isOnlyFileNameLeft = firstPart > 0 && firstPart == parts.count - 1
+            if isOnlyFileNameLeft, ShellPattern.isOne(parts[firstPart]) { break }
+            let matchingPaths = Self.files(matching: parts[firstPart...], in: directory)
+            guard !matchingPaths.isEmpty else { continue }
+            return matchingPaths.compactMap { file in
                 (texts.files[file] ?? texts.source(at: file, log)).map {
                     IncludedFile(path: file, text: RedisConfText(file: $0, origin: root.relative(file)))
                 }
@@ -152,7 +160,8 @@ struct ChosenFiles {
             let present = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
             names = present.filter { RedisConfText.matches($0, part) }.sorted()
         }
-        return names.map { directory == "." ? $0 : "\(directory)/\($0)" }.filter(SourceFile.exists).flatMap {
+        let paths = names.map { directory == "." ? $0 : "\(directory)/\($0)" }
+        return paths.filter(SourceFile.exists).flatMap {
             files(matching: parts.dropFirst(), in: $0)
         }
     }

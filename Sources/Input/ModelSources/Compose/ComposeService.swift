@@ -4,7 +4,8 @@ import Manifests
 import SavedText
 import SystemModel
 
-/// One service of a compose file.
+/// One service of a Docker Compose file. `ComposeCluster` uses it to find out whether the service runs a Redis server,
+/// and with which configuration.
 struct ComposeService {
     let name: String
     let node: YAMLNode
@@ -44,6 +45,7 @@ struct ComposeService {
         }
     }
 
+    /// The source and target path of each entry of `volumes` and `configs`, in short or long syntax.
     private static func mounts(of node: YAMLNode, in root: YAMLNode) -> [(String, String)] {
         let volumes = (node["volumes"]?.elements ?? []).compactMap { volume -> (String, String)? in
             let parts = volume.text?.split(separator: ":").map(String.init) ?? []
@@ -64,24 +66,28 @@ struct ComposeService {
         let text = words.joined(separator: " ")
         if text.contains("--sentinel") { return false }
         if text.contains("redis-server") || text.contains("valkey-server") { return true }
-        return ImageVersion(of: image).product != nil && !text.contains("-cli") && !text.contains("sentinel")
-            && !["sentinel", "exporter", "insight", "commander"].contains(where: image.contains)
+        let runsOtherProgram = text.contains("-cli") || text.contains("sentinel")
+        let isToolImage = ["sentinel", "exporter", "insight", "commander"].contains(where: image.contains)
+        return ImageVersion(of: image).product != nil && !runsOtherProgram && !isToolImage
     }
 
-    /// Nil if the image or a script starts the server.
+    /// The arguments of redis-server; nil if the image or a script starts the server.
     var commandLine: ServerCommandLine? {
         let parts: [String] = self.words.flatMap { $0.contains(" ") ? ShellText.split($0) : [$0] }
         // `sh -c "redis-server ..."` leaves quotes on the first and the last word.
         let words = parts.map { word -> String in word.count > 2 ? word.filter { !"\"'".contains($0) } : word }
         // The entrypoint of the official images puts redis-server before options and files.
-        let isImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
+        let isProgramImplied = words.first.map { $0.hasPrefix("-") || $0.hasSuffix(".conf") } ?? false
         let afterProgram = words.firstIndex { $0.hasSuffix("-server") }.map { $0 + 1 }
-        guard afterProgram != nil || isImplied else { return nil }
+        guard afterProgram != nil || isProgramImplied else { return nil }
         let start = afterProgram ?? 0
-        return ServerCommandLine(Array(words[start...].prefix { !["&&", ";", "||", "&"].contains($0) }))
+        let shellOperators = ["&&", ";", "||", "&"]
+        let arguments = words[start...].prefix { !shellOperators.contains($0) }
+        return ServerCommandLine(Array(arguments))
     }
 
-    /// The host's copy of the file that its command names, or else any mounted `.conf` file.
+    /// The host path of the configuration file on the server's command line. If the command line is unknown, the first
+    /// mounted `.conf` file. Nil if no such file exists.
     var configurationPath: String? {
         guard let line = commandLine else {
             return mounts.map(\.source).first { $0.hasSuffix(".conf") && SourceFile.exists($0) }
@@ -98,7 +104,8 @@ struct ComposeService {
             let directory = target.hasSuffix("/") ? target : target + "/"
             if file == target { return source }
             guard file.hasPrefix(directory) else { return nil }
-            return (source.isEmpty || source.hasSuffix("/") ? source : source + "/") + file.dropFirst(directory.count)
+            let hostDirectory = source.isEmpty || source.hasSuffix("/") ? source : source + "/"
+            return hostDirectory + file.dropFirst(directory.count)
         }.first
         return path.flatMap { SourceFile.exists($0) ? $0 : nil }
     }
@@ -110,13 +117,13 @@ struct ComposeService {
         [words.joined(separator: " "), image, configuration?.text ?? ""] + settings.map { "\($0.key) \($0.value)" }
     }
 
-    /// Nil if the compose file and the mounted file don't show it.
+    /// Whether the server has cluster mode enabled; nil if neither the compose file nor the mounted file shows that.
     var isInClusterMode: Bool? {
         let texts = texts
         if OtherTopology.enableCluster(texts) || image.contains("cluster") { return true }
         if OtherTopology(suggestedBy: texts) != .standalone { return false }
         guard let line = commandLine else {
-            let runsWithDefaults = words.isEmpty && node["build"] == nil && hasPlainImage
+            let runsWithDefaults = words.isEmpty && node["build"] == nil && hasOfficialImage
             return runsWithDefaults ? false : nil
         }
         guard line.options.allSatisfy(ShellText.isKnown) else { return nil }
@@ -126,7 +133,7 @@ struct ComposeService {
         return false
     }
 
-    private var hasPlainImage: Bool { ["redis", "valkey/valkey"].contains(image.prefix { $0 != ":" }) }
+    private var hasOfficialImage: Bool { ["redis", "valkey/valkey"].contains(image.prefix { $0 != ":" }) }
 
     /// Whether its name, a variable or a cluster bus port suggests cluster mode.
     var mentionsCluster: Bool {
@@ -139,6 +146,7 @@ struct ComposeService {
 
     var restartPolicy: RestartPolicy {
         let swarmPolicy = node["deploy"]?["restart_policy"].map { $0["condition"]?.text ?? "any" }
+        // Drop the retry count of a value such as `on-failure:3`.
         switch (swarmPolicy ?? node["restart"]?.text)?.prefix(while: { $0 != ":" }) {
         case "always", "unless-stopped", "any": return .always
         case "on-failure": return .onFailure

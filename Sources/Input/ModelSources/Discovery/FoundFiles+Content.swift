@@ -20,16 +20,17 @@ extension FoundFiles {
     }
 
     /// Takes a redis.conf, or the output of CONFIG GET or INFO.
+    /// Returns false if the file is none of these.
     mutating func takeConfiguration(_ file: SourceFile, _ claim: Claim) -> Bool {
         let infos = ServerReport.pasted(info: file)
         if !infos.isEmpty {
             reports += infos
         } else if Self.isRedisConf(file) {
             candidates.configurations.add(file, file.path, claim)
-        } else if let answer = ConfigGetOutput.configuration(file) {
-            let report = ServerReport(pastedConfig: answer)
+        } else if let configGetReply = ConfigGetOutput.configuration(file) {
+            let report = ServerReport(pastedConfig: configGetReply)
             reports.append(report)
-            if report.hasWholeConfig { candidates.configGetReplies.add(answer, file.path, claim) }
+            if report.hasWholeConfig { candidates.configGetReplies.add(configGetReply, file.path, claim) }
         } else {
             return false
         }
@@ -54,16 +55,18 @@ extension FoundFiles {
                 continue
             }
             // Each document of a text counts as a separate file.
-            func part() -> SourceFile {
-                guard documents.count > 1, case .file(_, let first, _) = document.location else { return file }
-                guard index + 1 < documents.count, case .file(_, let next, _) = documents[index + 1].location else {
-                    return file.part(from: first, to: nil)
+            func documentAsFile() -> SourceFile {
+                guard documents.count > 1, case .file(_, let firstLine, _) = document.location else { return file }
+                guard index + 1 < documents.count,
+                    case .file(_, let nextDocumentLine, _) = documents[index + 1].location
+                else {
+                    return file.part(from: firstLine, to: nil)
                 }
-                return file.part(from: first, to: next)
+                return file.part(from: firstLine, to: nextDocumentLine)
             }
             switch Self.rehearseKind(of: document) {
             case "environment": candidates.environments.add(document, file.path, claim)
-            case "demand": candidates.demands.add(part(), file.path, claim)
+            case "demand": candidates.demands.add(documentAsFile(), file.path, claim)
             case "clusternodes":
                 // The server's reply that `kubectl rehearse` appends to the objects.
                 let text = document["text"]?.text ?? ""
@@ -72,7 +75,7 @@ extension FoundFiles {
             case "scenario":
                 // A piped scenario has no file name, so its metadata names it.
                 let isNameless = documents.count > 1 || !PathText.isYAML(file.path)
-                addScenario(part(), called: isNameless ? document["metadata"]?["name"]?.text : nil, claim)
+                addScenario(documentAsFile(), called: isNameless ? document["metadata"]?["name"]?.text : nil, claim)
                 // Like a scenario in a directory, it counts as input only when it is run.
                 if documents.count == 1 { texts.files[file.path] = nil }
             default: others.append(document)
@@ -99,35 +102,38 @@ extension FoundFiles {
         scenarios.sort { $0.name < $1.name }
     }
 
-    /// Whether most of a text's lines are directives.
+    /// Whether at least three quarters of the lines are directives, or a third if the file's name suggests a
+    /// configuration. Comments and blank lines don't count. False for a Sentinel configuration.
     static func isRedisConf(_ file: SourceFile) -> Bool {
-        var known = 0
-        var others = 0
+        var directiveLines = 0
+        var otherLines = 0
         // In a YAML file a colon is normal syntax, not a mistyped directive.
         let separators = PathText.isYAML(file.path) ? "=" : ":="
         for line in file.lines {
             guard let first = line.first(where: { !$0.isWhitespace }), first != "#" else { continue }
             let words = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
             // Misspelt directives are reported when they are read.
-            let name = plain(words[0].lowercased().prefix { !separators.contains($0) })
+            let name = normalizedName(words[0].lowercased().prefix { !separators.contains($0) })
             if name == "sentinel" { return false }
-            let isKnown = RedisDirective.named(name) != nil || words.count > 1 && name.hasPrefix("rename-command")
-            if isKnown { known += 1 } else { others += 1 }
+            let isKnown = RedisDirective.named(name) != nil || (words.count > 1 && name.hasPrefix("rename-command"))
+            if isKnown { directiveLines += 1 } else { otherLines += 1 }
             // Stop early, because manifests can have a million lines.
-            if others > 100, known < others { return false }
+            if otherLines > 100, directiveLines < otherLines { return false }
         }
         // The file name helps to recognise a short file with a typo.
         let hasConfName =
             PathText.name(of: file.path).lowercased().contains(".conf")
             || PathText.name(of: file.path).hasSuffix("conf")
-        if known > 0, known >= others * 3 { return true }
-        return hasConfName && known + others > 0 && known * 2 >= others
+        if directiveLines > 0, directiveLines >= otherLines * 3 { return true }
+        return hasConfName && directiveLines + otherLines > 0 && directiveLines * 2 >= otherLines
     }
 
     /// A directive's name without lookalike characters and leading dashes. Those mistakes are reported later.
-    private static func plain(_ word: some StringProtocol) -> String {
+    private static func normalizedName(_ word: some StringProtocol) -> String {
         let hyphens = "\u{2010}\u{2011}\u{2012}\u{2013}\u{2014}\u{2212}_"
-        let shown = word.filter { !"\u{AD}\u{200B}\u{2060}".contains($0) }
-        return String(shown.map { hyphens.contains($0) ? "-" : $0 }.drop { $0 == "-" })
+        // Soft hyphen, zero-width space and word joiner.
+        let invisibleCharacters = "\u{AD}\u{200B}\u{2060}"
+        let visibleCharacters = word.filter { !invisibleCharacters.contains($0) }
+        return String(visibleCharacters.map { hyphens.contains($0) ? "-" : $0 }.drop { $0 == "-" })
     }
 }

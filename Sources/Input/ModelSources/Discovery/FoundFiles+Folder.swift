@@ -5,20 +5,24 @@ import RedisText
 import SavedText
 
 /// The files in a model's directory: manifests, and other files that are recognised by their content.
+///
+/// `texts.files` holds the files that count as input, so a file that turns out to be irrelevant is removed from it.
+/// `texts.unread` lists the skipped files for the user.
 extension FoundFiles {
     /// Reads the manifests in kubernetes/, or else those in the model's directory itself.
     mutating func readManifests(_ log: DiagnosticLog) {
-        // At this point, `manifests.exist` means that there is a kubernetes/ folder.
+        // No manifest has been read yet, so only a kubernetes/ folder can have set this flag.
+        let hasManifestFolder = manifests.exist
         let tree = FileTree(
-            manifests.exist ? manifests.root : path, limit: Self.fileLimit,
-            except: manifests.exist ? [] : Self.reservedNames(in: path))
+            hasManifestFolder ? manifests.root : path, limit: Self.fileLimit,
+            except: hasManifestFolder ? [] : Self.reservedNames(in: path))
         if let problem = tree.problem { return log.add(problem) }
-        let changed = readKustomizations(tree, log)
+        let kustomizedFiles = readKustomizations(tree, log)
         for folder in tree.charts {
             let chart = texts.documents(at: tree.path(folder) + "/Chart.yaml", log).first
             skipUnrendered(.chart(in: folder, chart, tree))
         }
-        for file in tree.files where !changed.contains(file) { readManifest(file, tree, log) }
+        for file in tree.files where !kustomizedFiles.contains(file) { readManifest(file, tree, log) }
         for folder in tree.skipped { texts.recordSkipped(tree.path(folder), "folder") }
         guard !manifests.exist else { return }
         manifests.exist = !manifests.documents.isEmpty || !manifests.unrendered.isEmpty
@@ -56,40 +60,41 @@ extension FoundFiles {
                     if file.text.contains(ServerReport.kind) { log.add(error) }
                 }
             }
-            if takeRehearseDocuments(documents, of: file, .found).count == documents.count { texts.files[path] = nil }
+            let unusedDocuments = takeRehearseDocuments(documents, of: file, .found)
+            if unusedDocuments.count == documents.count { texts.files[path] = nil }
         }
     }
 
     /// Returns the files that can't be read as they are, because a kustomization changes them.
     private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
-        var all: [Kustomization] = []
+        var kustomizations: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(PathText.name(of: file).lowercased()) {
             let path = tree.path(file)
             let node = texts.documents(at: path, log).first
             let source = texts.files[path]
             let kustomization = Kustomization(node, at: file, tree)
-            all.append(kustomization)
+            kustomizations.append(kustomization)
             texts.recordSkipped(path)
             guard let node, !kustomization.needsRendering else { continue }
             manifests.plainKustomizations.append((node, path))
             texts.files[path] = source
         }
-        let toRender = all.filter(\.needsRendering)
+        let toRender = kustomizations.filter(\.needsRendering)
         // A kustomization that is included by one that needs rendering can't be read as it is either.
-        var changing = toRender
-        var others = all.filter { !$0.needsRendering }
-        while let index = others.firstIndex(where: { other in changing.contains { $0.includes(other.file) } }) {
-            changing.append(others.remove(at: index))
+        var affected = toRender
+        var unaffected = kustomizations.filter { !$0.needsRendering }
+        while let index = unaffected.firstIndex(where: { other in affected.contains { $0.includes(other.file) } }) {
+            affected.append(unaffected.remove(at: index))
         }
-        let outermost = toRender.filter { one in
-            !toRender.contains { $0.file != one.file && $0.includes(one.file) }
+        let outermost = toRender.filter { candidate in
+            !toRender.contains { $0.file != candidate.file && $0.includes(candidate.file) }
         }
         if let first = outermost.first ?? toRender.first {
             let folders = outermost.isEmpty ? [first.folder] : outermost.map(\.folder)
             skipUnrendered(.kustomization(first.file, in: folders, tree))
         }
-        var excluded = Set(all.map(\.file))
-        excluded.formUnion(tree.files.filter { file in changing.contains { $0.includes(file) } })
+        var excluded = Set(kustomizations.map(\.file))
+        excluded.formUnion(tree.files.filter { file in affected.contains { $0.includes(file) } })
         return excluded
     }
 
@@ -101,21 +106,21 @@ extension FoundFiles {
             if manifests.exist { texts.recordSkipped(path) }
             return
         }
-        guard let read = texts.source(at: path, log), !texts.exceedsNodeLimit else { return }
+        guard let source = texts.source(at: path, log), !texts.exceedsNodeLimit else { return }
         do {
-            let documents = try texts.parse(read)
-            if documents.contains(where: Self.isTemplate), skipTemplate(file, read, tree) { return }
+            let documents = try texts.parse(source)
+            if documents.contains(where: Self.isTemplate), skipTemplate(file, source, tree) { return }
             // Other YAML may be next to manifests: chart values, pipelines, dashboards.
-            let others = takeRehearseDocuments(documents, of: read, .found)
+            let others = takeRehearseDocuments(documents, of: source, .found)
             if documents.isEmpty || others.contains(where: Self.isObject) {
                 manifests.documents += ListedObject.apart(others)
             } else if others.count == documents.count {
                 texts.recordSkipped(path)
             }
         } catch {
-            if skipTemplate(file, read, tree) { return }
+            if skipTemplate(file, source, tree) { return }
             // A syntax error matters only in a file that may be a manifest.
-            if read.text.contains("kind") || texts.exceedsNodeLimit {
+            if source.text.contains("kind") || texts.exceedsNodeLimit {
                 log.add(error)
             } else {
                 texts.recordSkipped(path)
@@ -123,21 +128,21 @@ extension FoundFiles {
         }
     }
 
-    /// False if the file is not a Helm template.
-    private mutating func skipTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
-        guard let location = UnrenderedManifests.templateAction(in: read) else { return false }
-        texts.files[read.path] = nil
+    /// Records a Helm template as unrendered. Returns false if the file is not one.
+    private mutating func skipTemplate(_ file: String, _ source: SourceFile, _ tree: FileTree) -> Bool {
+        guard let location = UnrenderedManifests.templateAction(in: source) else { return false }
+        texts.files[source.path] = nil
         skipUnrendered(.template(at: location, file, tree))
         return true
     }
 
     /// Whether the document has {{ }} in place of names or numbers.
     private static func isTemplate(_ document: YAMLNode) -> Bool {
-        func hasAction(_ node: YAMLNode) -> Bool {
+        func hasPlaceholder(_ node: YAMLNode) -> Bool {
             if let text = node.text { return text.contains("{{") }
-            return (node.entries?.map(\.value) ?? node.elements ?? []).contains(where: hasAction)
+            return (node.entries?.map(\.value) ?? node.elements ?? []).contains(where: hasPlaceholder)
         }
-        return [document["metadata"], document["spec"]].contains { $0.map(hasAction) ?? false }
+        return [document["metadata"], document["spec"]].contains { $0.map(hasPlaceholder) ?? false }
     }
 
     /// Whether a document is meant for Kubernetes, even if it has a typo.

@@ -7,16 +7,19 @@ import SavedText
 
 /// A model from files that the user names one by one or pipes in. Each is recognised by its content.
 extension FoundFiles {
-    /// - Parameter input: at most one directory, and any number of files.
+    /// - Parameters:
+    ///   - input: at most one directory, and any number of files.
+    ///   - patches: the paths in `input` that are patch folders. A later stage reads them.
     init(_ input: ModelInput, besides patches: [String], _ log: DiagnosticLog) throws(ModelError) {
         let files: InputFiles = input.patchedFiles
-        let cluster = try PatchIndex.cluster(among: input.paths, besides: patches)
+        let clusterPaths = try PatchIndex.cluster(among: input.paths, besides: patches)
         var paths: [String] = []
-        let arguments = Self.folder(expandedAs: cluster).map { [$0] } ?? cluster
+        let arguments = Self.folder(expandedAs: clusterPaths).map { [$0] } ?? clusterPaths
         for path in arguments where !paths.contains(path) {
             paths.append(path)
         }
-        let kinds = try paths.map { path throws(ModelError) in files.generated[path] == nil ? try Kind(path) : .file }
+        let kinds = try paths.map { path throws(ModelError) in files.generated[path] == nil ? try PathKind(path) : .file
+        }
         let directories = zip(paths, kinds).filter { _, kind in kind == .directory }.map { path, _ in path }
         guard directories.count < 2 else {
             throw ModelError([
@@ -34,23 +37,23 @@ extension FoundFiles {
         if let path = input.demand { replaceDemand(by: path, log) }
     }
 
-    /// The directory, if the paths are a shell's expansion of `DIRECTORY/*`. Nil if the user chose only some files, or
-    /// all can be read one by one.
+    /// The directory to read instead of `paths`, if they are a shell's expansion of `DIRECTORY/*` that includes
+    /// subfolders or files of unknown types. Otherwise nil, and the paths are read one by one.
     private static func folder(expandedAs paths: [String]) -> String? {
         guard paths.count > 1 else { return nil }
         let slash = paths[0].lastIndex(of: "/")
         let folder = slash.map { String(paths[0][..<$0]) } ?? "."
         let prefix = slash == nil ? "" : folder + "/"
         guard paths.allSatisfy({ $0.hasPrefix(prefix) && !$0.dropFirst(prefix.count).contains("/") }),
-            let found = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "/" : folder)
+            let folderEntries = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "/" : folder)
         else { return nil }
         let names = paths.map { String($0.dropFirst(prefix.count)) }
-        let hasUnreadableEntries = paths.contains { path in
+        let hasFoldersOrUnknownFiles = paths.contains { path in
             FileKind(at: path) == .folder || hasUnknownExtension(path)
         }
         // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
-        guard hasUnreadableEntries, !paths.contains(where: isBackup),
-            Set(names) == Set(found.filter { !$0.hasPrefix(".") })
+        guard hasFoldersOrUnknownFiles, !paths.contains(where: isBackup),
+            Set(names) == Set(folderEntries.filter { !$0.hasPrefix(".") })
         else { return nil }
         // The same applies to CLUSTER NODES in a file whose name a folder would skip.
         let hasClusterNodes = paths.contains {
@@ -70,7 +73,7 @@ extension FoundFiles {
         return name.contains("conf") && ![".conf", ".txt", ".cnf", ".cfg"].contains(where: name.hasSuffix)
     }
 
-    private enum Kind {
+    private enum PathKind {
         case directory, file
 
         init(_ path: String) throws(ModelError) {
@@ -115,13 +118,15 @@ extension FoundFiles {
 
     private mutating func replaceDemand(by path: String, _ log: DiagnosticLog) {
         // A file that also has other documents stays part of the model.
-        for old in candidates.demands.all where texts.files[old.path]?.text == old.value.text {
-            texts.files[old.path] = nil
+        for replaced in candidates.demands.all where texts.files[replaced.path]?.text == replaced.value.text {
+            texts.files[replaced.path] = nil
         }
         candidates.demands = FileCandidates()
         if let file = texts.source(at: path, isNamed: true, log) { candidates.demands.add(file, file.path, .named) }
     }
 
+    /// Parses a named file as YAML, and adds its Rehearse documents and Kubernetes objects. If it has neither, logs an
+    /// error that is as specific as the content allows.
     private mutating func addDocuments(of file: SourceFile, _ log: DiagnosticLog) {
         if let location = UnrenderedManifests.templateAction(in: file) {
             log.error(
@@ -197,17 +202,19 @@ extension FoundFiles {
         return true
     }
 
-    /// Extracts the lines of the command from a page of text.
+    /// The whole text of a shell script. For prose such as a README, only the commands that create a cluster.
     private static func commands(in file: SourceFile) -> String {
         guard !file.text.hasPrefix("#!"), !file.path.hasSuffix(".sh") else { return file.text }
         var lines: [Substring] = []
         var isContinued = false
         for line in file.lines {
-            let begins = line.contains("--cluster create") || line.contains("redis-trib.rb create")
-            guard begins || isContinued else { continue }
-            let start = ["redis-cli", "valkey-cli", "redis-trib.rb"].compactMap { line.firstRange(of: $0)?.lowerBound }
-                .min()
-            if begins, let start { lines.append(line[start...]) } else { lines.append(line) }
+            let beginsCommand = line.contains("--cluster create") || line.contains("redis-trib.rb create")
+            guard beginsCommand || isContinued else { continue }
+            let programStart = ["redis-cli", "valkey-cli", "redis-trib.rb"].compactMap {
+                line.firstRange(of: $0)?.lowerBound
+            }
+            .min()
+            if beginsCommand, let programStart { lines.append(line[programStart...]) } else { lines.append(line) }
             isContinued = line.trimmed.hasSuffix("\\")
         }
         return lines.joined(separator: "\n")

@@ -6,6 +6,7 @@ import SavedText
 /// The first stage of reading files: all files of the input, sorted by kind. Nothing is chosen or interpreted yet.
 /// Only its initialisers change it, through the extensions in this folder.
 struct FoundFiles {
+    /// The maximum number of files that are read from a directory.
     static let fileLimit: Int = 2000
 
     /// The Kubernetes objects, and the files that generate or change them.
@@ -56,24 +57,24 @@ struct FoundFiles {
     init(_ directory: String, in inputFiles: InputFiles, log: DiagnosticLog) {
         texts = FileTexts(of: ModelRoot(directory: directory), in: inputFiles)
         manifests = ManifestFiles(root: texts.root.path + "/kubernetes")
-        let emptyEnvironment: String? = readEnvironment(log)
+        let emptyEnvironmentPath: String? = readEnvironment(log)
         let hasManifestFolder: Bool = SourceFile.exists(manifests.root)
         let spec: YAMLNode? = candidates.environments.winner?.value["spec"]
         let describesHosts: Bool = ["hosts", "storage", "redisConf"].contains { spec?[$0] != nil }
         manifests.exist = hasManifestFolder
         if hasManifestFolder || !describesHosts { readManifests(log) }
         // An empty file counts as absent if there are manifests: the shell may have just created it for our output.
-        if let emptyEnvironment, !manifests.exist {
-            let document = YAMLNode(content: .mapping([]), location: .start(of: emptyEnvironment))
-            candidates.environments.add(document, emptyEnvironment, .usual)
+        if let emptyEnvironmentPath, !manifests.exist {
+            let document = YAMLNode(content: .mapping([]), location: .start(of: emptyEnvironmentPath))
+            candidates.environments.add(document, emptyEnvironmentPath, .usual)
         }
         if hasManifestFolder || describesHosts { readBesideManifests(log) }
         addConfiguration(at: path + "/redis.conf", log)
         if let file = Self.demandPath(in: path).flatMap({ texts.source(at: $0, log) }) {
             candidates.demands.add(file, file.path, .usual)
         }
-        let used: Set<String> = Set(texts.files.keys).union(PatchIndex.ownFiles.map { "\(path)/\($0)" })
-        texts.unread.removeAll { used.contains($0.first.file ?? "") }
+        let usedPaths: Set<String> = Set(texts.files.keys).union(PatchIndex.ownFiles.map { "\(path)/\($0)" })
+        texts.unread.removeAll { usedPaths.contains($0.first.file ?? "") }
         listScenarios(log)
     }
 
@@ -84,53 +85,53 @@ struct FoundFiles {
 
     static let environmentNames = ["environment.yaml", "environment.yml", "environment.json"]
 
-    /// Returns the path of the environment file if it is empty; otherwise nil.
+    /// Adds the directory's environment file to the candidates. An empty file is not added: its path is returned for
+    /// the caller to decide. In all other cases the result is nil.
     private mutating func readEnvironment(_ log: DiagnosticLog) -> String? {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        let present = Self.environmentNames.flatMap { name in entries.filter { $0.lowercased() == name }.sorted() }.map
-        {
-            "\(path)/\($0)"
-        }
-        guard let first = present.first else { return nil }
-        if present.count > 1 {
+        let fileNames = Self.environmentNames.flatMap { name in entries.filter { $0.lowercased() == name }.sorted() }
+        let paths = fileNames.map { "\(path)/\($0)" }
+        guard let environmentPath = paths.first else { return nil }
+        if paths.count > 1 {
             log.error(
-                at: .start(of: present[1]), "a second environment", "\(first) already exists",
+                at: .start(of: paths[1]), "a second environment", "\(environmentPath) already exists",
                 instead: "keep one of them")
         }
-        let documents = texts.documents(at: first, log)
+        let documents = texts.documents(at: environmentPath, log)
         if documents.count > 1 {
             log.error(
                 at: documents[1].location, "a second document", "an environment is one document",
                 instead: "merge it into the first")
         }
-        if let document = documents.first { candidates.environments.add(document, first, .usual) }
-        return documents.isEmpty && log.errors.isEmpty ? first : nil
+        if let document = documents.first { candidates.environments.add(document, environmentPath, .usual) }
+        return documents.isEmpty && log.errors.isEmpty ? environmentPath : nil
     }
 
     private mutating func listScenarios(_ log: DiagnosticLog) {
         let directory = path + "/scenarios"
         for name in names(in: directory, log) ?? [] {
+            let filePath = "\(directory)/\(name)"
             guard PathText.isYAML(name), let dot = name.lastIndex(of: ".") else {
                 texts.unread.append(
-                    IgnoredField(path: "file scenarios/\(name)", count: 1, first: .start(of: "\(directory)/\(name)")))
+                    IgnoredField(path: "file scenarios/\(name)", count: 1, first: .start(of: filePath)))
                 continue
             }
-            guard texts.fitsLimits(for: SourceFile.size(of: "\(directory)/\(name)"), at: "\(directory)/\(name)", log)
+            guard texts.fitsLimits(for: SourceFile.size(of: filePath), at: filePath, log)
             else {
                 return
             }
             let scenario = String(name[..<dot])
             if let existing = scenarios.first(where: { $0.name == scenario }) {
                 log.error(
-                    at: .start(of: "\(directory)/\(name)"), "a second scenario \(YAMLNode.shortened(scenario))",
+                    at: .start(of: filePath), "a second scenario \(YAMLNode.shortened(scenario))",
                     "\(existing.path) already has that name", instead: "rename one of the two files")
             }
-            scenarios.append(ScenarioFile(name: scenario, path: "\(directory)/\(name)"))
+            scenarios.append(ScenarioFile(name: scenario, path: filePath))
         }
         scenarios.sort { $0.name < $1.name }
     }
 
-    /// The visible names in a directory, sorted; nil if there is none.
+    /// The sorted names in a directory, without dot files. Nil if it is missing, or after logging an error.
     private func names(in directory: String, _ log: DiagnosticLog) -> [String]? {
         guard SourceFile.exists(directory) else { return nil }
         guard let found = try? FileManager.default.contentsOfDirectory(atPath: directory) else {

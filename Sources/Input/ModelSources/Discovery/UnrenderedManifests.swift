@@ -30,15 +30,16 @@ package struct UnrenderedManifests {
     /// - Parameter folders: the folders whose kustomizations no other one includes. The first is rendered.
     static func kustomization(_ file: String, in folders: [String], _ tree: FileTree) -> UnrenderedManifests {
         let name = folders[0].split(separator: "/").last.map(String.init) ?? "kustomized"
-        let target = ShellArgument.quoted(unusedFileName(releaseName(name), tree))
-        let others = folders.dropFirst().map { ShellArgument.quoted(tree.path($0)) }
+        let target = ShellArgument.quoted(unusedFileName(fileNameStem(name), tree))
+        let otherFolders = folders.dropFirst().map { ShellArgument.quoted(tree.path($0)) }
         return UnrenderedManifests(
             name: "kustomization \(tree.path(folders[0]))",
             refusal: Diagnostic(
                 at: .start(of: tree.path(file)), "a kustomization that is not rendered",
                 "it modifies the manifests that it lists",
                 instead: "run kubectl kustomize \(ShellArgument.quoted(tree.path(folders[0]))) > \(target)"
-                    + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever is deployed)")))
+                    + (otherFolders.isEmpty
+                        ? "" : " (or with \(otherFolders.joined(separator: " or ")), whichever is deployed)")))
     }
 
     static func template(at location: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
@@ -75,12 +76,12 @@ package struct UnrenderedManifests {
             ))
     }
 
-    /// The first action of a Helm template in a text; nil if there is none.
+    /// The location of the first `{{` that is followed by Helm syntax on its line; nil if there is none.
     static func templateAction(in file: SourceFile) -> InputLocation? {
-        let markers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
-        guard TextBytes.has("{{", in: file.text), markers.contains(where: file.text.contains) else { return nil }
+        let helmMarkers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
+        guard TextBytes.has("{{", in: file.text), helmMarkers.contains(where: file.text.contains) else { return nil }
         for (index, line) in file.lines.enumerated() {
-            guard let start = line.firstRange(of: "{{"), markers.contains(where: line[start.upperBound...].contains)
+            guard let start = line.firstRange(of: "{{"), helmMarkers.contains(where: line[start.upperBound...].contains)
             else {
                 continue
             }
@@ -90,8 +91,8 @@ package struct UnrenderedManifests {
         return nil
     }
 
-    /// Converts a text to a valid Helm release name: lowercase letters, digits and hyphens.
-    private static func releaseName(_ text: String) -> String {
+    /// Reduces a text to at most 50 lowercase letters, digits and hyphens, for use in a suggested file name.
+    private static func fileNameStem(_ text: String) -> String {
         let name = text.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" }
         let trimmed = String(name).split(separator: "-").joined(separator: "-").prefix(50)
         return trimmed.isEmpty ? "redis" : String(trimmed)
@@ -100,6 +101,7 @@ package struct UnrenderedManifests {
     /// A manifest file name that is not in use yet.
     private static func unusedFileName(_ name: String, _ tree: FileTree) -> String {
         let candidates = [name, "\(name)-rendered"] + (2...9).map { "\(name)-rendered-\($0)" }
-        return tree.path((candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) } ?? name) + ".yaml")
+        let unusedName = candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) }
+        return tree.path((unusedName ?? name) + ".yaml")
     }
 }

@@ -29,16 +29,18 @@ struct OverlaidFiles {
         if let file = chosen.listingFile { removeDeletedServers(from: file, in: context, log) }
     }
 
-    /// A server that restarts reads the new files, so its answer to CONFIG GET would hide the change.
+    /// Discards the settings that the running servers report if the manifests change their pods or configuration. The
+    /// reported values would otherwise override the new ones.
     private mutating func forgetReportedSettings() {
         guard !reports.isEmpty, !overlay.replacements.isEmpty else { return }
-        let servers = ListedObject.all(in: manifests).filter { object in
+        let serverWorkloads = ListedObject.all(in: manifests).filter { object in
             object.key.isWorkload && ["redis", "valkey", "6379"].contains(where: object.node.mentions)
         }
-        let isChanged = overlay.replacements.contains { change in
-            (change.changesTemplate || change.changesData) && servers.contains { $0.node.mentions(change.key.name) }
+        let changesServers = overlay.replacements.contains { change in
+            (change.changesTemplate || change.changesData)
+                && serverWorkloads.contains { $0.node.mentions(change.key.name) }
         }
-        guard isChanged else { return }
+        guard changesServers else { return }
         usesReportedSettings = false
         reports.removeAll(where: \.isForAllServers)
         for index in reports.indices {
@@ -61,28 +63,29 @@ struct OverlaidFiles {
     private mutating func removeDeletedServers(from file: SourceFile, in context: ReadingContext, _ log: DiagnosticLog)
     {
         guard !overlay.deletedPods.isEmpty, let listing else { return }
-        let deleted = listing.members.indices.filter { isDeleted(listing.members[$0]) }
-        guard !deleted.isEmpty else { return }
+        let deletedMembers = listing.members.indices.filter { isDeleted(listing.members[$0]) }
+        guard !deletedMembers.isEmpty else { return }
+        // Edit the text as fields per line, then parse it again. A deleted line is emptied, so indices stay valid.
         var lines = SourceFile.lines(of: PastedListing(file).text).map { $0.split(separator: " ").map(String.init) }
-        func line(_ member: Int) -> Int? { lines.firstIndex { $0.first == listing.members[member].id.text } }
-        for member in deleted {
-            guard let deletedLine = line(member) else { continue }
-            let words = lines[deletedLine]
+        func lineIndex(_ member: Int) -> Int? { lines.firstIndex { $0.first == listing.members[member].id.text } }
+        for member in deletedMembers {
+            guard let deletedLine = lineIndex(member) else { continue }
+            let deletedFields = lines[deletedLine]
             lines[deletedLine] = []
             guard member < listing.shape.masters, !listing.members[member].slots.isEmpty else { continue }
-            let candidate = listing.shape.replicas(of: member).first { replica in
-                !deleted.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
+            let healthyReplica = listing.shape.replicas(of: member).first { replica in
+                !deletedMembers.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
             }
             // `diff` reports the lost slots itself, and needs a cluster to compare, so any other master gets them.
-            if candidate == nil, !context.written.isEmpty,
-                let other = lines.firstIndex(where: {
+            if healthyReplica == nil, !context.written.isEmpty,
+                let otherMasterLine = lines.firstIndex(where: {
                     $0.count > Column.firstSlot && $0[Column.flags].contains("master")
                 })
             {
-                lines[other] += words.dropFirst(Column.firstSlot)
+                lines[otherMasterLine] += deletedFields.dropFirst(Column.firstSlot)
                 continue
             }
-            guard let promoted = candidate.flatMap(line) else {
+            guard let promotedLine = healthyReplica.flatMap(lineIndex) else {
                 return log.error(
                     at: overlay.replacements.first { $0.scaling != nil }?.written.location ?? listing.location,
                     "scaling down deletes master \(listing.displayName(member)), and no replica can take over",
@@ -90,17 +93,18 @@ struct OverlaidFiles {
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
             }
             // The replica keeps its ID and address, and takes the master's other fields and its replicas.
-            let flags: String = lines[promoted][Column.flags].hasPrefix("myself") ? "myself,master" : "master"
-            lines[promoted] = Array(lines[promoted].prefix(Column.flags)) + [flags] + words.dropFirst(Column.master)
+            let flags: String = lines[promotedLine][Column.flags].hasPrefix("myself") ? "myself,master" : "master"
+            lines[promotedLine] =
+                Array(lines[promotedLine].prefix(Column.flags)) + [flags] + deletedFields.dropFirst(Column.master)
             for index in lines.indices where lines[index].count > Column.master {
-                guard lines[index][Column.master] == words[Column.id] else { continue }
-                lines[index][Column.master] = lines[promoted][Column.id]
+                guard lines[index][Column.master] == deletedFields[Column.id] else { continue }
+                lines[index][Column.master] = lines[promotedLine][Column.id]
             }
         }
-        let ids = deleted.map { listing.members[$0].id }
-        reports.removeAll { report in report.id.map(ids.contains) ?? false }
-        let rest = file.replacing(lines.map { $0.joined(separator: " ") })
-        self.listing = ClusterListing(PastedListing(rest), isInventory: false, log)
+        let deletedIDs = deletedMembers.map { listing.members[$0].id }
+        reports.removeAll { report in report.id.map(deletedIDs.contains) ?? false }
+        let editedFile = file.replacing(lines.map { $0.joined(separator: " ") })
+        self.listing = ClusterListing(PastedListing(editedFile), isInventory: false, log)
     }
 
     private func isDeleted(_ member: ClusterView.Node) -> Bool {
@@ -122,28 +126,28 @@ struct OverlaidFiles {
         guard let listing else { return nil }
         let namespace: String? = overlay.deletedPods.first?["metadata"]?["namespace"]?.text
         let remaining: [YAMLNode] = ListedObject.all(in: manifests).filter { $0.key.kind == "Pod" }.map(\.node)
-        var addresses: [String: String] = [:]
+        var addressByPod: [String: String] = [:]
         for pod in remaining + overlay.deletedPods {
             let podNamespace: String? = pod["metadata"]?["namespace"]?.text
             guard podNamespace == namespace, let name = pod["metadata"]?["name"]?.text,
                 let ip = pod["status"]?["podIP"]?.text
             else { continue }
-            addresses[name] = IPAddress.canonical(ip)
+            addressByPod[name] = IPAddress.canonical(ip)
         }
         let host: String? = observer.address.hostname?.split(separator: ".").first.map(String.init)
-        if let host, addresses[host] != nil { return host }
+        if let host, addressByPod[host] != nil { return host }
         let peers = (listing.members + listing.leftOut).filter { $0.id != observer.id }
         let peerAddresses = Set(peers.map { IPAddress.canonical($0.address.ip) })
         func setName(_ pod: String) -> Substring { pod[..<(pod.lastIndex(of: "-") ?? pod.endIndex)] }
         var setsOfPeers: Set<Substring> = []
         var otherPods: [String] = []
-        for (name, ip) in addresses {
+        for (name, ip) in addressByPod {
             if peerAddresses.contains(ip) { setsOfPeers.insert(setName(name)) } else { otherPods.append(name) }
         }
-        let ownAddress = IPAddress.canonical(observer.address.ip)
+        let observerAddress = IPAddress.canonical(observer.address.ip)
         // On the host's network its pod may have a peer's address.
-        guard ownAddress.isEmpty || !peerAddresses.contains(ownAddress) else { return nil }
-        let candidates = otherPods.filter { setsOfPeers.contains(setName($0)) || addresses[$0] == ownAddress }
+        guard observerAddress.isEmpty || !peerAddresses.contains(observerAddress) else { return nil }
+        let candidates = otherPods.filter { setsOfPeers.contains(setName($0)) || addressByPod[$0] == observerAddress }
         return candidates.count == 1 ? candidates[0] : nil
     }
 }

@@ -20,20 +20,21 @@ package struct ModelDifference: Sendable, Equatable {
     package let first: String?
     package let second: String?
 
-    private typealias Named = [(name: String, value: String)]
+    private typealias NamedValues = [(name: String, value: String)]
 
     /// The differences between two models, by name: topology, deployment, effective redis.conf, and the environment's
     /// numbers.
     package static func all(_ first: LoadedModel, _ second: LoadedModel) -> [ModelDifference] {
-        let one = first.model
-        let other = second.model
-        let directives = compare(.directive, one.conf.texts, other.conf.texts)
-        let numbers = compare(.environment, numbers(one), numbers(other))
+        let firstModel = first.model
+        let secondModel = second.model
+        let directives = compare(.directive, firstModel.conf.texts, secondModel.conf.texts)
+        let numbers = compare(.environment, numbers(firstModel), numbers(secondModel))
         // Prefer the familiar directive names, and fall back to the model's property names.
-        var differences = compare(.topology, topology(first), topology(second)) + deployment(one, other)
-        differences += directives.isEmpty ? properties(.directive, one.conf, other.conf) : directives
+        var differences = compare(.topology, topology(first), topology(second)) + deployment(firstModel, secondModel)
+        differences += directives.isEmpty ? properties(.directive, firstModel.conf, secondModel.conf) : directives
         if numbers.isEmpty {
-            return differences + properties(.environment, one.environment, other.environment, skipping: ["provenance"])
+            return differences
+                + properties(.environment, firstModel.environment, secondModel.environment, skipping: ["provenance"])
         }
         return differences + numbers
     }
@@ -53,17 +54,19 @@ package struct ModelDifference: Sendable, Equatable {
     private static func deployment(_ first: SystemModel, _ second: SystemModel) -> [ModelDifference] {
         let initialState = properties(.deployment, first.initialState, second.initialState)
         switch (first.deployment, second.deployment) {
-        case (.kubernetes(var one), .kubernetes(var other)):
+        case (.kubernetes(var firstDeployment), .kubernetes(var secondDeployment)):
             // The cluster's own pods are derived from their StatefulSets.
-            one.objects.pods.removeAll(where: one.roster.owns)
-            other.objects.pods.removeAll(where: other.roster.owns)
-            return properties(.deployment, one, other, skipping: skippedPaths) + initialState
-        case (.processes(let one), .processes(let other)): return properties(.deployment, one, other) + initialState
+            firstDeployment.objects.pods.removeAll(where: firstDeployment.roster.owns)
+            secondDeployment.objects.pods.removeAll(where: secondDeployment.roster.owns)
+            return properties(.deployment, firstDeployment, secondDeployment, skipping: skippedPaths) + initialState
+        case (.processes(let firstDeployment), .processes(let secondDeployment)):
+            return properties(.deployment, firstDeployment, secondDeployment) + initialState
         // The topology section already reports which deployment is which.
         default: return initialState
         }
     }
 
+    /// Compares all stored properties by reflection.
     private static func properties(
         _ section: Section, _ first: Any, _ second: Any, skipping skippedPaths: Set<String> = []
     ) -> [ModelDifference] {
@@ -77,19 +80,20 @@ package struct ModelDifference: Sendable, Equatable {
         compare(.scenario, parts(first), parts(second))
     }
 
-    /// Keeps the order of the first. Names that only one side has keep their position in that side.
-    private static func compare(_ section: Section, _ first: Named, _ second: Named) -> [ModelDifference] {
+    /// The values that differ, in the order of `first`, followed by the names that only `second` has.
+    private static func compare(_ section: Section, _ first: NamedValues, _ second: NamedValues) -> [ModelDifference] {
         let onlySecond = second.map(\.name).filter { name in !first.contains { $0.name == name } }
         return (first.map(\.name) + onlySecond).compactMap { name in
-            let one = first.first { $0.name == name }?.value
-            let other = second.first { $0.name == name }?.value
-            return one == other ? nil : ModelDifference(section: section, name: name, first: one, second: other)
+            let firstValue = first.first { $0.name == name }?.value
+            let secondValue = second.first { $0.name == name }?.value
+            return firstValue == secondValue
+                ? nil : ModelDifference(section: section, name: name, first: firstValue, second: secondValue)
         }
     }
 
     /// The topology as `check` reports it, without redis.conf, and the placement of pinned pods.
-    private static func topology(_ loaded: LoadedModel) -> Named {
-        var lines: Named = loaded.understood.filter { $0.subject != "redis.conf" }.map { ($0.subject, $0.text) }
+    private static func topology(_ loaded: LoadedModel) -> NamedValues {
+        var lines: NamedValues = loaded.understood.filter { $0.subject != "redis.conf" }.map { ($0.subject, $0.text) }
         if case .kubernetes(let deployment) = loaded.model.deployment {
             lines += (deployment.placement ?? []).enumerated().compactMap { pod, node in
                 node.map { ("placement of \(deployment.roster.name(of: pod))", $0) }
@@ -107,14 +111,16 @@ package struct ModelDifference: Sendable, Equatable {
         return lines
     }
 
-    private static func numbers(_ model: SystemModel) -> Named {
+    private static func numbers(_ model: SystemModel) -> NamedValues {
         model.environment.provenance.map { ($0.path, $0.value) }
     }
 
-    private static func parts(_ scenario: Scenario) -> Named {
-        scenario.parameters.map { ("scenario.\($0.name)", $0.value) }
-            + scenario.timeline.enumerated().map { index, step in
-                ("step \(index + 1)", "at \(DurationText.text(ofNanoseconds: Double(step.at))): \(step.action)")
-            } + [("watched for", DurationText.text(ofNanoseconds: Double(scenario.horizon)))]
+    private static func parts(_ scenario: Scenario) -> NamedValues {
+        let parameters: NamedValues = scenario.parameters.map { ("scenario.\($0.name)", $0.value) }
+        let steps: NamedValues = scenario.timeline.enumerated().map { index, step in
+            ("step \(index + 1)", "at \(DurationText.text(ofNanoseconds: Double(step.at))): \(step.action)")
+        }
+        let horizon: NamedValues = [("watched for", DurationText.text(ofNanoseconds: Double(scenario.horizon)))]
+        return parameters + steps + horizon
     }
 }

@@ -12,6 +12,7 @@ struct ValueComparison {
 
     /// The most differences that are listed.
     static let maxDifferences = 200
+    private static let maxTextDepth: Int = 8
     private static let maxTextLength = 160
 
     private(set) var differences: [Difference] = []
@@ -47,13 +48,14 @@ struct ValueComparison {
         /// The path of an element of the list at this path.
         func element(_ name: String) -> ValuePath {
             let displayName = ValueComparison.kinds[suffix] ?? suffix
-            let whole = displayName.isEmpty ? name : "\(displayName) \(name)"
-            return ValuePath(path: path, prefix: prefix.isEmpty ? whole : "\(prefix), \(whole)", suffix: "")
+            let elementName = displayName.isEmpty ? name : "\(displayName) \(name)"
+            return ValuePath(path: path, prefix: prefix.isEmpty ? elementName : "\(prefix), \(elementName)", suffix: "")
         }
     }
 
     /// Levels that are left out of readable paths.
     private static let hiddenLevels: Set<String> = ["objects", "roster", "template", "spec", "entries", "some"]
+    /// The display name of a list's elements, by the list's property name.
     private static let kinds = [
         "sets": "StatefulSet", "nodes": "Node", "pods": "Pod", "services": "Service",
         "persistentVolumes": "PersistentVolume", "persistentVolumeClaims": "PersistentVolumeClaim",
@@ -63,30 +65,33 @@ struct ValueComparison {
     ]
 
     private mutating func compare(_ first: Any, _ second: Any, _ path: ValuePath) {
-        guard differences.count < Self.maxDifferences, !skippedPaths.contains(path.path), !Self.areEqual(first, second)
+        guard differences.count < Self.maxDifferences, !skippedPaths.contains(path.path),
+            !Self.areKnownEqual(first, second)
         else { return }
-        let one = Mirror(reflecting: first)
-        let other = Mirror(reflecting: second)
-        switch one.displayStyle {
+        let firstMirror = Mirror(reflecting: first)
+        let secondMirror = Mirror(reflecting: second)
+        switch firstMirror.displayStyle {
         case .optional:
-            if let first = one.children.first?.value, let second = other.children.first?.value {
+            if let first = firstMirror.children.first?.value, let second = secondMirror.children.first?.value {
                 compare(first, second, path)
             } else {
-                addDifference(one.children.first?.value, other.children.first?.value, path)
+                addDifference(firstMirror.children.first?.value, secondMirror.children.first?.value, path)
             }
         case .collection, .set, .dictionary:
-            compareElements(one.children.map(\.value), other.children.map(\.value), path)
+            compareElements(firstMirror.children.map(\.value), secondMirror.children.map(\.value), path)
         case .enum:
-            let chosen = one.children.first
-            let another = other.children.first
-            guard let chosen, let another, chosen.label == another.label else {
+            let firstPayload = firstMirror.children.first
+            let secondPayload = secondMirror.children.first
+            guard let firstPayload, let secondPayload, firstPayload.label == secondPayload.label else {
                 return addDifference(first, second, path)
             }
-            compare(chosen.value, another.value, path)
+            compare(firstPayload.value, secondPayload.value, path)
         case .struct, .class, .tuple:
-            guard !one.children.isEmpty, !Self.isText(first) else { return addDifference(first, second, path) }
-            for (one, other) in zip(one.children, other.children) {
-                compare(one.value, other.value, path.property(one.label ?? ""))
+            guard !firstMirror.children.isEmpty, !Self.hasCustomDescription(first) else {
+                return addDifference(first, second, path)
+            }
+            for (firstChild, secondChild) in zip(firstMirror.children, secondMirror.children) {
+                compare(firstChild.value, secondChild.value, path.property(firstChild.label ?? ""))
             }
         default: addDifference(first, second, path)
         }
@@ -95,18 +100,18 @@ struct ValueComparison {
     /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
     private mutating func compareElements(_ first: [Any], _ second: [Any], _ path: ValuePath) {
         guard !(first + second).contains(where: { $0 is String }) else { return addDifference(first, second, path) }
-        let names = Self.names(first)
-        let others = Self.names(second)
-        let known = Dictionary(zip(others, second)) { one, _ in one }
-        for (name, element) in zip(names, first) {
-            if let match = known[name] {
+        let firstNames = Self.names(first)
+        let secondNames = Self.names(second)
+        let secondByName = Dictionary(zip(secondNames, second)) { one, _ in one }
+        for (name, element) in zip(firstNames, first) {
+            if let match = secondByName[name] {
                 compare(element, match, path.element(name))
             } else {
                 addDifference(element, nil, path.element(name))
             }
         }
-        let old = Set(names)
-        for (name, element) in zip(others, second) where !old.contains(name) {
+        let namesInFirst = Set(firstNames)
+        for (name, element) in zip(secondNames, second) where !namesInFirst.contains(name) {
             addDifference(nil, element, path.element(name))
         }
     }
@@ -123,17 +128,19 @@ struct ValueComparison {
 
     private mutating func addDifference(_ first: Any?, _ second: Any?, _ path: ValuePath) {
         guard differences.count < Self.maxDifferences else { return }
-        let one = first.map { Self.phrase($0) }
-        let other = second.map { Self.phrase($0) }
-        guard one != other else { return }
-        let (from, to) = Self.trimmedToDifference(one, other)
+        let firstText = first.map { Self.displayText($0) }
+        let secondText = second.map { Self.displayText($0) }
+        guard firstText != secondText else { return }
+        let (firstExcerpt, secondExcerpt) = Self.trimmedToDifference(firstText, secondText)
         let isFreeForm = Self.freeFormProperties.contains { path.path.contains($0) }
-        let isSecret = isFreeForm || Self.isSecret(path.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
+        let isSecret =
+            isFreeForm || Self.isSecret(path.name) || Self.isSecret(firstText ?? "") || Self.isSecret(secondText ?? "")
         differences.append(
             Difference(
                 name: PrintableText.line(of: path.name),
-                first: isSecret ? one.map { _ in "(not shown)" } : from.map(Self.shortened),
-                second: isSecret ? other.map { _ in "(different, not shown)" } : to.map(Self.shortened)))
+                first: isSecret ? firstText.map { _ in "(not shown)" } : firstExcerpt.map(Self.shortened),
+                second: isSecret ? secondText.map { _ in "(different, not shown)" } : secondExcerpt.map(Self.shortened))
+        )
     }
 
     /// These are free-form and may hold a password under any name.
@@ -148,9 +155,14 @@ struct ValueComparison {
     /// Trims long texts to begin shortly before their first difference.
     private static func trimmedToDifference(_ first: String?, _ second: String?) -> (String?, String?) {
         guard let first, let second, max(first.count, second.count) > maxTextLength else { return (first, second) }
-        let common = zip(first, second).prefix { $0 == $1 }.count
-        guard common > 40 else { return (first, second) }
-        return ("...\(first.dropFirst(common - 30))", "...\(second.dropFirst(common - 30))")
+        let commonLength = zip(first, second).prefix { $0 == $1 }.count
+        let maxUntrimmedPrefix = 40
+        let contextLength = 30
+        guard commonLength > maxUntrimmedPrefix else { return (first, second) }
+        return (
+            "...\(first.dropFirst(commonLength - contextLength))",
+            "...\(second.dropFirst(commonLength - contextLength))"
+        )
     }
 
     private static func shortened(_ text: String) -> String {
@@ -160,29 +172,29 @@ struct ValueComparison {
 
     // MARK: Values as text
 
-    private static func phrase(_ value: Any, depth: Int = 0) -> String {
+    private static func displayText(_ value: Any, depth: Int = 0) -> String {
         let mirror = Mirror(reflecting: value)
         func parts() -> [String] {
-            guard depth < 8 else { return ["..."] }
+            guard depth < maxTextDepth else { return ["..."] }
             return mirror.children.map { child in
-                let text = phrase(child.value, depth: depth + 1)
+                let text = displayText(child.value, depth: depth + 1)
                 return child.label.map { "\($0) \(text)" } ?? text
             }
         }
         switch mirror.displayStyle {
-        case .optional: return mirror.children.first.map { phrase($0.value, depth: depth) } ?? "none"
+        case .optional: return mirror.children.first.map { displayText($0.value, depth: depth) } ?? "none"
         case .collection, .set, .dictionary: return mirror.children.isEmpty ? "none" : parts().joined(separator: ", ")
         case .struct, .class, .tuple:
-            return mirror.children.isEmpty || isText(value) ? "\(value)" : parts().joined(separator: ", ")
+            return mirror.children.isEmpty || hasCustomDescription(value) ? "\(value)" : parts().joined(separator: ", ")
         case .enum: return mirror.children.isEmpty ? "\(value)" : parts().joined(separator: ", ")
         default: return "\(value)"
         }
     }
 
-    private static func isText(_ value: Any) -> Bool { value is any CustomStringConvertible }
+    private static func hasCustomDescription(_ value: Any) -> Bool { value is any CustomStringConvertible }
 
     /// A shortcut for equal values; false means unknown.
-    private static func areEqual(_ first: Any, _ second: Any) -> Bool {
+    private static func areKnownEqual(_ first: Any, _ second: Any) -> Bool {
         func isSame<Value: Equatable>(_ value: Value) -> Bool { value == second as? Value }
         guard let first = first as? any Equatable else { return false }
         return isSame(first)

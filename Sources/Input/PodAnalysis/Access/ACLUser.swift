@@ -5,7 +5,7 @@ struct ACLUser {
     private(set) var isEnabled = false
     private(set) var needsPassword = true
     private(set) var passwords: [Credential] = []
-    /// It has a rule whose text only the pod knows, or that no known server accepts.
+    /// Whether some rule is unrecognised, or depends on a value that is only known at run time.
     private(set) var hasUnknownRules = false
     /// `+name`, `-name`, `+@category` and `-@category`, in lower case.
     private var commandRules: [String] = []
@@ -22,6 +22,7 @@ struct ACLUser {
         return user
     }
 
+    /// - Parameter credential: resolves a password's text, which may refer to a variable or a file.
     init(rules: some Sequence<String>, credential: (String) -> Credential) {
         var isInSelector = false
         for rule in rules {
@@ -35,15 +36,17 @@ struct ACLUser {
     }
 
     /// Rules about keys and channels. They don't matter, because the commands that are checked use neither.
-    private static let irrelevant: Set<String> = [
+    private static let irrelevantRules: Set<String> = [
         "allkeys", "resetkeys", "allchannels", "resetchannels", "sanitize-payload", "skip-sanitize-payload",
         "clearselectors", "alldbs",
     ]
 
+    /// Applies one rule. The prefixes `>` and `<` add and remove a password, and `#` and `!` do the same for a hash.
+    /// `+` and `-` allow and deny commands. `~`, `%` and `&` begin key and channel patterns.
     private mutating func apply(_ rule: String, _ credential: (String) -> Credential) {
         let word = rule.lowercased()
-        let rest = String(rule.dropFirst())
-        let hashed = ShellText.isKnown(rest) ? Credential.digest(rest) : .reference(rule)
+        let operand = String(rule.dropFirst())
+        let passwordHash = ShellText.isKnown(operand) ? Credential.digest(operand) : .reference(rule)
         switch (word, rule.first) {
         case ("on", _), ("off", _): isEnabled = word == "on"
         case ("nopass", _), ("resetpass", _):
@@ -54,20 +57,20 @@ struct ACLUser {
         case ("nocommands", _): commandRules.append("-@all")
         case (_, ">"):
             needsPassword = true
-            passwords.append(credential(rest))
+            passwords.append(credential(operand))
         case (_, "#"):
             needsPassword = true
-            passwords.append(hashed)
-        case (_, "<"): passwords.removeAll { $0 == credential(rest) }
-        case (_, "!"): passwords.removeAll { $0 == hashed }
+            passwords.append(passwordHash)
+        case (_, "<"): passwords.removeAll { $0 == credential(operand) }
+        case (_, "!"): passwords.removeAll { $0 == passwordHash }
         case (_, "+"), (_, "-"):
             if ShellText.isKnown(rule) { commandRules.append(word) } else { hasUnknownRules = true }
         case (_, "~"), (_, "%"), (_, "&"): break
-        default: if !Self.irrelevant.contains(word) { hasUnknownRules = true }
+        default: if !Self.irrelevantRules.contains(word) { hasUnknownRules = true }
         }
     }
 
-    /// Nil if the input does not show it.
+    /// Whether the password logs this user in; nil if the input does not show whether the passwords are equal.
     func accepts(_ password: Credential) -> Bool? {
         guard needsPassword else { return true }
         let matches = passwords.map(password.matches)
@@ -83,13 +86,14 @@ struct ACLUser {
     func permits(_ command: String, hasSubcommands: Bool) -> Bool? {
         let parent = String(command.prefix { $0 != "|" })
         let categories = (hasSubcommands ? Self.categories[command] : nil) ?? Self.categories[parent]
-        let names = [command, parent, "@all"] + (categories ?? [])
+        let coveringNames = [command, parent, "@all"] + (categories ?? [])
         // The last rule that covers the command decides.
         for rule in commandRules.reversed() {
-            if names.contains(String(rule.dropFirst())) {
+            if coveringNames.contains(String(rule.dropFirst())) {
                 if rule.hasPrefix("+") { return true }
                 break
             }
+            // The command's categories are unknown, so this category rule may or may not cover it.
             if categories == nil, rule.dropFirst().hasPrefix("@") { return nil }
         }
         return hasSelectors ? nil : false

@@ -17,6 +17,8 @@ package struct NetworkPolicies {
     /// Ordered from worst to best, so `min` means "and", and `max` means "or".
     enum Reachability: Comparable { case closed, unknown, open }
 
+    private static let dnsPort: Int = 53
+
     private let policies: [ListedObject]
     private let deployment: KubernetesDeployment
     private let namespace: String
@@ -36,7 +38,7 @@ package struct NetworkPolicies {
         return object.key.kind == "NetworkPolicy" && ["networking.k8s.io", "extensions"].contains(group)
     }
 
-    // MARK: Questions
+    // MARK: Checks
 
     /// Findings about the ports between the servers, and about DNS if they need it.
     package func notes(_ access: ServerAccess, isReplicated: Bool) -> Notes {
@@ -90,7 +92,7 @@ package struct NetworkPolicies {
     /// A policy that keeps the servers from DNS.
     package var blockingDNS: ListedObject? {
         guard !policies.isEmpty else { return nil }
-        return distinctServers.first { !allowsOutsideNamespace(.egress, $0, port: 53, over: "UDP") }.flatMap {
+        return distinctServers.first { !allowsOutsideNamespace(.egress, $0, port: Self.dnsPort, over: "UDP") }.flatMap {
             policiesIsolating($0, .egress).first
         }
     }
@@ -115,8 +117,9 @@ package struct NetworkPolicies {
     /// - Parameter clientPolicies: the policies of the client's namespace.
     func route(from client: Labels, under clientPolicies: NetworkPolicies, port: Int?, needsDNS: Bool) -> AccessResult {
         let servers = deployment.serverLabels
-        let resolves = !needsDNS || clientPolicies.allowsOutsideNamespace(.egress, client, port: 53, over: "UDP")
-        let answers: [(traffic: String, answers: [Reachability])] = [
+        let canResolveNames =
+            !needsDNS || clientPolicies.allowsOutsideNamespace(.egress, client, port: Self.dnsPort, over: "UDP")
+        let requirements: [(traffic: String, answers: [Reachability])] = [
             (
                 "ingress from its pod to the servers",
                 servers.map { reachability(.ingress, of: $0, peer: client, in: clientPolicies.namespace, port: port) }
@@ -125,10 +128,10 @@ package struct NetworkPolicies {
                 "egress from its pod to the servers",
                 servers.map { clientPolicies.reachability(.egress, of: client, peer: $0, in: namespace, port: port) }
             ),
-            ("its pod to use DNS", [resolves ? .open : .unknown]),
+            ("its pod to use DNS", [canResolveNames ? .open : .unknown]),
         ]
         return .all(
-            answers.map { traffic, answers in
+            requirements.map { traffic, answers in
                 switch answers.min() ?? .open {
                 case .open: .works
                 case .unknown: .unknown("the NetworkPolicies may not allow \(traffic)")
@@ -140,13 +143,13 @@ package struct NetworkPolicies {
 
     /// The servers' labels, without those that no policy mentions and without repetitions.
     private var distinctServers: [Labels] {
-        func words(_ node: YAMLNode) -> [String] {
-            node.text.map { [$0] } ?? node.elements?.flatMap(words)
-                ?? (node.entries ?? []).flatMap { [$0.key] + words($0.value) }
+        func keysAndValues(_ node: YAMLNode) -> [String] {
+            node.text.map { [$0] } ?? node.elements?.flatMap(keysAndValues)
+                ?? (node.entries ?? []).flatMap { [$0.key] + keysAndValues($0.value) }
         }
-        let mentioned = Set(policies.compactMap { $0.node["spec"] }.flatMap(words))
-        return deployment.serverLabels.reduce(into: []) { distinct, all in
-            let labels = Labels(all.entries.filter { mentioned.contains($0.key) }.map { ($0.key, $0.value) })
+        let mentioned = Set(policies.compactMap { $0.node["spec"] }.flatMap(keysAndValues))
+        return deployment.serverLabels.reduce(into: []) { distinct, allLabels in
+            let labels = Labels(allLabels.entries.filter { mentioned.contains($0.key) }.map { ($0.key, $0.value) })
             if !distinct.contains(labels) { distinct.append(labels) }
         }
     }
@@ -162,8 +165,9 @@ package struct NetworkPolicies {
                 let hasEgressRules = spec?["egress"]?.elements?.isEmpty == false
                 types = hasEgressRules ? ["ingress", "egress"] : ["ingress"]
             }
-            return types.contains(direction.rawValue)
-                && spec?["podSelector"].map { LabelSelector($0).matches(pod) } ?? true
+            guard types.contains(direction.rawValue) else { return false }
+            guard let selector = spec?["podSelector"] else { return true }
+            return LabelSelector(selector).matches(pod)
         }
     }
 
@@ -173,6 +177,8 @@ package struct NetworkPolicies {
         return applicable.isEmpty ? nil : applicable.flatMap { $0.node["spec"]?[direction.rawValue]?.elements ?? [] }
     }
 
+    /// Whether the policies that select `pod` allow TCP traffic from or to `peer`. Pods are given by their labels. A
+    /// nil `peerNamespace` means the policies' namespace, and a nil `port` an unknown port.
     private func reachability(
         _ direction: Direction, of pod: Labels, peer: Labels, in peerNamespace: String? = nil, port: Int?
     )
@@ -198,29 +204,33 @@ package struct NetworkPolicies {
         } ?? true
     }
 
+    /// Whether a rule's `ports` include the port, which is nil if unknown. A rule without ports allows all of them.
     private func admits(_ port: Int?, over transport: String, _ rule: YAMLNode) -> Reachability {
         (rule["ports"]?.elements ?? []).map { entry -> Reachability in
             guard (entry["protocol"]?.text ?? "TCP") == transport else { return .closed }
             guard let text = entry["port"]?.text else { return .open }
             guard let port else { return .unknown }
-            let named = text == "dns" ? 53 : deployment.containers[0].ports.first { $0.name == text }?.containerPort
-            guard let first = Int(text) ?? named else { return .closed }
-            let last = entry["endPort"]?.text.flatMap { Int($0) } ?? first
-            return first <= port && port <= last ? .open : .closed
+            let namedPort =
+                text == "dns" ? Self.dnsPort : deployment.containers[0].ports.first { $0.name == text }?.containerPort
+            guard let firstPort = Int(text) ?? namedPort else { return .closed }
+            let lastPort = entry["endPort"]?.text.flatMap { Int($0) } ?? firstPort
+            return firstPort <= port && port <= lastPort ? .open : .closed
         }.max() ?? .open
     }
 
-    private func admits(_ pod: Labels, in name: String, _ peer: YAMLNode) -> Reachability {
+    /// Whether `peer`, an entry of a rule's `from` or `to`, matches the pod.
+    private func admits(_ pod: Labels, in podNamespace: String, _ peer: YAMLNode) -> Reachability {
         // Network plugins differ in whether an ipBlock matches pods.
         if peer["ipBlock"] != nil { return .unknown }
         guard peer["podSelector"].map({ LabelSelector($0).matches(pod) }) ?? true else { return .closed }
         guard let selector = peer["namespaceSelector"].map({ LabelSelector($0) }) else {
-            return name == self.namespace ? .open : .closed
+            return podNamespace == self.namespace ? .open : .closed
         }
         let nameKey = "kubernetes.io/metadata.name"
-        let namespace = deployment.objects.namespaces.first { $0.name == name }
+        let namespace = deployment.objects.namespaces.first { $0.name == podNamespace }
         let keys = selector.matchLabels.entries.map(\.key) + selector.matchExpressions.map(\.key)
+        // Without the Namespace object, only the label with its name is known.
         guard namespace != nil || keys.allSatisfy({ $0 == nameKey }) else { return .unknown }
-        return selector.matches((namespace?.labels ?? [:]).merging([nameKey: name])) ? .open : .closed
+        return selector.matches((namespace?.labels ?? [:]).merging([nameKey: podNamespace])) ? .open : .closed
     }
 }

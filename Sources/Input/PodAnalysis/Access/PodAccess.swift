@@ -16,30 +16,32 @@ extension PodConfigurationReader {
 
     /// The lines of a mounted file, or of one that the start scripts write; nil if some of them can't be determined.
     func lines(ofFile path: String) -> [String]? {
-        func mounted(_ path: String, _ container: Container) -> [String]? {
+        func mountedLines(_ path: String, _ container: Container) -> [String]? {
             finder.configuration(at: path, in: container, of: set)?.node?.text.map {
                 SourceFile.lines(of: $0).map(String.init)
             }
         }
-        guard let file = start.writtenFile(path) else { return mounted(path, container)?.map(ShellText.literal) }
+        guard let file = start.writtenFile(path) else { return mountedLines(path, container)?.map(ShellText.literal) }
         guard file.unsupportedEdits.isEmpty, !file.isConditional else { return nil }
         var lines = file.lines
         if let original = file.original {
-            guard let first = mounted(original.path, original.container) else { return nil }
-            lines = original.edits.applied(to: first).compactMap(\.self) + lines
+            guard let originalLines = mountedLines(original.path, original.container) else { return nil }
+            lines = original.edits.applied(to: originalLines).compactMap(\.self) + lines
         }
         return lines.map { $0.isKnown ? ShellText.literal($0.text) : $0.text }
     }
 
-    /// valkey-operator writes the ACL file, with users for replicas and for its own probes.
+    /// Whether valkey-operator writes the ACL file, with users for replicas and for its own probes.
     var hasManagedUsers: Bool {
-        variables["VALKEY_USER"] == "_operator" && conf.settings["primaryuser"]?.value == "_replication"
-            || operatorKind == .valkeyCluster
+        let namesOperatorUsers =
+            variables["VALKEY_USER"] == "_operator" && conf.settings["primaryuser"]?.value == "_replication"
+        return namesOperatorUsers || operatorKind == .valkeyCluster
     }
 
+    /// The kind of operator resource that owns the StatefulSet; nil if no known one does.
     var operatorKind: OperatorResource.Kind? {
-        let owners = finder.manifests.source("StatefulSet", set.namespace, set.name)?.node["metadata"]?[
-            "ownerReferences"]
+        let manifest = finder.manifests.source("StatefulSet", set.namespace, set.name)?.node
+        let owners = manifest?["metadata"]?["ownerReferences"]
         return owners?.elements?.lazy.compactMap(OperatorResource.Kind.init(groupOf:)).first
     }
 
@@ -55,14 +57,15 @@ extension PodConfigurationReader {
         return probeLogins.isEmpty ? nil : "the password of the probes"
     }
 
-    /// Whether these servers start, and can reach and replicate those of all sets.
+    /// Reports anything that may keep this StatefulSet's servers from starting, from using the cluster bus, or from
+    /// replicating a master in any of `allSets`.
     package func linkNotes(
-        among all: [PodConfigurationReader], announcing address: AnnouncedAddress, isReplicated: Bool
+        among allSets: [PodConfigurationReader], announcing address: AnnouncedAddress, isReplicated: Bool
     )
         -> Notes
     {
         guard set.replicas > 0 else { return Notes() }
-        let isComplete = all.allSatisfy(\.showsAllSettings)
+        let isComplete = allSets.allSatisfy(\.showsAllSettings)
         var links = ServerLinks(access: access, object: set.reference, location: location, isComplete: isComplete)
         links.hasManagedLogin = hasManagedUsers
         switch address {
@@ -74,10 +77,10 @@ extension PodConfigurationReader {
         var masters: [PodConfigurationReader] = []
         if isReplicated {
             masters = [self]
-            if all.count > 1 { masters += all.prefix(maxSets) }
+            if allSets.count > 1 { masters += allSets.prefix(maxSets) }
         }
         var notes = links.notes(replicating: masters.map(\.access))
-        if all.count > maxSets, isReplicated, !hasManagedUsers, access.isOpen != true {
+        if allSets.count > maxSets, isReplicated, !hasManagedUsers, access.isOpen != true {
             notes.doubt(
                 "replication", "logins are only checked against the first \(maxSets) StatefulSets", of: set.reference,
                 at: location, settledBy: .replicasInSync)

@@ -4,7 +4,7 @@ package import RedisText
 import SavedText
 import SystemModel
 
-/// Whether a connection, a login or a command works. The reasons are clauses, and never have a secret.
+/// Whether a connection, a login or a command works. A reason is a clause for a message, and never contains a secret.
 enum AccessResult: Equatable {
     case works
     case fails(String, advice: String)
@@ -32,11 +32,11 @@ enum AccessResult: Equatable {
 package struct ServerAccess {
     let settings: ServerSettings
     let version: ServerVersion
-    /// 0 if it is turned off; nil if only the pod knows it.
+    /// The port without TLS: 0 if it is turned off; nil if it is only known at run time.
     let plainPort: Int?
     /// Resolves a password's text, which may refer to a variable or a file.
     let credential: (String) -> Credential
-    /// Nil if the input lacks the ACL file.
+    /// The ACL users by name; nil if `aclfile` names a file that the input lacks.
     private(set) var users: [String: ACLUser]?
     /// A user is defined twice.
     private(set) var repeatsUser = false
@@ -50,21 +50,21 @@ package struct ServerAccess {
         version = conf.engine.version
         self.credential = credential
         plainPort = conf.isUnknown("port") ? nil : conf.conf.port
-        var definitions = settings.all("user").map(\.arguments)
+        var userDefinitions = settings.all("user").map(\.arguments)
         var password = settings["requirepass"].map { credential($0.value) }
         if settings["aclfile"] != nil {
             guard let aclFile else { return }
-            definitions = aclFile.map { ShellText.split($0) }.filter { $0.first == "user" }.map {
+            userDefinitions = aclFile.map { ShellText.split($0) }.filter { $0.first == "user" }.map {
                 Array($0.dropFirst())
             }
             // Loading the file resets the default user, even if the file does not define it.
             password = nil
         }
         users = ["default": .standard(password: password)]
-        for words in definitions where !words.isEmpty {
+        for words in userDefinitions where !words.isEmpty {
             users?[words[0]] = ACLUser(rules: words.dropFirst(), credential: credential)
         }
-        repeatsUser = Set(definitions.map(\.first)).count < definitions.count
+        repeatsUser = Set(userDefinitions.map(\.first)).count < userDefinitions.count
     }
 
     var tlsPort: Int? { settings.port("tls-port") }
@@ -87,7 +87,7 @@ package struct ServerAccess {
 
     // MARK: Logins and commands
 
-    /// The result of AUTH, or without a password, of sending none.
+    /// The result of AUTH. A nil `name` means the default user, and a nil `password` that the client sends no AUTH.
     func login(user name: String?, password: Credential?) -> AccessResult {
         guard let users else { return .unknown("the input lacks the Secret or ConfigMap with the ACL file") }
         guard let password else {
@@ -96,14 +96,16 @@ package struct ServerAccess {
                 ? .works
                 : .fails("the servers require a password, and it has none (NOAUTH)", advice: "give it the password")
         }
-        let shown = YAMLNode.shortened(name ?? "default")
+        let displayName = YAMLNode.shortened(name ?? "default")
         guard let user = users[name ?? "default"] else {
-            let result = AccessResult.fails("there is no ACL user \(shown) (WRONGPASS)", advice: "define that user")
-            return ([name ?? ""] + users.keys).allSatisfy(ShellText.isKnown) ? result : result.withoutCertainty
+            let result = AccessResult.fails(
+                "there is no ACL user \(displayName) (WRONGPASS)", advice: "define that user")
+            let areAllNamesKnown = ([name ?? ""] + users.keys).allSatisfy(ShellText.isKnown)
+            return areAllNamesKnown ? result : result.withoutCertainty
         }
-        if user.hasUnknownRules { return .unknown("an ACL rule of user \(shown) can't be read") }
+        if user.hasUnknownRules { return .unknown("an ACL rule of user \(displayName) can't be read") }
         guard user.isEnabled else {
-            return .fails("the user \(shown) is off (WRONGPASS)", advice: "log in as a user that is on")
+            return .fails("the user \(displayName) is off (WRONGPASS)", advice: "log in as a user that is on")
         }
         if name == nil, !user.needsPassword {
             return .fails(
@@ -113,21 +115,25 @@ package struct ServerAccess {
         switch user.accepts(password) {
         case true?: return availability(of: "auth")
         case false?:
-            return .fails("its password is not that of user \(shown) (WRONGPASS)", advice: "use the same password")
-        case nil: return .unknown("the input does not show that its password is that of user \(shown)")
+            return .fails(
+                "its password is not that of user \(displayName) (WRONGPASS)", advice: "use the same password")
+        case nil: return .unknown("the input does not show that its password is that of user \(displayName)")
         }
     }
 
+    /// Whether a user may run a command. A nil `name` means the default user.
+    ///
     /// - Parameter command: in lower case, such as `psync` or `cluster|failover`.
     func running(_ command: String, as name: String?) -> AccessResult {
-        let shown = command.uppercased().replacing("|", with: " ")
+        let commandName = command.uppercased().replacing("|", with: " ")
         let user = YAMLNode.shortened(name ?? "default")
         let permission: AccessResult =
             switch users?[name ?? "default"]?.permits(command, hasSubcommands: version.major >= 7) {
             case true?: .works
             case false?:
-                .fails("the user \(user) may not run \(shown) (NOPERM)", advice: "use an ACL user with +\(command)")
-            case nil: .unknown("the input does not show that the user \(user) may run \(shown)")
+                .fails(
+                    "the user \(user) may not run \(commandName) (NOPERM)", advice: "use an ACL user with +\(command)")
+            case nil: .unknown("the input does not show that the user \(user) may run \(commandName)")
             }
         return .all([availability(of: command), permission])
     }
@@ -154,17 +160,18 @@ package struct ServerAccess {
         if ["localhost", "127.0.0.1"].contains(call.host ?? "localhost"), !listensOnLoopback {
             return .unknown("bind may leave out 127.0.0.1")
         }
-        let listening = call.usesTLS ? tlsPort : plainPort.flatMap { $0 > 0 ? $0 : nil }
-        guard let listening else {
+        let listeningPort = call.usesTLS ? tlsPort : plainPort.flatMap { $0 > 0 ? $0 : nil }
+        guard let listeningPort else {
             return call.usesTLS
                 ? .fails("it uses TLS, and the servers have no tls-port", advice: "remove --tls")
                 : .fails("the servers accept only TLS, and it connects without", advice: "add --tls and --cacert")
         }
         // A host that is computed at run time may expand to `HOST -p PORT`.
         let hostMaySetPort = call.port == nil && call.host.map { $0.contains("-p") && !ShellText.isKnown($0) } == true
-        if let port = Int(call.port ?? "6379"), port != listening, !hostMaySetPort {
+        if let port = Int(call.port ?? "6379"), port != listeningPort, !hostMaySetPort {
             return .fails(
-                "it connects to port \(port), and the servers listen on \(listening)", advice: "add -p \(listening)")
+                "it connects to port \(port), and the servers listen on \(listeningPort)",
+                advice: "add -p \(listeningPort)")
         }
         let needsCertificate = (settings["tls-auth-clients"]?.value.lowercased() ?? "yes") == "yes"
         if call.usesTLS, !call.hasCertificate, needsCertificate {
@@ -178,7 +185,8 @@ package struct ServerAccess {
     /// - Parameter password: in the representation of `ShellText`.
     func reply(to call: ClientCall, password: String?) -> AccessResult {
         let commands = call.commandNames.filter { $0 != "auth" }
-        if password == nil, call.logsIn || call.asksForPassword || call.hasUnknownOptions {
+        let mayLogInAnotherWay = call.logsIn || call.asksForPassword || call.hasUnknownOptions
+        if password == nil, mayLogInAnotherWay {
             return .all(commands.map(availability))
         }
         let login = login(user: call.user, password: password.map(credential))

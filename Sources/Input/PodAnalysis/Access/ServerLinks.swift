@@ -31,14 +31,18 @@ package struct ServerLinks {
 
     private var settings: ServerSettings { access.settings }
 
-    /// - Parameter masters: the servers that these replicate, if they may have another configuration.
+    /// Runs the checks, and returns their certain and possible failures.
+    ///
+    /// - Parameter masters: the configurations that these servers may replicate from; empty if there are no replicas.
     package func notes(replicating masters: [ServerAccess]) -> Notes {
         var notes = Notes()
-        /// Reports a result at the first of the directives `names` that is set.
+        /// Records a certain failure as a finding under `rule`, and a possible one as a doubt under `id`. The doubt
+        /// points to the first of `directives` that is set. `subject` states the consequence of the failure.
         func add(
-            _ result: AccessResult, _ id: String, _ rule: Rule, _ defect: Defect, _ subject: String, at names: [String]
+            _ result: AccessResult, _ id: String, _ rule: Rule, _ defect: Defect, _ subject: String,
+            at directives: [String]
         ) {
-            let location = names.lazy.compactMap { settings[$0]?.location }.first ?? location
+            let location = directives.lazy.compactMap { settings[$0]?.location }.first ?? location
             switch isComplete ? result : result.withoutCertainty {
             case .works: break
             case .fails(let reason, let advice):
@@ -50,19 +54,20 @@ package struct ServerLinks {
             }
         }
         add(
-            start, "start", .refusedConfiguration, .refusedConfiguration, "no server starts",
+            startupCheck, "start", .refusedConfiguration, .refusedConfiguration, "no server starts",
             at: ["aclfile", "tls-port"])
         add(
-            bus, "bus", .unreachableBus, .closedPort, "the cluster never forms",
+            clusterBusCheck, "bus", .unreachableBus, .closedPort, "the cluster never forms",
             at: ["cluster-announce-bus-port", "tls-cluster"])
         guard !masters.isEmpty else { return notes }
         add(
-            .all([replicationLink] + masters.map(replicationLogin)), "replication", .refusedReplicas, .refusedReplicas,
+            .all([replicationPortCheck] + masters.map(replicationLogin)), "replication", .refusedReplicas,
+            .refusedReplicas,
             "replicas never sync and are never promoted", at: ["primaryauth", "aclfile", "requirepass", "user"])
         return notes
     }
 
-    private var start: AccessResult {
+    private var startupCheck: AccessResult {
         if settings["aclfile"] != nil, settings["user"] != nil {
             return .fails("it has both aclfile and user lines", advice: "move the users into the ACL file")
         }
@@ -84,7 +89,7 @@ package struct ServerLinks {
         return .fails("TLS is on without a CA certificate", advice: "set tls-ca-cert-file")
     }
 
-    private var bus: AccessResult {
+    private var clusterBusCheck: AccessResult {
         if let name = ["tls-cluster", "tls-replication"].first(where: { settings[$0]?.isKnown == false }) {
             return .unknown("only the pod knows the value of \(name)")
         }
@@ -98,11 +103,11 @@ package struct ServerLinks {
         guard port <= 65_535 else {
             return .fails("the bus port \(port) is too high", advice: "use a port below 55536")
         }
-        return announcement("cluster-announce-bus-port", of: port)
+        return checkAnnouncedPort("cluster-announce-bus-port", of: port)
     }
 
     /// Checks that the directive `name`, if it is set, announces the port that the server listens on.
-    private func announcement(_ name: String, of port: Int) -> AccessResult {
+    private func checkAnnouncedPort(_ name: String, of port: Int) -> AccessResult {
         guard isDirect, let line = settings[name], line.value != "0", line.value != "\(port)" else { return .works }
         guard line.isKnown else { return .unknown("only the pod knows the value of \(name)") }
         return .fails(
@@ -110,7 +115,7 @@ package struct ServerLinks {
             advice: "delete \(name)")
     }
 
-    private var replicationLink: AccessResult {
+    private var replicationPortCheck: AccessResult {
         guard access.knowsPorts, settings["tls-replication"]?.isKnown ?? true else { return .works }
         let usesTLS = settings.isOn("tls-replication")
         guard let port = access.replicationPort, port > 0 else {
@@ -127,9 +132,9 @@ package struct ServerLinks {
         }
         // deriveAnnouncedPorts: with tls-cluster, cluster-announce-port is the TLS port unless that is set.
         if settings.port("cluster-announce-tls-port") != nil {
-            return announcement(usesTLS ? "cluster-announce-tls-port" : "cluster-announce-port", of: port)
+            return checkAnnouncedPort(usesTLS ? "cluster-announce-tls-port" : "cluster-announce-port", of: port)
         }
-        let announced = announcement("cluster-announce-port", of: port)
+        let announced = checkAnnouncedPort("cluster-announce-port", of: port)
         return access.tlsPort == nil ? announced : announced.withoutCertainty
     }
 

@@ -6,22 +6,24 @@ import RedisCluster
 package enum DirectiveClass: Equatable, Sendable {
     case modelled
     case harmless(reason: String)
-    /// It is harmless with these values, and not understood with any other.
+    /// Harmless with these values. Any other value is reported, with `otherwise` as the risk.
     case harmlessIf(Values, otherwise: String)
 
     package enum Values: Equatable, Sendable {
         /// Its default, or one that acts like it.
         case oneOf([String])
-        /// 0, which turns the limit off, or a number from this one on.
+        /// 0, which turns the limit off, or at least this number.
         case atLeast(Int)
+        /// An empty value, or one that contains any of these substrings.
         case containing([String])
     }
 
+    /// Classifies a directive by its name; nil if it is in no class.
     package init?(_ name: String) {
         let directive = RedisDirective.named(name)
         if let directive, directive.use != .nothing {
             self = .modelled
-        } else if let listed = Self.table[directive?.name ?? name] {
+        } else if let listed = Self.classByName[directive?.name ?? name] {
             self = listed
         } else if name.contains(".") || Self.modulePrefixes.contains(where: name.hasPrefix) {
             self = .harmless(reason: "it belongs to a module, which loadmodule accounts for")
@@ -32,8 +34,8 @@ package enum DirectiveClass: Equatable, Sendable {
 
     private static let modulePrefixes = ["search-", "ts-", "bf-", "cf-"]
 
-    private static let table: [String: DirectiveClass] = {
-        var groups = [(DirectiveClass.modelled, ofConnections)]
+    private static let classByName: [String: DirectiveClass] = {
+        var groups = [(DirectiveClass.modelled, connectionDirectives)]
         groups += harmlessGroups.map { (.harmless(reason: $0.reason), $0.names) }
         groups += conditionalGroups.map { (.harmlessIf($0.values, otherwise: $0.risk), $0.names) }
         return Dictionary(
@@ -41,13 +43,14 @@ package enum DirectiveClass: Equatable, Sendable {
     }()
 
     /// Read by `ServerAccess`, `ServerLinks`, `ConnectionFindings` and `AnnouncedAddressReader`.
-    private static let ofConnections = """
+    private static let connectionDirectives = """
         aclfile bind cluster-announce-bus-port cluster-announce-ip cluster-announce-port cluster-announce-tls-port
         cluster-port daemonize include primaryauth primaryuser protected-mode rename-command replicaof requirepass
         tls-auth-clients tls-ca-cert-dir tls-ca-cert-file tls-cert-file tls-client-cert-file tls-client-key-file
         tls-cluster tls-key-file tls-port tls-replication user
         """
 
+    /// In this table and the next, `names` lists directives separated by whitespace.
     private static let harmlessGroups: [(reason: String, names: String)] = [
         (
             "it only changes logs, statistics or labels",
@@ -160,7 +163,7 @@ extension DirectiveClass.Values {
     func include(_ value: String) -> Bool {
         switch self {
         case .oneOf(let values): values.contains(value.lowercased())
-        case .atLeast(let least): Int(value).map { $0 == 0 || $0 >= least } ?? false
+        case .atLeast(let minimum): Int(value).map { $0 == 0 || $0 >= minimum } ?? false
         case .containing(let parts): value.isEmpty || parts.contains(where: value.lowercased().contains)
         }
     }

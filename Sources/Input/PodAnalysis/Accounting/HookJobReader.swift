@@ -29,13 +29,14 @@ package struct HookJobReader {
         let namespace = deployment.roster.namespace
         let inNamespace = objects.filter { ($0.key.namespace ?? namespace) == namespace }
         let declaredJobs = inNamespace.compactMap(Self.job)
-        let running = deployment.objects.pods.filter { pod in
+        let runningJobPods = deployment.objects.pods.filter { pod in
             pod.namespace == namespace && pod.controller?.kind == "Job" && pod.nodeName != nil && !pod.isFinished
         }
-        notes.findings = running.compactMap(blockedByJob)
-        for var job in declaredJobs.isEmpty ? inNamespace.compactMap(impliedJob) : declaredJobs {
+        notes.findings = runningJobPods.compactMap(blockedByJob)
+        let jobs = declaredJobs.isEmpty ? inNamespace.compactMap(impliedJob) : declaredJobs
+        for var job in jobs {
             job.pod.namespace = namespace
-            if !running.contains(where: { $0.controller?.name == job.pod.name }) { examine(job) }
+            if !runningJobPods.contains(where: { $0.controller?.name == job.pod.name }) { examine(job) }
         }
     }
 
@@ -50,6 +51,7 @@ package struct HookJobReader {
         return Pod(name: name, labels: labels, spec: template.spec)
     }
 
+    /// Nil unless the object is a Job that Helm runs as a post-install or post-upgrade hook.
     private static func job(_ object: ListedObject) -> Job? {
         guard object.key.kind == "Job", let hooks = object.node["metadata"]?["annotations"]?["helm.sh/hook"]?.text,
             let node = object.node["spec"]?["template"],
@@ -63,7 +65,8 @@ package struct HookJobReader {
         return job.runsAtInstall || job.runsAtUpgrade ? job : nil
     }
 
-    /// Helm deletes a Job that has succeeded, so a dump lacks it. Only its labels are known then.
+    /// The hook Job that a known chart runs, inferred from the chart's live workload. Helm deletes a Job that has
+    /// succeeded, so `kubectl get` does not show it. Only the labels of its pod are known.
     private func impliedJob(_ object: ListedObject) -> Job? {
         let set = deployment.roster.sets[0]
         guard object.key.isWorkload, object.key.name == set.name, object.isLive,
@@ -77,18 +80,21 @@ package struct HookJobReader {
     /// Reports a Job that competes with the servers for workers, through required anti-affinity or spread constraints.
     private mutating func examine(_ job: Job) {
         let specs = deployment.roster.sets.map(\.template.spec)
-        let selectors =
-            specs.flatMap(\.affinity.podAnti.required).map(\.labelSelector)
-            + specs.flatMap(\.topologySpreadConstraints).filter { $0.whenUnsatisfiable == .doNotSchedule }
-            .map(\.labelSelector)
+        let antiAffinityTerms = specs.flatMap(\.affinity.podAnti.required)
+        let hardConstraints = specs.flatMap(\.topologySpreadConstraints).filter {
+            $0.whenUnsatisfiable == .doNotSchedule
+        }
+        let selectors = antiAffinityTerms.map(\.labelSelector) + hardConstraints.map(\.labelSelector)
         let matchesServerRules = selectors.contains { $0?.matches(job.pod.labels) == true }
         let repelsServers = job.pod.spec.affinity.podAnti.required.contains { term in
             deployment.serverLabels.contains { term.labelSelector?.matches($0) == true }
         }
         guard matchesServerRules || repelsServers else { return }
+        // Whether the Job fits can only be decided if the input has the real workers.
         guard !deployment.objects.nodes.contains(where: \.isAssumed) else { return warnOfCompetingJob(job) }
         if job.runsAtUpgrade { pods.append(job.pod) }
         let study = deployment.placementStudy
+        // If the servers' placement is unknown, use one that the scheduler could choose.
         let placement = deployment.placement.map(Self.assignment) ?? study.run(trials: 1, seed: 1)[0].assignment
         let bestWorkers = study.schedule(job.pod, beside: placement).tied
         if bestWorkers.isEmpty { reportUnschedulableJob(job) } else { warnOfCompetingJob(job) }
@@ -123,17 +129,20 @@ package struct HookJobReader {
 
     /// A problem if a Pending server would fit without this running pod of a Job.
     private func blockedByJob(_ pod: Pod) -> Finding? {
-        guard let placement = deployment.placement, let server = placement.firstIndex(of: nil) else { return nil }
-        var without = deployment
-        without.objects.pods.removeAll { $0.name == pod.name }
-        func fits(_ deployment: KubernetesDeployment) -> Bool {
-            !deployment.placementStudy.recreate(pod: server, given: Self.assignment(placement)).tied.isEmpty
+        guard let placement = deployment.placement, let pendingServer = placement.firstIndex(of: nil) else {
+            return nil
         }
-        guard !fits(deployment), fits(without) else { return nil }
+        var withoutJobPod = deployment
+        withoutJobPod.objects.pods.removeAll { $0.name == pod.name }
+        func fits(_ deployment: KubernetesDeployment) -> Bool {
+            !deployment.placementStudy.recreate(pod: pendingServer, given: Self.assignment(placement)).tied.isEmpty
+        }
+        guard !fits(deployment), fits(withoutJobPod) else { return nil }
         let name = PrintableText.line(of: pod.controller?.name ?? pod.name)
         return Finding(
             .blockedByJob, .problem, "job/\(name)",
-            "its pod has taken the worker that \(deployment.roster.name(of: server)) needs: that server stays Pending",
+            "its pod has taken the worker that \(deployment.roster.name(of: pendingServer)) needs: "
+                + "that server stays Pending",
             advice: "run kubectl delete job \(ShellArgument.quoted(name)) -n \(ShellArgument.quoted(pod.namespace)); "
                 + "then \(Self.remedy)", isFundamental: true)
     }

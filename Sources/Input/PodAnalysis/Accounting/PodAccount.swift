@@ -23,7 +23,7 @@ package struct PodAccount {
     ]
 
     /// The labels and annotations with which a webhook adds a proxy to each pod.
-    private static let injections = [
+    private static let meshInjectionKeys = [
         "sidecar.istio.io/inject", "istio-injection", "istio.io/rev", "istio.io/dataplane-mode", "linkerd.io/inject",
         "consul.hashicorp.com/connect-inject", "kuma.io/sidecar-injection",
     ]
@@ -41,7 +41,7 @@ package struct PodAccount {
         readBind()
         readInitContainers()
         readSidecars()
-        readInjection()
+        readMeshInjection()
         readPostStart()
         if let call = pods.start.clientCalls.first(where: { !Self.isHarmless($0) }) {
             notes.doubt(
@@ -60,8 +60,10 @@ package struct PodAccount {
         guard let line = pods.conf.settings["bind"], line.isKnown, !pods.set.template.spec.hostNetwork,
             pods.bitnami == nil
         else { return }
-        let usual = ["*", "0.0.0.0", "::", "::*", "127.0.0.1", "::1", "localhost"]
-        guard ShellText.split(line.value).contains(where: { !usual.contains($0) && !$0.hasPrefix("-") }) else { return }
+        let portableAddresses = ["*", "0.0.0.0", "::", "::*", "127.0.0.1", "::1", "localhost"]
+        // A leading "-" makes an address optional: the server starts even if it can't bind to it.
+        guard ShellText.split(line.value).contains(where: { !portableAddresses.contains($0) && !$0.hasPrefix("-") })
+        else { return }
         notes.doubt(
             "directive/bind", "bind names an address that the pods may not have", of: object, at: line.location,
             settledBy: .replicasInSync)
@@ -70,11 +72,11 @@ package struct PodAccount {
     /// Reports init containers that run their image's default command, which is unknown, on one of the server's
     /// volumes.
     private mutating func readInitContainers() {
-        let shared = Set(pods.container.mounts.map(\.volume))
+        let serverVolumes = Set(pods.container.mounts.map(\.volume))
         let nodes = template?["spec"]?["initContainers"]?.elements ?? []
         for (container, node) in zip(pods.set.template.spec.initContainers, nodes)
         where container.words.isEmpty && node["restartPolicy"] == nil
-            && container.mounts.contains(where: { shared.contains($0.volume) })
+            && container.mounts.contains(where: { serverVolumes.contains($0.volume) })
         {
             notes.doubt(
                 "init/\(container.name)", "the init container \(container.name) may change the server's files",
@@ -105,9 +107,9 @@ package struct PodAccount {
     }
 
     /// The script's most far-reaching action; nil if it only reads, waits or forms the cluster.
-    private static func action(of run: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
-        if let denial = run.denial { return ("can't run \(denial.program)", .everything) }
-        let actions = run.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
+    private static func action(of trace: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
+        if let denial = trace.denial { return ("can't run \(denial.program)", .everything) }
+        let actions = trace.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
             if let call = command.clientCall {
                 return isHarmless(call) ? nil : ("sends \(name(of: call))", scope(of: call))
             }
@@ -137,43 +139,48 @@ package struct PodAccount {
 
     private mutating func readSidecars() {
         // A running pod also has the sidecars that webhooks have added.
-        let running = pods.finder.manifests.source("Pod", pods.set.namespace, pods.set.podName(ordinal: 0))?.node
+        let runningPod = pods.finder.manifests.source("Pod", pods.set.namespace, pods.set.podName(ordinal: 0))?.node
         let spec = pods.set.template.spec
-        var seen: Set<String> = [pods.container.name]
-        for pod in [template, running] {
-            let native =
+        var seenNames: Set<String> = [pods.container.name]
+        for pod in [template, runningPod] {
+            let nativeSidecars =
                 pod?["spec"]?["initContainers"]?.elements?.filter { $0["restartPolicy"]?.text == "Always" } ?? []
-            let all = (pod?["spec"]?["containers"]?.elements ?? []) + native
-            for node in all where all.count > 1 && seen.insert(node["name"]?.text ?? "").inserted {
-                read(sidecar: node, (spec.containers + spec.initContainers).first { $0.name == node["name"]?.text })
+            let containerNodes = (pod?["spec"]?["containers"]?.elements ?? []) + nativeSidecars
+            guard containerNodes.count > 1 else { continue }
+            for node in containerNodes {
+                let name = node["name"]?.text
+                guard seenNames.insert(name ?? "").inserted else { continue }
+                let container = (spec.containers + spec.initContainers).first { $0.name == name }
+                read(sidecar: node, container)
             }
         }
     }
 
+    /// - Parameter container: nil if the sidecar is not in the pod template.
     private mutating func read(sidecar node: YAMLNode, _ container: Container?) {
         let name = node["name"]?.text ?? ""
         let image = node["image"]?.text ?? ""
-        let run = container.flatMap { $0.command.isEmpty ? nil : pods.trace($0.command + $0.arguments, in: $0) }
+        let trace = container.flatMap { $0.command.isEmpty ? nil : pods.trace($0.command + $0.arguments, in: $0) }
         let repository = image.split(separator: "/").last?.prefix { !":@".contains($0) } ?? ""
-        let isListed = Self.harmlessImages.contains { $0.names.contains(where: repository.contains) }
-        if isListed, run?.commands.compactMap(\.clientCall).allSatisfy(Self.isHarmless) ?? true { return }
+        let hasHarmlessImage = Self.harmlessImages.contains { $0.names.contains(where: repository.contains) }
+        if hasHarmlessImage, trace?.commands.compactMap(\.clientCall).allSatisfy(Self.isHarmless) ?? true { return }
         var action = "runs the image \(YAMLNode.shortened(image))"
-        if let run {
-            guard let traced = Self.action(of: run) else { return }
+        if let trace {
+            guard let traced = Self.action(of: trace) else { return }
             action = traced.clause
         }
         notes.doubt(
             "sidecar/\(name)", "the sidecar \(name) \(action), which is not modelled", of: object, at: node.location)
     }
 
-    private mutating func readInjection() {
+    private mutating func readMeshInjection() {
         let namespace = pods.finder.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
         // The pod's own choice overrides that of its namespace.
         let resource = pods.operatorKind == .redisCluster ? pods.finder.manifests.operatorResources.first?.node : nil
         let entries = [template, resource, namespace?.node].flatMap { node in
             ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
         }
-        guard let entry = entries.first(where: { Self.injections.contains($0.key) }),
+        guard let entry = entries.first(where: { Self.meshInjectionKeys.contains($0.key) }),
             !["false", "disabled", "none"].contains(entry.value.text)
         else { return }
         notes.doubt(

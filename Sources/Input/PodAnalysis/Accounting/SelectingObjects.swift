@@ -4,10 +4,12 @@ package import Manifests
 package import SavedText
 package import SystemModel
 
-/// Finds the objects that select the servers and are not understood, and the selectors that miss the servers.
+/// Reports two problems with selectors: objects of kinds that are not simulated but may apply to the servers' pods, and
+/// selectors of PodDisruptionBudgets and scheduling rules that match no pod.
 package struct SelectingObjects {
     package private(set) var notes = Notes()
     private let deployment: KubernetesDeployment
+    /// The labels of each server's pod.
     private let labels: [Labels]
 
     /// Kinds that other readers account for, or whose selector only names their own pods.
@@ -21,8 +23,10 @@ package struct SelectingObjects {
         "PodMonitor", "ServiceMonitor", "VMPodScrape", "VMServiceScrape", "PodMonitoring", "ClusterPodMonitoring",
         "PodLogs", "Telemetry",
     ]
-    /// These apply to all pods if they have no selector, or have selectors that are not read.
-    fileprivate static let broadKinds = ["NetworkPolicy", "PeerAuthentication", "AuthorizationPolicy", "Sidecar"]
+    /// Suffixes of the kinds that are assumed to apply to all pods if they have none of the `selectorKeys`.
+    fileprivate static let namespaceWideKinds = [
+        "NetworkPolicy", "PeerAuthentication", "AuthorizationPolicy", "Sidecar",
+    ]
     fileprivate static let selectorKeys = ["selector", "podSelector", "endpointSelector", "workloadSelector"]
 
     package init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
@@ -47,32 +51,33 @@ package struct SelectingObjects {
     // MARK: Selectors that select nothing
 
     private mutating func warnOfIdleSelectors(_ objects: [ListedObject]) {
-        let templates = objects.compactMap { $0.node["spec"]?["template"]?["metadata"]?["labels"] }.map(
+        let templateLabels = objects.compactMap { $0.node["spec"]?["template"]?["metadata"]?["labels"] }.map(
             Labels.init(node:))
-        let all = labels + deployment.objects.pods.map(\.labels) + templates
-        func check(_ node: YAMLNode?, _ what: String, _ object: ListedObject) {
-            guard let node, !all.contains(where: LabelSelector(node).matches) else { return }
+        let labelsOfAllPods = labels + deployment.objects.pods.map(\.labels) + templateLabels
+        func warnIfUnmatched(_ node: YAMLNode?, _ subject: String, _ object: ListedObject) {
+            guard let node, !labelsOfAllPods.contains(where: LabelSelector(node).matches) else { return }
             let advice = "to select the servers, use \(PrintableText.line(of: deployment.serverSelector.option))"
-            notes.warn(at: node.location, "\(what) selects no pod in the input", "it has no effect", instead: advice)
+            notes.warn(at: node.location, "\(subject) selects no pod in the input", "it has no effect", instead: advice)
             notes.findings.append(
                 Finding(
-                    .idleSelector, .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice
+                    .idleSelector, .warning, object.key.reference, "\(subject) selects no pod in the input",
+                    advice: advice
                 ))
         }
         for object in objects where (object.key.namespace ?? deployment.roster.namespace) == deployment.roster.namespace
         {
             if object.key.kind == "PodDisruptionBudget" {
-                check(object.node["spec"]?["selector"], "the PodDisruptionBudget", object)
+                warnIfUnmatched(object.node["spec"]?["selector"], "the PodDisruptionBudget", object)
             }
             guard object.key.isWorkload, deployment.roster.sets.contains(where: { $0.name == object.key.name }) else {
                 continue
             }
             let spec = object.node["spec"]?["template"]?["spec"]
             for term in (spec?["affinity"]?["podAntiAffinity"]?.entries ?? []).flatMap({ $0.value.elements ?? [] }) {
-                check((term["podAffinityTerm"] ?? term)["labelSelector"], "an anti-affinity term", object)
+                warnIfUnmatched((term["podAffinityTerm"] ?? term)["labelSelector"], "an anti-affinity term", object)
             }
             for constraint in spec?["topologySpreadConstraints"]?.elements ?? [] {
-                check(constraint["labelSelector"], "a topology spread constraint", object)
+                warnIfUnmatched(constraint["labelSelector"], "a topology spread constraint", object)
             }
         }
     }
@@ -113,11 +118,13 @@ extension ListedObject {
         if let target = (spec?["scaleTargetRef"] ?? spec?["targetRef"] ?? spec?["workloadRef"])?["name"]?.text {
             return deployment.roster.sets.contains { $0.name == target }
         }
-        guard let node = SelectingObjects.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
-            return SelectingObjects.broadKinds.contains(where: self.key.kind.hasSuffix)
+        guard let selectorNode = SelectingObjects.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
+            return SelectingObjects.namespaceWideKinds.contains(where: self.key.kind.hasSuffix)
         }
-        let entries = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
-        let pairs = entries.compactMap { entry -> (String, String)? in
+        let entries =
+            (selectorNode["labelSelectors"] ?? selectorNode["labels"] ?? selectorNode["matchLabels"] ?? selectorNode)
+            .entries ?? []
+        let requiredLabels = entries.compactMap { entry -> (String, String)? in
             // Cilium puts a label's source before its key (`k8s:app`), and selects by labels that pods don't have.
             let key = String(entry.key.split(separator: ":").last ?? "")
             guard let value = entry.value.text, !key.hasPrefix("io.kubernetes."), !key.hasPrefix("io.cilium.") else {
@@ -125,8 +132,8 @@ extension ListedObject {
             }
             return (key, value)
         }
-        var selector = LabelSelector(node)
-        selector.matchLabels = Labels(pairs)
+        var selector = LabelSelector(selectorNode)
+        selector.matchLabels = Labels(requiredLabels)
         return labels.contains(where: selector.matches)
     }
 

@@ -8,6 +8,9 @@ import SavedText
 package import SystemModel
 
 /// Reads the address that the servers of a StatefulSet announce (`cluster-announce-ip`).
+///
+/// The value is a literal, the pod's DNS name, or an expression that is evaluated at run time and is classified by the
+/// variables in it. Addresses that the other servers could not reach are reported as findings.
 package struct AnnouncedAddressReader {
     package private(set) var address = AnnouncedAddress.podAddress
 
@@ -19,47 +22,48 @@ package struct AnnouncedAddressReader {
     private let busPort: Int
     private let services: [Service]
     /// The port is known only in the pod, so pods that share an address may each have their own.
-    private let hasOwnPort: Bool
+    private let mayHavePerPodPort: Bool
 
     package init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
         set = pods.set
         container = pods.container
         port = pods.listeningPort
         announcedPort = pods.announcedPort
-        busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + 10_000
+        busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + Self.busPortOffset
         services = pods.finder.manifests.objects.services
-        hasOwnPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
-        checkPorts(&notes)
-        guard let written = Self.writtenAddress(pods), !written.isEmpty else {
+        mayHavePerPodPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
+        checkHostPortIsDeclared(&notes)
+        guard let configuredAddress = Self.writtenAddress(pods), !configuredAddress.isEmpty else {
             if Self.hasAddressForEachPod(pods) { address = .fixed(nil) }
             return
         }
-        if ShellText.isKnown(written) {
-            read(known: ShellText.plain(written), &notes)
+        if ShellText.isKnown(configuredAddress) {
+            read(literal: ShellText.plain(configuredAddress), &notes)
             return
         }
         let variables = FieldVariables(of: container, in: pods.finder.template(of: set))
-        if let domain = domain(afterPodNameIn: written, variables) {
+        if let domain = domain(afterPodNameIn: configuredAddress, variables) {
             read(domain: domain, pods, &notes)
             return
         }
         // The value is computed at run time. `.fixed(nil)` means a stable address whose value is unknown.
-        switch variables.field(in: written) {
+        switch variables.field(in: configuredAddress) {
         case "status.hostIP":
             address = .workerAddress
             let ports = ["cluster-announce-port", "cluster-announce-bus-port", "cluster-port"]
             if !ports.contains(where: pods.conf.isUnknown) { checkWorkersPorts(&notes) }
         case "status.podIP", "status.podIPs": break
-        case _ where pods.bitnami != nil && !written.contains("POD_IP") && !written.contains("hostname -"):
+        case _
+        where pods.bitnami != nil && !configuredAddress.contains("POD_IP") && !configuredAddress.contains("hostname -"):
             address = .fixed(nil)
         case _ where Self.hasAddressForEachPod(pods): address = .fixed(nil)
         // The address of a Service for this pod alone, as the kubelet puts it into its environment.
-        case nil where written.contains("SERVICE_HOST"): address = .fixed(nil)
-        case nil where !written.contains("POD_IP") && !written.contains("hostname"):
+        case nil where configuredAddress.contains("SERVICE_HOST"): address = .fixed(nil)
+        case nil where !configuredAddress.contains("POD_IP") && !configuredAddress.contains("hostname"):
             notes.assume(
                 "cluster-announce-ip",
-                "\(PrintableText.line(of: written)), which is known only at run time, is assumed to be the pod's "
-                    + "current address"
+                "\(PrintableText.line(of: configuredAddress)), which is known only at run time, "
+                    + "is assumed to be the pod's current address"
             )
         default: break
         }
@@ -89,6 +93,8 @@ package struct AnnouncedAddressReader {
         }
     }
 
+    /// By default the cluster bus listens on the client port plus this number.
+    private static let busPortOffset: Int = 10_000
     private static let directive = "cluster-announce-ip"
 
     /// The value as written in the manifests, possibly with variables; nil if they don't set it.
@@ -107,6 +113,7 @@ package struct AnnouncedAddressReader {
     private static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
         let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
         guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
+        // The first two pods serve as a sample.
         let addresses = (0..<min(pods.set.replicas, 2)).compactMap { ordinal -> String? in
             let start = pods.finder.start(
                 of: pods.container, in: pods.set, hostname: pods.set.podName(ordinal: ordinal))
@@ -119,7 +126,7 @@ package struct AnnouncedAddressReader {
     private var object: String { "\(set.controller.rawValue.lowercased())/\(set.name)" }
 
     /// The scheduler keeps pods apart only by the ports that they declare.
-    private func checkPorts(_ notes: inout Notes) {
+    private func checkHostPortIsDeclared(_ notes: inout Notes) {
         let spec = set.template.spec
         guard spec.hostNetwork, set.replicas > 1, spec.affinity.podAnti.required.isEmpty,
             !container.ports.contains(where: { $0.containerPort == port })
@@ -129,28 +136,28 @@ package struct AnnouncedAddressReader {
                 .undeclaredHostPort, .problem, object,
                 "its pods use their workers' network, and the container does not declare port \(port): two may land on "
                     + "one worker, where the second can't start",
-                advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
+                advice: "list containerPort \(port) and \(port + Self.busPortOffset) among its ports"))
     }
 
-    /// Pods that all announce one address look like one node to the others.
-    private mutating func read(known: String, _ notes: inout Notes) {
-        if known.hasPrefix("$") { return notes.findings.append(unexpandedVariableFinding(known)) }
-        guard set.replicas > 1, !hasOwnPort else {
-            address = .fixed(known)
+    /// Reads a literal address. Pods that all announce the same one look like a single node to the others.
+    private mutating func read(literal: String, _ notes: inout Notes) {
+        if literal.hasPrefix("$") { return notes.findings.append(unexpandedVariableFinding(literal)) }
+        guard set.replicas > 1, !mayHavePerPodPort else {
+            address = .fixed(literal)
             return
         }
         notes.findings.append(
             Finding(
                 .oneAnnouncedAddress, .problem, object,
-                "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the other servers "
-                    + "can reach at most one of them there",
+                "all its \(set.replicas) pods announce the address \(PrintableText.line(of: literal)): "
+                    + "the other servers can reach at most one of them there",
                 advice: "announce each pod's own IP: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
                 causing: .oneAddress))
     }
 
-    /// The labels that follow the pod's name, if the value is the pod's DNS name under its StatefulSet's Service.
-    private func domain(afterPodNameIn written: String, _ variables: FieldVariables) -> [String]? {
-        let text = ShellText.plain(written).filter { !"\"'".contains($0) }
+    /// The DNS labels that follow the pod's name, if the value is the pod's DNS name under its StatefulSet's Service.
+    private func domain(afterPodNameIn configuredAddress: String, _ variables: FieldVariables) -> [String]? {
+        let text = ShellText.plain(configuredAddress).filter { !"\"'".contains($0) }
         if text.wholeMatch(of: /(\$\(|`)hostname (-f|--fqdn)[)`]/) != nil {
             return [set.serviceName, set.namespace, "svc", "cluster", "local"]
         }
@@ -160,22 +167,23 @@ package struct AnnouncedAddressReader {
             ShellText.name(in: labels[0]).lowercased() == "hostname"
             || variables.field(in: labels[0]) == "metadata.name"
         let domain = labels.dropFirst().map { variables.field(in: $0) == "metadata.namespace" ? set.namespace : $0 }
-        let full = [set.serviceName, set.namespace, "svc"]
-        let resolves = zip(domain, full).allSatisfy(==) && domain.allSatisfy { ShellText.isKnown($0) }
+        let serviceDomain = [set.serviceName, set.namespace, "svc"]
+        let resolves = zip(domain, serviceDomain).allSatisfy(==) && domain.allSatisfy { ShellText.isKnown($0) }
         return isPodName && resolves ? domain : nil
     }
 
     /// The cluster bus has room for an address of this many characters (NET_IP_STR_LEN).
-    private static let longestAddress = 45
+    private static let maxAddressLength = 45
 
     private mutating func read(domain: [String], _ pods: PodConfigurationReader, _ notes: inout Notes) {
-        let name = ([set.podName(ordinal: max(0, set.replicas - 1))] + domain).joined(separator: ".")
-        guard name.count <= Self.longestAddress else {
+        let longestName = ([set.podName(ordinal: max(0, set.replicas - 1))] + domain).joined(separator: ".")
+        guard longestName.count <= Self.maxAddressLength else {
             return notes.findings.append(
                 Finding(
                     .announcedNameTooLong, .problem, object,
-                    "its servers announce names such as \(PrintableText.line(of: name)), but cluster-announce-ip "
-                        + "holds only \(Self.longestAddress) characters: the other servers can't reach them",
+                    "its servers announce names such as \(PrintableText.line(of: longestName)), "
+                        + "but cluster-announce-ip holds only \(Self.maxAddressLength) characters: "
+                        + "the other servers can't reach them",
                     advice: "announce a shorter name, or the pod's IP", causing: .unreachableAddress))
         }
         guard pods.hasHeadlessService(named: set.serviceName) else {
@@ -198,14 +206,15 @@ package struct AnnouncedAddressReader {
     /// Both the client port and the bus port must be open on the worker: through the host network, a hostPort, or a
     /// Service's nodePort.
     private func checkWorkersPorts(_ notes: inout Notes) {
-        guard let closed = [announcedPort, busPort].first(where: { !isForwarded($0) }) else { return }
+        guard let unforwardedPort = [announcedPort, busPort].first(where: { !isForwarded($0) }) else { return }
         notes.findings.append(
             Finding(
                 .unforwardedPort, .problem, object,
-                "its pods announce their worker's address, but nothing forwards its port \(closed) to them"
-                    + (closed == busPort ? ", where the cluster bus is expected" : "")
+                "its pods announce their worker's address, but nothing forwards its port \(unforwardedPort) to them"
+                    + (unforwardedPort == busPort ? ", where the cluster bus is expected" : "")
                     + ": the other servers can't reach them",
-                advice: "announce status.podIP, or give the container hostPort \(port) and \(port + 10_000)",
+                advice:
+                    "announce status.podIP, or give the container hostPort \(port) and \(port + Self.busPortOffset)",
                 causing: .unreachableAddress))
     }
 

@@ -4,7 +4,7 @@ package import SavedText
 /// The commands in the manifests that join the servers into a cluster.
 package struct ClusterCreation {
     package enum Step {
-        /// `--cluster create`
+        /// `redis-cli --cluster create`, with the number of replicas per master.
         case create(hosts: [String], replicas: Int)
         /// `--cluster add-node`; `existing` is a server of the cluster.
         case add(server: String, existing: String, isReplica: Bool, master: String?)
@@ -29,42 +29,47 @@ package struct ClusterCreation {
     /// The replicas per master that a variable of Bitnami's images states.
     package private(set) var statedReplicas: Int?
 
-    private static let variables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
-    private static let words = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + variables
+    private static let replicaCountVariables = ["REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS"]
+    private static let scriptKeywords = ["--cluster", "redis-trib", "replicate", "REPLICATE"] + replicaCountVariables
 
     /// Looks in the scripts that run; if none creates a cluster, in scripts that could be run by hand.
     package static func find(in documents: [YAMLNode]) -> ClusterCreation? {
-        let scripts = ManifestScripts(documents, about: words)
-        let all = scripts.all
-        let stated = all.lazy.compactMap(byVariable).first
-        guard var found = creation(by: all) else { return stated ?? creation(by: scripts.unused) }
-        if case .create(_, let replicas) = stated?.steps.first { found.statedReplicas = replicas }
-        return found
+        let scripts = ManifestScripts(documents, about: scriptKeywords)
+        let executedScripts = scripts.all
+        let fromVariables = executedScripts.lazy.compactMap(creationFromVariables).first
+        guard var fromCommands = creation(by: executedScripts) else {
+            return fromVariables ?? creation(by: scripts.unused)
+        }
+        if case .create(_, let replicas) = fromVariables?.steps.first { fromCommands.statedReplicas = replicas }
+        return fromCommands
     }
 
+    /// Combines the steps of the scripts. Nil if they have none, or if a script that nothing runs lacks `--cluster
+    /// create`.
     private static func creation(by scripts: [ManifestScripts.Script]) -> ClusterCreation? {
-        var found: ClusterCreation?
+        var combined: ClusterCreation?
         for script in scripts {
             let steps = script.run.commands.compactMap { step(of: $0, in: script.run) }
-            guard let first = steps.first else { continue }
+            guard let firstStep = steps.first else { continue }
             // Scripts that nothing runs are not combined: the first one counts.
-            if found?.isUnused == true { break }
-            if found == nil {
-                found = ClusterCreation(location: script.location, source: script.unusedName ?? name(of: first))
-                found?.isUnused = script.unusedName != nil
+            if combined?.isUnused == true { break }
+            if combined == nil {
+                combined = ClusterCreation(location: script.location, source: script.unusedName ?? name(of: firstStep))
+                combined?.isUnused = script.unusedName != nil
             }
-            found?.steps += steps
-            found?.scripts.append(script)
+            combined?.steps += steps
+            combined?.scripts.append(script)
         }
-        guard var creation = found else { return nil }
+        guard var creation = combined else { return nil }
         if creation.isUnused, !creation.steps.contains(where: \.isCreation) { return nil }
         // Creation comes first, because a Job that adds replicas may be listed before the one that creates the cluster.
-        let others = creation.steps.filter { !$0.isCreation }
-        creation.steps = creation.steps.filter(\.isCreation) + others
-        if let last = others.last, !creation.isUnused { creation.source = name(of: last) }
+        let laterSteps = creation.steps.filter { !$0.isCreation }
+        creation.steps = creation.steps.filter(\.isCreation) + laterSteps
+        if let lastStep = laterSteps.last, !creation.isUnused { creation.source = name(of: lastStep) }
         return creation
     }
 
+    /// The option or command that messages cite as the source of the roles.
     private static func name(of step: Step) -> String {
         switch step {
         case .create: "--cluster-replicas"
@@ -101,8 +106,8 @@ package struct ClusterCreation {
     }
 
     /// Bitnami's images create the cluster according to their variables.
-    private static func byVariable(_ script: ManifestScripts.Script) -> ClusterCreation? {
-        for name in variables {
+    private static func creationFromVariables(_ script: ManifestScripts.Script) -> ClusterCreation? {
+        for name in replicaCountVariables {
             guard let text = script.run.settings[name], let replicas = Int(text), (0...20).contains(replicas) else {
                 continue
             }

@@ -17,23 +17,26 @@ package struct ContainerServer {
         image = ImageVersion(of: container.image)
         let uses = manifests.sources.compactMap { ContainerUse(of: container, in: $0) }
         location = uses.first?.image.location
-        let labels = uses.lazy.compactMap(\.labelled).first
+        let labelledVersion = uses.lazy.compactMap(\.labelled).first
         let runsValkey = container.words.contains { $0.hasSuffix("valkey-server") }
-        product = image.product ?? labels?.product ?? (runsValkey ? .valkey : .redis)
+        product = image.product ?? labelledVersion?.product ?? (runsValkey ? .valkey : .redis)
         // The candidates, from the most to the least reliable.
-        var found: [(version: String, source: String)] = []
-        if let version = image.written { found.append((version, "image \(container.image)")) }
-        found += Self.variables(of: container)
-        found += Self.names(of: container, uses, manifests.objects.nodes)
-        if let labels, labels.product == product {
-            found.append((labels.version, "label \(ContainerUse.versionLabel) \(labels.version)"))
+        var candidates: [(version: String, source: String)] = []
+        if let version = image.written { candidates.append((version, "image \(container.image)")) }
+        candidates += Self.versionsFromVariables(of: container)
+        candidates += Self.versionsFromImageAliases(of: container, uses, manifests.objects.nodes)
+        if let labelledVersion, labelledVersion.product == product {
+            candidates.append(
+                (labelledVersion.version, "label \(ContainerUse.versionLabel) \(labelledVersion.version)"))
         }
-        if image.isStack { found.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
+        if image.isStack { candidates.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
         // The tag decides the major version; a source that adds the minor version is preferred.
-        let major = image.written.map { $0.prefix { $0 != "." } }
-        statedVersion =
-            found.first { $0.version.contains(".") && (major == nil || $0.version.prefix { $0 != "." } == major) }
-            ?? found.first
+        let taggedMajor = image.written.map { $0.prefix { $0 != "." } }
+        let withMinorVersion = candidates.first { candidate in
+            let major = candidate.version.prefix { $0 != "." }
+            return candidate.version.contains(".") && (taggedMajor == nil || major == taggedMajor)
+        }
+        statedVersion = withMinorVersion ?? candidates.first
     }
 
     /// The simulated version (engine) that is nearest to the server's, and whether it matches exactly.
@@ -43,7 +46,8 @@ package struct ContainerServer {
         return ImageVersion.engine(product, statedVersion.version)
     }
 
-    /// The version whose directives the server's redis.conf may use under an engine's rules; nil if unknown.
+    /// The version against which redis.conf is validated. This is the engine's own, unless the engine was chosen as an
+    /// approximation of the container's version. Then it is the container's version, or nil if that is unknown.
     func release(under engine: Engine) -> ServerVersion? {
         let nearest = self.engine
         guard nearest.engine == engine, !nearest.isExact else { return engine.version }
@@ -52,7 +56,7 @@ package struct ContainerServer {
     }
 
     /// Version variables, which official images set and manifests may set too.
-    private static func variables(of container: Container) -> [(version: String, source: String)] {
+    private static func versionsFromVariables(of container: Container) -> [(version: String, source: String)] {
         container.variables.compactMap { variable in
             guard ["REDIS_VERSION", "VALKEY_VERSION"].contains(variable.name), case .text(let text) = variable.source,
                 let version = ImageVersion.version(in: text)
@@ -62,15 +66,15 @@ package struct ContainerServer {
     }
 
     /// Other names of the same image, matched by digest: those that workers list, and those that pods report.
-    private static func names(
+    private static func versionsFromImageAliases(
         of container: Container, _ uses: [ContainerUse], _ nodes: [KubernetesNode]
     ) -> [(version: String, source: String)] {
         let reported = uses.flatMap(\.reported)
         let digests = Set(([container.image] + reported).compactMap(digest))
-        let listed = nodes.lazy.flatMap(\.images).filter { image in
+        let sameImageOnWorkers = nodes.lazy.flatMap(\.images).filter { image in
             image.names.contains { digest(of: $0).map(digests.contains) ?? false }
         }
-        return (reported + listed.flatMap(\.names)).compactMap { name in
+        return (reported + sameImageOnWorkers.flatMap(\.names)).compactMap { name in
             ImageVersion(of: name).written.map { ($0, "image \(name), another name of the same image") }
         }
     }
@@ -93,10 +97,10 @@ private struct ContainerUse {
     init?(of container: Container, in source: ManifestSet.Source) {
         let template = source.kind == "Pod" ? source.node : source.node["spec"]?["template"]
         let containers = template?["spec"]?["containers"]?.elements ?? []
-        let found = containers.first {
+        let containerNode = containers.first {
             ($0["name"]?.text ?? "") == container.name && $0["image"]?.text == container.image
         }
-        guard let template, let image = found?["image"] else { return nil }
+        guard let template, let image = containerNode?["image"] else { return nil }
         self.image = image
         self.template = template
         object = source.node

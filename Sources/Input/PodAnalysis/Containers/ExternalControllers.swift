@@ -25,7 +25,7 @@ package struct ExternalControllers {
 
     package var notes: Notes {
         var notes = Notes()
-        for controller in containers {
+        for controller in controllers {
             notes.doubt(
                 controller.id, "\(controller.name) \(controller.action), which is not modelled", of: controller.object,
                 at: controller.location)
@@ -35,7 +35,8 @@ package struct ExternalControllers {
 
     // MARK: Containers
 
-    private static let clusterChanges = [
+    /// The subcommands of CLUSTER and of `redis-cli --cluster` that change the cluster.
+    private static let clusterSubcommands = [
         "failover", "forget", "meet", "reset", "replicate", "fix", "rebalance", "reshard", "add-node", "del-node",
         "setslot",
     ]
@@ -44,28 +45,30 @@ package struct ExternalControllers {
     /// Jobs are left out because they terminate, like the one that creates the cluster.
     private static let longRunningKinds = ["StatefulSet", "Deployment", "DaemonSet", "CronJob"]
 
-    private var containers: [ExternalController] {
+    private var controllers: [ExternalController] {
         let objects = finder.manifests.sources.map { ($0.kind, $0.name, $0.node) } + otherObjects
-        var found: [ExternalController] = []
+        var detected: [ExternalController] = []
         for (kind, name, node) in objects where Self.longRunningKinds.contains(kind) {
             let spec = node["spec"]?["jobTemplate"]?["spec"] ?? node["spec"]
             let podSpec = spec?["template"]?["spec"]
-            let servers = sets.filter { $0.name == name }.compactMap { RedisSetFinder.container(of: $0)?.name }
+            let serverContainerNames = sets.filter { $0.name == name }.compactMap {
+                RedisSetFinder.container(of: $0)?.name
+            }
             for container in podSpec?["containers"]?.elements ?? [] {
                 let containerName = container["name"]?.text ?? ""
-                guard !servers.contains(containerName), !FailbackJobReader.runsScript(container),
-                    !found.contains(where: { $0.location == container.location }),
+                guard !serverContainerNames.contains(containerName), !FailbackJobReader.runsScript(container),
+                    !detected.contains(where: { $0.location == container.location }),
                     let command = repeatedCommand(of: container, in: podSpec, isRepeated: kind == "CronJob")
                 else { continue }
-                found.append(
+                detected.append(
                     ExternalController(
-                        id: servers.isEmpty ? "\(kind.lowercased())/\(name)" : "sidecar/\(containerName)",
+                        id: serverContainerNames.isEmpty ? "\(kind.lowercased())/\(name)" : "sidecar/\(containerName)",
                         name: "container \(PrintableText.line(of: containerName))",
                         action: "sends \(command) on its own",
                         location: container.location, object: "\(kind.lowercased())/\(name)"))
             }
         }
-        return found
+        return detected
     }
 
     /// The cluster command in a container's command line, or in a ConfigMap script that it runs.
@@ -73,7 +76,7 @@ package struct ExternalControllers {
         let command = [container["command"], container["args"]].compactMap { $0 }
         let words = command.flatMap { ($0.elements ?? [$0]).compactMap(\.text) }
         guard !words.isEmpty else { return nil }
-        let scripts = configMaps(of: podSpec).filter { text in words.contains { $0.contains(text.key) } }.map(\.text)
+        let scripts = configMaps(of: podSpec).filter { file in words.contains { $0.contains(file.key) } }.map(\.text)
         return Self.repeatedCommand(in: words + scripts, isRepeated: isRepeated)?.uppercased()
     }
 
@@ -98,10 +101,13 @@ package struct ExternalControllers {
         let text = texts.joined(separator: "\n").lowercased()
         let repeats = isRepeated || ["while", "until", "watch "].contains(where: text.contains)
         guard text.contains("cluster") || text.contains("-cli"), repeats else { return nil }
+        // Leading dashes are dropped, so that `--cluster fix` matches in the same way as `CLUSTER FORGET`.
         let words = text.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.drop { $0 == "-" } }
-        return zip(words, words.dropFirst()).first { first, second in
-            first == "cluster" && clusterChanges.contains(String(second))
-                || text.contains("-cli") && serverChanges.contains("\(first) \(second)")
-        }.map { "\($0) \($1)" }
+        for (command, subcommand) in zip(words, words.dropFirst()) {
+            let fullName = "\(command) \(subcommand)"
+            if command == "cluster", clusterSubcommands.contains(String(subcommand)) { return fullName }
+            if text.contains("-cli"), serverChanges.contains(fullName) { return fullName }
+        }
+        return nil
     }
 }

@@ -6,6 +6,8 @@ package import SavedText
 package import SystemModel
 
 /// Finds the CronJob that `--patch` writes to move master roles back, and checks that it can do its work.
+///
+/// Each `require` method throws a `Problem` if the job would not work. Such a job gets a warning and is not simulated.
 package struct FailbackJobReader {
     package private(set) var job: FailbackJob?
     package private(set) var notes = Notes()
@@ -21,20 +23,20 @@ package struct FailbackJobReader {
         listsLostNodes: Bool
     ) {
         // The same job may appear twice, as a manifest and as the live object. Both must be valid.
-        var working: [String: FailbackJob] = [:]
-        var broken: Set<String> = []
+        var validJobs: [String: FailbackJob] = [:]
+        var invalidJobNames: Set<String> = []
         self.deployment = deployment
         self.port = port
         for object in documents.flatMap({ $0["items"]?.elements ?? $0.elements ?? [$0] }) {
             let namespace = object["metadata"]?["namespace"]?.text ?? deployment.roster.namespace
             guard object["kind"]?.text == "CronJob", namespace == deployment.roster.namespace,
-                let pod = object["spec"]?["jobTemplate"]?["spec"]?["template"]?["spec"],
-                let container = pod["containers"]?.elements?.first(where: Self.runsScript)
+                let podSpec = object["spec"]?["jobTemplate"]?["spec"]?["template"]?["spec"],
+                let container = podSpec["containers"]?.elements?.first(where: Self.runsScript)
             else { continue }
             let name = PrintableText.line(of: object["metadata"]?["name"]?.text ?? "")
             do throws(Problem) {
-                try requireSelector(pod)
-                try requireAdmission(pod, status: object["status"])
+                try requireSelector(podSpec)
+                try requireAdmission(podSpec, status: object["status"])
                 let labels = object["spec"]?["jobTemplate"]?["spec"]?["template"]?["metadata"]?["labels"]
                 if let direction = policies.obstacles(toJob: labels.map(Labels.init(node:)) ?? [:], port: port).first {
                     throw Problem(
@@ -46,15 +48,15 @@ package struct FailbackJobReader {
                         why: "it does nothing while CLUSTER NODES lists a lost node",
                         instead: "bring it back, or run CLUSTER FORGET if it has no slots and will not return")
                 }
-                working[name] = try read(object, container)
+                validJobs[name] = try read(object, container)
             } catch {
-                broken.insert(name)
+                invalidJobNames.insert(name)
                 notes.warn(
                     at: object.location, "the failback job \(name) is not simulated", error.why, instead: error.instead)
             }
         }
-        guard let name = Set(working.keys).subtracting(broken).min() else { return }
-        job = working[name]
+        guard let name = Set(validJobs.keys).subtracting(invalidJobNames).min() else { return }
+        job = validJobs[name]
         notes.assume("cronjob/\(name)", "it is Rehearse's failback job: yearly forecasts include it")
     }
 
@@ -83,16 +85,19 @@ package struct FailbackJobReader {
             throw Problem(why: "it is in dry-run mode", instead: "set FAILBACK_DRY_RUN to \"false\"")
         }
         // The default is 30 minutes, and the limit about a year.
-        guard let quiet = Int64(value("FAILBACK_QUIET_SECONDS") ?? "1800"), (0...31_000_000).contains(quiet) else {
+        guard let quietSeconds = Int64(value("FAILBACK_QUIET_SECONDS") ?? "1800"),
+            (0...31_000_000).contains(quietSeconds)
+        else {
             throw Problem(
                 why: "its quiet time can't be read", instead: "give FAILBACK_QUIET_SECONDS a value in seconds")
         }
-        guard let minutes = object["spec"]?["schedule"]?.text.flatMap(CronSchedule.longestGap) else {
+        guard let intervalMinutes = object["spec"]?["schedule"]?.text.flatMap(CronSchedule.longestGap) else {
             throw Problem(why: "its schedule is invalid, or skips months", instead: "write \"*/10 * * * *\"")
         }
         try requireLogin(container)
-        try requireSuccess(object, interval: TimeInterval(minutes * 60))
-        var job = FailbackJob(quietTime: quiet * 1_000_000_000, interval: Int64(minutes) * 60_000_000_000)
+        try requireSuccess(object, interval: TimeInterval(intervalMinutes * 60))
+        var job = FailbackJob(
+            quietTime: quietSeconds * 1_000_000_000, interval: Int64(intervalMinutes) * 60_000_000_000)
         // Version 1 of the script ignores this variable.
         job.reassignsReplicas =
             value("FAILBACK_REASSIGN") == "true" && Self.script(of: container).contains("FAILBACK_REASSIGN")
@@ -118,17 +123,18 @@ package struct FailbackJobReader {
         }
         let mounts =
             container["volumeMounts"]?.elements?.compactMap { $0["mountPath"]?.text.map(PodManifest.path) } ?? []
-        if let path = options.first(where: { word in
+        let unmountedPath = options.first { word in
             word.hasPrefix("/") && !mounts.contains { PodManifest.path(String(word)).hasPrefix($0) }
-        }) {
+        }
+        if let path = unmountedPath {
             throw Problem(
                 why: "no volume provides \(PrintableText.line(of: String(path)))", instead: "mount the certificates")
         }
     }
 
     /// The job does nothing unless its selector finds all servers, and no other pod.
-    private func requireSelector(_ pod: YAMLNode) throws(Problem) {
-        let containers = pod["initContainers"]?.elements ?? []
+    private func requireSelector(_ podSpec: YAMLNode) throws(Problem) {
+        let containers = podSpec["initContainers"]?.elements ?? []
         let text = containers.lazy.compactMap { variable("FAILBACK_SELECTOR", of: $0)?["value"]?.text }.first ?? ""
         let roster = deployment.roster
         let selector = LabelSelector(option: text)
@@ -139,10 +145,11 @@ package struct FailbackJobReader {
                 instead: "set FAILBACK_SELECTOR to \(deployment.serverSelector.option)")
         }
         let objects = deployment.objects
-        let others = objects.pods + objects.statefulSets.map { $0.pod(ordinal: 0, version: deployment.version) }
-        if let other = others.first(where: {
-            $0.namespace == roster.namespace && !roster.owns($0) && matches($0.labels)
-        }) {
+        let allPods = objects.pods + objects.statefulSets.map { $0.pod(ordinal: 0, version: deployment.version) }
+        let matchingNonServer = allPods.first { pod in
+            pod.namespace == roster.namespace && !roster.owns(pod) && matches(pod.labels)
+        }
+        if let other = matchingNonServer {
             throw Problem(
                 why:
                     "its selector also matches \(PrintableText.line(of: other.name)), which is not a server",
@@ -150,23 +157,27 @@ package struct FailbackJobReader {
         }
     }
 
-    private func requireAdmission(_ pod: YAMLNode, status: YAMLNode?) throws(Problem) {
-        guard deployment.login.client.isOnOpenShift, pod["securityContext"]?["runAsUser"]?.text == "65534",
+    /// OpenShift assigns user IDs itself, so it refuses the fixed ID 65534 (nobody), unless a past success shows
+    /// otherwise.
+    private func requireAdmission(_ podSpec: YAMLNode, status: YAMLNode?) throws(Problem) {
+        guard deployment.login.client.isOnOpenShift, podSpec["securityContext"]?["runAsUser"]?.text == "65534",
             status?["lastSuccessfulTime"] == nil
         else { return }
         throw Problem(why: "OpenShift refuses its user ID", instead: "delete runAsUser, runAsGroup and fsGroup")
     }
 
-    /// A dump shows whether the latest runs have succeeded.
+    /// A live CronJob must have succeeded within three intervals before its latest run, unless its first run is still
+    /// going. A job that was never scheduled passes.
     private func requireSuccess(_ job: YAMLNode, interval: TimeInterval) throws(Problem) {
         func date(_ path: String...) -> Date? {
             job.value(at: path)?.text.flatMap { try? Date($0, strategy: .iso8601) }
         }
-        guard let started = date("status", "lastScheduleTime") else { return }
+        guard let lastScheduled = date("status", "lastScheduleTime") else { return }
         let isRunning = job["status"]?["active"]?.elements?.isEmpty == false
-        let isFirstRun = date("metadata", "creationTimestamp").map { started.timeIntervalSince($0) <= interval }
+        let isFirstRun = date("metadata", "creationTimestamp").map { lastScheduled.timeIntervalSince($0) <= interval }
         if isRunning, isFirstRun == true { return }
-        guard let succeeded = date("status", "lastSuccessfulTime"), started.timeIntervalSince(succeeded) <= 3 * interval
+        guard let lastSucceeded = date("status", "lastSuccessfulTime"),
+            lastScheduled.timeIntervalSince(lastSucceeded) <= 3 * interval
         else {
             throw Problem(why: "its latest runs have not succeeded", instead: "read the logs of its last Job")
         }

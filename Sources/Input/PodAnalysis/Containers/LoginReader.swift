@@ -59,12 +59,16 @@ package struct LoginReader {
         for user in [nil] + names.sorted() {
             if let source = password(of: user) { logins.append((user, source)) }
         }
-        let counts = logins.map { login in Self.commands.count { access.running($0, as: login.user) == .works } }
-        if let best = counts.max().flatMap(counts.firstIndex) {
-            login.user = logins[best].user
-            login.password = logins[best].password
+        let allowedCommandCounts = logins.map { login in
+            Self.commands.count { access.running($0, as: login.user) == .works }
+        }
+        if let bestIndex = allowedCommandCounts.max().flatMap(allowedCommandCounts.firstIndex) {
+            login.user = logins[bestIndex].user
+            login.password = logins[bestIndex].password
         }
         guard login.password == nil else { return }
+        // The configuration gave no password. Try those of the probes and of conventional variables, or else record why
+        // a script can't log in.
         let probes = pods.probeLogins
         let mayHavePassword = isUnknown || asksForPassword || pods.entrypointPassword != nil
         if mayHavePassword || !probes.isEmpty, let password = suggestedPassword(probes) {
@@ -85,27 +89,29 @@ package struct LoginReader {
         let settings = access.settings
         let variables = pods.variables
         // The texts of the user's passwords, each with the file in the container that has it.
-        var written: [(text: String, file: ServerLogin.Password?)] = []
-        let file = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
-        func isOption(_ name: String) -> Bool { pods.start.options.contains { $0.hasPrefix("--\(name)") } }
+        var candidates: [(text: String, file: ServerLogin.Password?)] = []
+        let configPath = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
+        func isOnCommandLine(_ name: String) -> Bool { pods.start.options.contains { $0.hasPrefix("--\(name)") } }
         if user == nil, let line = settings["requirepass"] {
-            let isInFile = !isOption("requirepass") && pods.bitnami == nil
-            written.append((line.value, isInFile ? file.map { .configuration($0) } : nil))
+            let isInFile = !isOnCommandLine("requirepass") && pods.bitnami == nil
+            candidates.append((line.value, isInFile ? configPath.map { .configuration($0) } : nil))
         }
         let aclFile = settings["aclfile"]?.value
         let rules =
             pods.aclLines?.map { Array(ShellText.split($0).dropFirst()) } ?? settings.all("user").map(\.arguments)
-        if let word = rules.last(where: { $0.first == user ?? "default" })?.last(where: { $0.hasPrefix(">") }) {
-            let path = aclFile ?? (isOption("user") ? nil : file)
-            written.append((String(word.dropFirst()), path.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }))
+        let userRules = rules.last { $0.first == user ?? "default" }
+        // In an ACL, `>PASSWORD` adds a password.
+        if let word = userRules?.last(where: { $0.hasPrefix(">") }) {
+            let path = aclFile ?? (isOnCommandLine("user") ? nil : configPath)
+            candidates.append((String(word.dropFirst()), path.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }))
         }
-        if let line = settings["primaryauth"] { written.append((line.value, nil)) }
+        if let line = settings["primaryauth"] { candidates.append((line.value, nil)) }
         func works(_ text: String) -> Bool { access.login(user: user, password: pods.credential(text)) == .works }
-        let valid = written.filter { works($0.text) }
+        let accepted = candidates.filter { works($0.text) }
         // Prefer the source that the configuration refers to, then the configuration file, then any variable that
         // works.
-        if let source = valid.lazy.compactMap({ Self.source(of: $0.text, variables) }).first { return source }
-        if let file = valid.lazy.compactMap(\.file).first { return file }
+        if let source = accepted.lazy.compactMap({ Self.source(of: $0.text, variables) }).first { return source }
+        if let file = accepted.lazy.compactMap(\.file).first { return file }
         guard access.users?[user ?? "default"]?.needsPassword == true else { return nil }
         return pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) }
     }
@@ -118,8 +124,8 @@ package struct LoginReader {
             let names = conventionalNames + pods.container.variables.map(\.name)
             return names.first { pods.variables[$0] == ShellText.plain(text) }.map { "$\($0)" } ?? text
         }
-        let others = probes.isEmpty || asksForPassword ? conventionalNames.map { "$\($0)" } : []
-        return (probePasswords + others).lazy.filter { text in
+        let fallbacks = probes.isEmpty || asksForPassword ? conventionalNames.map { "$\($0)" } : []
+        return (probePasswords + fallbacks).lazy.filter { text in
             !asksForPassword || !access.login(user: nil, password: pods.credential(text)).isFailure
         }.compactMap { Self.source(of: $0, pods.variables) }.first
     }
@@ -133,8 +139,8 @@ package struct LoginReader {
     private static func source(of value: String, _ variables: ContainerVariables) -> ServerLogin.Password? {
         guard value.contains("$") || value.contains("`") else { return nil }
         // `$(cat FILE)` or `$(< FILE)`
-        if let read = ShellText.plain(value).firstMatch(of: /[(`](?:cat |< ?)"?([^"')` ]+)/) {
-            let word = String(read.output.1)
+        if let fileRead = ShellText.plain(value).firstMatch(of: /[(`](?:cat |< ?)"?([^"')` ]+)/) {
+            let word = String(fileRead.output.1)
             let path = word.hasPrefix("$") ? variables[ShellText.name(in: word)] : word
             return path.flatMap { isPlainPath($0) ? .file($0) : nil }
         }
@@ -153,13 +159,13 @@ package struct LoginReader {
         guard let text = directives["tls-port"], text != "0" else { return }
         guard hasPlainPort else {
             login.tlsPort = Int(text)
-            login.tlsOptions = Self.tls(directives)
+            login.tlsOptions = Self.tlsOptions(directives)
             return
         }
         func isOn(_ name: String) -> Bool { directives[name]?.lowercased() == "yes" }
         login.secondPort = Int(text).map { port in
             ServerLogin.SecondPort(
-                port: port, options: Self.tls(directives), carriesReplication: isOn("tls-replication"),
+                port: port, options: Self.tlsOptions(directives), carriesReplication: isOn("tls-replication"),
                 carriesBus: isOn("tls-cluster"))
         }
     }
@@ -167,18 +173,19 @@ package struct LoginReader {
     /// redis-cli's TLS options.
     ///
     /// The server's certificate also works for a client, because its peers present the same one on the cluster bus.
-    private static func tls(_ directives: [String: String]) -> [String] {
-        func option(_ name: String, _ files: String...) -> [String] {
-            files.lazy.compactMap { directives[$0] }.first(where: isPlainPath).map { [name, $0] } ?? []
+    private static func tlsOptions(_ directives: [String: String]) -> [String] {
+        /// The option with the path from the first of these directives that has a usable one; empty if none has.
+        func option(_ name: String, _ directiveNames: String...) -> [String] {
+            directiveNames.lazy.compactMap { directives[$0] }.first(where: isPlainPath).map { [name, $0] } ?? []
         }
-        let authority = option("--cacert", "tls-ca-cert-file") + option("--cacertdir", "tls-ca-cert-dir")
-        let identity =
+        let caOptions = option("--cacert", "tls-ca-cert-file") + option("--cacertdir", "tls-ca-cert-dir")
+        let certificateOptions =
             option("--cert", "tls-client-cert-file", "tls-cert-file")
             + option("--key", "tls-client-key-file", "tls-key-file")
-        let isIdentityNeeded = (directives["tls-auth-clients"]?.lowercased() ?? "yes") == "yes"
+        let needsClientCertificate = (directives["tls-auth-clients"]?.lowercased() ?? "yes") == "yes"
         var options = ["--tls"]
-        options += authority.isEmpty ? ["--insecure"] : authority
-        if isIdentityNeeded { options += identity }
+        options += caOptions.isEmpty ? ["--insecure"] : caOptions
+        if needsClientCertificate { options += certificateOptions }
         return options
     }
 

@@ -6,6 +6,9 @@ import SavedText
 import YAML
 
 /// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
+///
+/// Scripts are traced: `ShellRun` interprets them without executing anything, and records the commands that they would
+/// run. `ClusterCreation` searches these commands.
 package struct ManifestScripts {
     /// A container, or one of its hooks, with the commands that it runs.
     package struct Script {
@@ -68,6 +71,7 @@ package struct ManifestScripts {
 
     init(_ documents: [YAMLNode], about keywords: [String]) {
         var objects: [Object] = []
+        /// - Parameter kind: the kind implied by an enclosing list, such as Pod for a PodList.
         func add(_ node: YAMLNode, kind: String?) {
             guard let kind = node["kind"]?.text ?? kind else { return }
             if kind.hasSuffix("List"), let items = node["items"]?.elements {
@@ -172,8 +176,9 @@ package struct ManifestScripts {
         guard let mount = RedisSetFinder.innermostMount(over: path, in: container),
             let volume = spec["volumes"]?.elements?.first(where: { $0["name"]?.text == mount.volume })
         else { return nil }
-        let below = path.dropFirst(mount.path.count).split(separator: "/").joined(separator: "/")
-        let name = [mount.subPath, below.isEmpty ? nil : below].compactMap { $0 }.joined(separator: "/")
+        let pathBelowMount = path.dropFirst(mount.path.count).split(separator: "/").joined(separator: "/")
+        let nameParts: [String?] = [mount.subPath, pathBelowMount.isEmpty ? nil : pathBelowMount]
+        let name = nameParts.compactMap { $0 }.joined(separator: "/")
         for map in MountedMap.all(of: volume) {
             let key = map.key(ofFile: name)
             guard let text = configMapData(map.name, namespace)?[key]?.text else { continue }

@@ -48,13 +48,14 @@ extension RedisSetFinder {
         ) { configMap($0, namespace) }
     }
 
+    /// The container's variables whose values come from Secrets.
     func hiddenVariables(of container: Container, _ namespace: String) -> HiddenVariables {
         HiddenVariables(node(of: container, namespace), secrets, namespace)
     }
 
-    /// The container's manifest node.
+    /// The manifest node of a container or init container, from the first StatefulSet in the namespace that has it.
     private func node(of container: Container, _ namespace: String) -> YAMLNode? {
-        let names = container.variables.map(\.name)
+        let variableNames = container.variables.map(\.name)
         for set in manifests.objects.statefulSets
         where set.namespace == namespace
             && (set.template.spec.containers + set.template.spec.initContainers).contains(container)
@@ -63,7 +64,7 @@ extension RedisSetFinder {
             let nodes = (spec?["containers"]?.elements ?? []) + (spec?["initContainers"]?.elements ?? [])
             return nodes.first {
                 ($0["name"]?.text ?? "") == container.name
-                    && ($0["env"]?.elements ?? []).compactMap { $0["name"]?.text } == names
+                    && ($0["env"]?.elements ?? []).compactMap { $0["name"]?.text } == variableNames
             }
         }
         return nil
@@ -72,15 +73,15 @@ extension RedisSetFinder {
     /// The value that is mounted at a path of the container; nil if neither a ConfigMap nor a Secret is.
     func configuration(at path: String, in container: Container, of set: StatefulSet) -> MountedFile? {
         guard let mount = Self.innermostMount(over: path, in: container) else { return nil }
-        let below = String(path.dropFirst(mount.path.count)).split(separator: "/").joined(separator: "/")
+        let pathBelowMount = String(path.dropFirst(mount.path.count)).split(separator: "/").joined(separator: "/")
         let name: String
         if let subPath = mount.subPath {
             // A mount of one file names the file itself.
-            name = below.isEmpty ? subPath : "\(subPath)/\(below)"
-        } else if below.isEmpty {
+            name = pathBelowMount.isEmpty ? subPath : "\(subPath)/\(pathBelowMount)"
+        } else if pathBelowMount.isEmpty {
             name = path.split(separator: "/").last.map(String.init) ?? path
         } else {
-            name = below
+            name = pathBelowMount
         }
         let files = maps(behind: mount, of: set).map { map in
             let key = map.key(ofFile: name)
@@ -102,7 +103,8 @@ extension RedisSetFinder {
             : data(of: map.name, namespace)?[key]
     }
 
-    /// How the container starts its server, after the init containers.
+    /// Traces the init containers and then `container`, to find out how it starts its server. Each container sees the
+    /// files that the earlier ones wrote.
     func start(of container: Container, in set: StatefulSet, hostname: String? = nil) -> ServerStart {
         var files = WrittenFiles()
         let volumes = podSpec(of: set)?["volumes"]?.elements ?? []
@@ -129,8 +131,8 @@ extension RedisSetFinder {
     /// A key for a file that is unique in the pod: its volume and the path in it, else its container and path.
     static func identity(of path: String, in container: Container) -> String {
         guard let mount = innermostMount(over: path, in: container) else { return "\(container.name):\(path)" }
-        let below = "\(mount.subPath ?? "")/\(path.dropFirst(mount.path.count))".split(separator: "/")
-        return "\(mount.volume)/\(below.joined(separator: "/"))"
+        let pathBelowMount = "\(mount.subPath ?? "")/\(path.dropFirst(mount.path.count))".split(separator: "/")
+        return "\(mount.volume)/\(pathBelowMount.joined(separator: "/"))"
     }
 
     static func innermostMount(over path: String, in container: Container) -> VolumeMount? {
@@ -140,11 +142,11 @@ extension RedisSetFinder {
 
     func script(at path: String, in container: Container, of set: StatefulSet) -> MountedScript? {
         // Scripts in Secrets are skipped, because their commands would appear in messages.
-        guard let found = configuration(at: path, in: container, of: set), !found.isSecret,
-            let text = found.node?.text
+        guard let file = configuration(at: path, in: container, of: set), !file.isSecret,
+            let text = file.node?.text
         else { return nil }
         return MountedScript(
-            name: "\(found.key) of \(found.object)", text: text, isExecutable: found.isExecutable)
+            name: "\(file.key) of \(file.object)", text: text, isExecutable: file.isExecutable)
     }
 
     private func data(of map: String, _ namespace: String) -> YAMLNode? {
@@ -171,21 +173,21 @@ extension RedisSetFinder {
     func likelyConfiguration(
         of set: StatefulSet, _ engine: Engine
     ) -> (map: String, key: String, node: YAMLNode, isMounted: Bool)? {
-        let mounted = set.template.spec.volumes.compactMap { volume -> String? in
+        let mountedMaps = set.template.spec.volumes.compactMap { volume -> String? in
             if case .configMap(let name) = volume.source { name } else { nil }
         }
-        let present = manifests.objects.configMaps.filter { $0.namespace == set.namespace }.map(\.name)
-        let names = Set(RedisDirectives.allNames(of: engine))
-        for (maps, isMounted) in [(mounted, true), (present.filter { !mounted.contains($0) }, false)] {
+        let mapsInNamespace = manifests.objects.configMaps.filter { $0.namespace == set.namespace }.map(\.name)
+        let directiveNames = Set(RedisDirectives.allNames(of: engine))
+        for (maps, isMounted) in [(mountedMaps, true), (mapsInNamespace.filter { !mountedMaps.contains($0) }, false)] {
             let candidates = maps.flatMap { map in
                 (data(of: map, set.namespace)?.entries ?? []).map { entry in
-                    let matchScore = text(entry.value, ofConfigMap: map).matchScore(to: names)
+                    let matchScore = text(entry.value, ofConfigMap: map).matchScore(to: directiveNames)
                     return (map: map, key: entry.key, node: entry.value, matchScore: matchScore)
                 }
             }
-            let best = candidates.map(\.matchScore).max() ?? 0
-            if best > 0, let found = candidates.first(where: { $0.matchScore == best }) {
-                return (found.map, found.key, found.node, isMounted)
+            let bestScore = candidates.map(\.matchScore).max() ?? 0
+            if bestScore > 0, let bestMatch = candidates.first(where: { $0.matchScore == bestScore }) {
+                return (bestMatch.map, bestMatch.key, bestMatch.node, isMounted)
             }
         }
         return nil
@@ -203,16 +205,16 @@ extension RedisSetFinder {
     ) -> [IncludedFile]? {
         let name = pattern.split(separator: "/").last.map(String.init) ?? pattern
         let isPattern = ShellPattern.isOne(pattern)
-        var found: [(map: String, key: String, node: YAMLNode)] = []
+        var matches: [(map: String, key: String, node: YAMLNode)] = []
         if !isPattern, let file = configuration(at: pattern, in: container, of: set), let node = file.node {
-            found = [(file.map, file.key, node)]
-        } else if let mounted = isPattern ? mapMounted(over: pattern, in: container, of: set) : map {
-            let entries = data(of: mounted, set.namespace)?.entries ?? []
-            found = entries.filter { RedisConfText.matches($0.key, name) }.sorted { $0.key < $1.key }
-                .map { (mounted, $0.key, $0.value) }
+            matches = [(file.map, file.key, node)]
+        } else if let mapToSearch = isPattern ? mapMounted(over: pattern, in: container, of: set) : map {
+            let entries = data(of: mapToSearch, set.namespace)?.entries ?? []
+            matches = entries.filter { RedisConfText.matches($0.key, name) }.sorted { $0.key < $1.key }
+                .map { (mapToSearch, $0.key, $0.value) }
         }
-        guard !found.isEmpty else { return nil }
-        return found.map { IncludedFile(path: "\($0.map)/\($0.key)", text: text($0.node, ofConfigMap: $0.map)) }
+        guard !matches.isEmpty else { return nil }
+        return matches.map { IncludedFile(path: "\($0.map)/\($0.key)", text: text($0.node, ofConfigMap: $0.map)) }
     }
 }
 
@@ -226,18 +228,18 @@ extension RedisConfText {
     /// - Parameter directives: the names of all known directives.
     fileprivate func matchScore(to directives: Set<String>) -> Int {
         guard lines.count <= Self.maxLines else { return 0 }
-        var known = 0
-        var unknown = 0
+        var directiveLines = 0
+        var otherLines = 0
         var clusterBonus = 0
         for line in lines {
             // Like redis-server, skip comments before splitting words: they may have unpaired quotes.
             if line.text.trimmed.hasPrefix("#") { continue }
             guard let words = Self.words(of: line.text) else { return 0 }
             guard let first = words.first?.text.lowercased() else { continue }
-            if directives.contains(first) { known += 1 } else { unknown += 1 }
+            if directives.contains(first) { directiveLines += 1 } else { otherLines += 1 }
             if first == "cluster-enabled", words.last?.text.lowercased() == "yes" { clusterBonus = Self.maxLines }
         }
         // More than 80 % of the lines must be directives.
-        return known > 4 * unknown ? known + clusterBonus : 0
+        return directiveLines > 4 * otherLines ? directiveLines + clusterBonus : 0
     }
 }

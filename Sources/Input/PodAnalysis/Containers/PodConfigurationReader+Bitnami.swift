@@ -40,10 +40,10 @@ extension PodConfigurationReader {
     private func isMounted(_ path: String) -> Bool {
         guard let file = finder.configuration(at: path, in: container, of: set) else { return false }
         // An object that is missing from the manifests may have any key.
-        let isListed =
+        let isObjectInManifests =
             file.isSecret
             ? finder.secrets.keys(of: file.map, set.namespace) != nil : finder.configMap(file.map, set.namespace) != nil
-        return file.node != nil || !isListed
+        return file.node != nil || !isObjectInManifests
     }
 
     /// The image's own file has the server's defaults, apart from these lines.
@@ -54,14 +54,14 @@ extension PodConfigurationReader {
             ("appendonly", "yes"),
         ]
         for (name, value) in lines { conf.apply(name, value: value, at: location, origin: "Bitnami's image") }
-        let isCovered = RedisSetFinder.innermostMount(over: image.layout.configuration, in: container) != nil
+        let isHiddenByVolume = RedisSetFinder.innermostMount(over: image.layout.configuration, in: container) != nil
         // The built-in file may not be the one in use: the image is renamed, a volume hides it, or the user gave one.
-        guard !image.isOriginal || isCovered || finder.directory.redisConf != nil else { return }
+        guard !image.isOriginal || isHiddenByVolume || finder.directory.redisConf != nil else { return }
         _ = readFile(image.layout.configuration, in: container)
     }
 
     private mutating func applyVariables(of image: BitnamiImage) {
-        // The script changes lines of the file, and adds none. Without the variable it turns the AOF on.
+        // Without AOF_ENABLED, the image's script sets appendonly to yes, but only if the file already has such a line.
         if image["AOF_ENABLED"] == nil, conf.given.contains(where: { $0.name == "appendonly" }) {
             conf.apply("appendonly", value: "yes", at: location, origin: "Bitnami's image")
         }
@@ -74,21 +74,24 @@ extension PodConfigurationReader {
     /// The options that run.sh gives the server. They override every file.
     mutating func readOptions(of image: BitnamiImage) {
         addAccessSettings(of: image)
-        let name = image.layout.variable("EXTRA_FLAGS")
-        let hidden = finder.hiddenVariables(of: container, set.namespace).reveal("${\(name)}")
-        if let flags = image["EXTRA_FLAGS"] ?? hidden, !flags.isEmpty {
-            let entry = finder.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
+        let flagsVariable = image.layout.variable("EXTRA_FLAGS")
+        let flagsFromSecret = finder.hiddenVariables(of: container, set.namespace).reveal("${\(flagsVariable)}")
+        if let flags = image["EXTRA_FLAGS"] ?? flagsFromSecret, !flags.isEmpty {
+            let entry = finder.node(of: container, in: set)?["env"]?.elements?.last {
+                $0["name"]?.text == flagsVariable
+            }
             read(
                 options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.location ?? location,
-                origin: "variable \(name)", isHidden: image["EXTRA_FLAGS"] == nil)
+                origin: "variable \(flagsVariable)", isHidden: image["EXTRA_FLAGS"] == nil)
             if !image.passesExtraFlags {
                 markUnknown(
-                    "whether the image passes \(name) to the server", "older builds ignore it; it is assumed to apply")
+                    "whether the image passes \(flagsVariable) to the server",
+                    "older builds ignore it; it is assumed to apply")
             }
         } else if image.isUnknown("EXTRA_FLAGS") {
-            markUnknown("the value of \(name)", "its options override the configuration")
+            markUnknown("the value of \(flagsVariable)", "its options override the configuration")
         } else if !image.variables.isComplete {
-            markUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
+            markUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(flagsVariable)")
         }
         read(options: image.arguments, hasFile: true, at: commandLocation, origin: "the container's command")
     }
@@ -106,6 +109,7 @@ extension PodConfigurationReader {
         }
     }
 
+    /// Records that part of the configuration is unknown, and warns unless a running server has reported all of it.
     private mutating func markUnknown(_ subject: String, _ why: String) {
         let clause = "the manifests don't show \(subject)"
         conf.markUnread(clause)
@@ -125,8 +129,8 @@ extension PodConfigurationReader {
         // The pod names in entries of the form POD.SERVICE, where SERVICE is that of a StatefulSet.
         // A name without a dot, or with another domain, belongs to a Service and always resolves.
         let listedPods = (bitnami?.peerNames ?? []).compactMap { name -> String? in
-            let labels = name.split { $0 == "." || $0 == ":" }.map(String.init)
-            return labels.count > 1 && roster.sets.contains { $0.serviceName == labels[1] } ? labels[0] : nil
+            let dnsLabels = name.split { $0 == "." || $0 == ":" }.map(String.init)
+            return dnsLabels.count > 1 && roster.sets.contains { $0.serviceName == dnsLabels[1] } ? dnsLabels[0] : nil
         }
         let allPods = finder.manifests.objects.statefulSets.filter { $0.namespace == roster.namespace }
             .flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }

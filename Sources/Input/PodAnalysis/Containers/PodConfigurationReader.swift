@@ -11,6 +11,9 @@ package import SystemModel
 
 /// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
 /// looks like a redis.conf.
+///
+/// The initialiser traces the container's start scripts into `start`. Call `read(_:)` next, to fill `conf`. Anything
+/// that the manifests don't determine is marked as unread in `conf`, and assumptions are listed in `notes`.
 package struct PodConfigurationReader {
     @Indirect private(set) var finder: RedisSetFinder
     @Indirect package private(set) var set: StatefulSet
@@ -70,11 +73,11 @@ package struct PodConfigurationReader {
     /// a file in a ConfigMap.
     var written: WrittenFile? {
         guard let written = start.written, finder.directory.redisConf != nil else { return start.written }
-        let first = written.original.flatMap { finder.configuration(at: $0.path, in: $0.container, of: set) }
-        return first?.node == nil ? nil : written
+        let baseFile = written.original.flatMap { finder.configuration(at: $0.path, in: $0.container, of: set) }
+        return baseFile?.node == nil ? nil : written
     }
     var commandLocation: InputLocation { finder.locationOfCommand(of: container, in: set) }
-    /// The command that starts the server, unless the manifests show it or its rules are known.
+    /// The start command whose effect is unknown. Nil if it was traced, or is Bitnami's, whose rules are built in.
     private var unknownCommand: String? { bitnami == nil ? start.untracedCommand : nil }
     private var object: String { "statefulset/\(set.name)" }
 
@@ -100,8 +103,8 @@ package struct PodConfigurationReader {
         if start.untracedCommand != nil { checkNodeList(variables) }
         if lacksConfiguration { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not an assumed one.
-        let isOptionsAlone = start.untracedCommand == nil && start.file == nil
-        notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || isOptionsAlone).all
+        let usesOnlyOptions = start.untracedCommand == nil && start.file == nil
+        notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || usesOnlyOptions).all
         notes.findings += maxmemoryAboveLimit
     }
 
@@ -119,13 +122,13 @@ package struct PodConfigurationReader {
     private mutating func checkNodeList(_ variables: ContainerVariables) {
         let names = ["REDIS_NODES", "VALKEY_NODES"]
         guard let name = names.first(where: { variables[$0] != nil }), let list = variables[name] else { return }
-        let listed = list.split { $0.isWhitespace || $0 == "," || $0 == ";" }.count
-        guard listed > 0, listed != count else { return }
+        let listedCount = list.split { $0.isWhitespace || $0 == "," || $0 == ";" }.count
+        guard listedCount > 0, listedCount != count else { return }
         let setsHave = count == set.replicas ? "set has" : "sets have"
         notes.findings.append(
             Finding(
                 .wrongNodeList, .warning, object,
-                "\(name) lists \(listed) nodes, and the \(setsHave) \(count) pods: "
+                "\(name) lists \(listedCount) nodes, and the \(setsHave) \(count) pods: "
                     + "all of them are assumed to belong to the cluster",
                 advice: "compare with CLUSTER NODES, and write cluster: {masters: ..., replicasPerMaster: ...} under "
                     + "spec in environment.yaml"))
@@ -171,9 +174,10 @@ package struct PodConfigurationReader {
         } else if let untracedCommand = unknownCommand {
             reportAssumption("what \(untracedCommand) does", "the lines that the start script writes")
         }
-        let known = written.lines.filter(\.isKnown).map(\.text)
+        let literalLines = written.lines.filter(\.isKnown).map(\.text)
         read(
-            RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
+            RedisConfText(lines: literalLines, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "",
+            from: "")
         for line in written.lines where !line.isKnown { skipRuntimeSetting(line.text.trimmed) }
         return isConfigKnown
     }
@@ -192,14 +196,14 @@ package struct PodConfigurationReader {
     ///
     /// - Parameter path: nil if no file is named.
     mutating func readFile(_ path: String?, in container: Container) -> Bool {
-        let named = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
-        let found = named.flatMap { finder.configuration(at: $0, in: container, of: set) }
-        if let found, let text = finder.text(of: found) {
+        let literalPath = path.flatMap { ShellText.isKnown($0) ? $0 : nil }
+        let mountedFile = literalPath.flatMap { finder.configuration(at: $0, in: container, of: set) }
+        if let mountedFile, let text = finder.text(of: mountedFile) {
             conf.isLiteral = start.untracedCommand == nil && written == nil
-            read(text, found.map, found.key)
+            read(text, mountedFile.map, mountedFile.key)
             conf.isLiteral = false
             if let untracedCommand = unknownCommand {
-                reportAssumption("what \(untracedCommand) does", "\(found.key) of \(found.object)")
+                reportAssumption("what \(untracedCommand) does", "\(mountedFile.key) of \(mountedFile.object)")
             }
             return start.untracedCommand == nil
         }
@@ -209,16 +213,16 @@ package struct PodConfigurationReader {
                 conf.markUnread("the manifests don't show what \(untracedCommand) does")
             }
             let reason =
-                found.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
+                mountedFile.map { "\($0.object) is not among the manifests" } ?? "no ConfigMap is mounted for it"
             assume("the pods are assumed to read \(file.path) (\(reason))")
             return start.untracedCommand == nil
         }
-        if let path = named, unknownCommand == nil, let found {
+        if let path = literalPath, unknownCommand == nil, let mountedFile {
             lacksConfiguration = true
-            conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
+            conf.markUnread("\(mountedFile.object) or its key \(mountedFile.key) is not among the manifests")
             notes.warn(
                 at: location, "the configuration \(path) of StatefulSet \(set.name)",
-                "\(found.object) or its key is not among the manifests",
+                "\(mountedFile.object) or its key is not among the manifests",
                 instead: finder.directory.isFolder
                     ? "add it, or put redis.conf into kubernetes/"
                     : "add cm to kubectl get, or pass a redis.conf as well")
@@ -259,16 +263,17 @@ package struct PodConfigurationReader {
                 advice: Finding.askingServers))
     }
 
+    /// Reads the value `key` of the ConfigMap or Secret `map`, with the edits that the start script makes to it.
     private mutating func read(_ original: RedisConfText, _ map: String, _ key: String) {
         let edits = written?.original?.edits ?? []
-        let (text, unknown) = original.edited(by: edits, origin: Self.scriptOrigin)
+        let (text, runtimeLines) = original.edited(by: edits, origin: Self.scriptOrigin)
         read(text, at: "\(map)/\(key)", from: map)
-        for line in unknown { skipRuntimeSetting(line.trimmed) }
+        for line in runtimeLines { skipRuntimeSetting(line.trimmed) }
     }
 
     /// - Parameter map: the ConfigMap that holds the text; empty if none does.
     private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
-        let whole = text.withIncludes(at: path, finder.log) { pattern in
+        let expanded = text.withIncludes(at: path, finder.log) { pattern in
             guard start.writtenFile(pattern) != nil else {
                 return finder.included(pattern, from: map, in: container, of: set)
             }
@@ -279,15 +284,15 @@ package struct PodConfigurationReader {
                 return [IncludedFile(path: pattern, text: text)]
             }
         }
-        includesFiles = includesFiles || whole.lines.map(\.text) != text.lines.map(\.text)
-        conf.read(whole)
+        includesFiles = includesFiles || expanded.lines.map(\.text) != text.lines.map(\.text)
+        conf.read(expanded)
     }
 
     // MARK: Options
 
     /// Reads the options whose values are known.
     private mutating func readOptions() {
-        if start.options.last == "-" || start.file == nil && start.options.first == "-" {
+        if start.options.last == "-" || (start.file == nil && start.options.first == "-") {
             assume("the configuration that the server reads from standard input is not among the manifests")
             conf.markUnread("the server reads configuration from its standard input")
         }
@@ -343,6 +348,7 @@ package struct PodConfigurationReader {
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)
         if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
+            // Without a shell, only Kubernetes' own $(NAME) references are expanded in an option.
             let isLiteral = setting.hasPrefix("--") && !start.hasShell && !setting.contains("$(")
             conf.settings.add(
                 name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandLocation)

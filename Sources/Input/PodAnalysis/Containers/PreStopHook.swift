@@ -7,6 +7,9 @@ import SavedText
 package import SystemModel
 
 /// The parts of a container's preStop hook that can be simulated: sleep, and CLUSTER FAILOVER.
+///
+/// The hook's script is traced, and each of its commands becomes a step in `actions`, is ignored as harmless, or is
+/// recorded in `unmodelled`.
 struct PreStopHook {
     private(set) var actions: [ContainerStop.HookStep] = []
     /// The first action that is not modelled; nil if there is none.
@@ -29,7 +32,7 @@ struct PreStopHook {
 
     /// A cache of the server's answers, by the command's words, input and password. A loop repeats a command many
     /// times.
-    private var answers: [[String?]: (connection: AccessResult, reply: AccessResult)] = [:]
+    private var cachedAnswers: [[String?]: (connection: AccessResult, reply: AccessResult)] = [:]
 
     /// Commands that take no time and change nothing.
     fileprivate static let ignorable: Set<String> = [
@@ -67,6 +70,7 @@ struct PreStopHook {
         if ClientCall.names.contains(name) {
             read(ClientCall(command.words[...], input: command.input), command)
         } else if Self.netcatPrograms.contains(name), let input = command.input {
+            // Treat `nc HOST PORT` like a redis-cli with the same input.
             let host = command.words.dropFirst().first { !$0.hasPrefix("-") }
             let options = ["-h", host ?? "localhost", "-p", command.words.last ?? ""]
             read(ClientCall(["redis-cli"] + options[...], input: input), command)
@@ -84,26 +88,27 @@ struct PreStopHook {
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
-        let request = command.words + [command.input, command.password]
-        let (connection, reply) = answers[request] ?? pods.answer(to: call, password: command.password)
-        answers[request] = (connection, reply)
+        let cacheKey = command.words + [command.input, command.password]
+        let (connection, reply) = cachedAnswers[cacheKey] ?? pods.answer(to: call, password: command.password)
+        cachedAnswers[cacheKey] = (connection, reply)
         let answer = AccessResult.all([connection, reply])
-        let refused = answer.isFailure ? answer : nil
+        let failure = answer.isFailure ? answer : nil
         guard let failover = call.failover else {
             if call.isReadOnly {
-                queryRefusal = queryRefusal ?? refused
-            } else if refused == nil {
+                queryRefusal = queryRefusal ?? failure
+            } else if failure == nil {
                 read(change: call, command)
             }
             return
         }
         if case .unknown(let reason) = answer { loginDoubt = loginDoubt ?? reason }
         if command.isReplicaOnly { return }
-        let isFirst = !hasSentFailover
+        let isFirstFailover = !hasSentFailover
         hasSentFailover = true
-        // A hook that depends on the role and can't query it does no handover.
-        if let why = refused ?? (command.mayNotRun ? queryRefusal : nil) {
-            refusal = refusal ?? why
+        // A conditional failover is assumed to depend on the earlier queries, so it fails if one of them did.
+        let failedPrecondition = command.mayNotRun ? queryRefusal : nil
+        if let reason = failure ?? failedPrecondition {
+            refusal = refusal ?? reason
             return
         }
         var mode: FailoverMode = failover.contains("force") ? .force : .plain
@@ -111,7 +116,7 @@ struct PreStopHook {
         let action: ContainerStop.HookStep =
             isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
         // A loop only retries the same request.
-        if isFirst || command.loops == 0 || !actions.contains(action) { actions.append(action) }
+        if isFirstFailover || command.loops == 0 || !actions.contains(action) { actions.append(action) }
     }
 
     /// A command that changes something, other than CLUSTER FAILOVER.
@@ -136,20 +141,26 @@ struct PreStopHook {
         }
     }
 
-    /// `5`, `0.5`, `5s`, `2m`
+    /// Adds a sleep step.
+    ///
+    /// - Parameters:
+    ///   - text: the argument of sleep(1), such as `5`, `0.5`, `5s` or `2m`.
+    ///   - afterFailover: the hook sleeps only if it has requested a failover.
     private mutating func sleep(for text: String, afterFailover: Bool) {
-        let unit = ["s": 1.0, "m": 60, "h": 3600][text.suffix(1)]
-        let seconds = Double(unit == nil ? text : String(text.dropLast())).map { $0 * (unit ?? 1) }
+        let secondsPerUnit = ["s": 1.0, "m": 60, "h": 3600][text.suffix(1)]
+        let seconds = Double(secondsPerUnit == nil ? text : String(text.dropLast())).map { $0 * (secondsPerUnit ?? 1) }
         guard let seconds, (0...86_400).contains(seconds) else {
             unmodelled = unmodelled ?? "sleep \(text)"
             return
         }
-        let time = Int64(seconds * 1e9)
+        let nanoseconds = Int64(seconds * 1e9)
         // Consecutive sleeps are merged, up to a day in nanoseconds.
-        if case .sleep(let before, afterFailover) = actions.last, before + time <= 86_400_000_000_000 {
-            actions[actions.count - 1] = .sleep(before + time, afterFailover: afterFailover)
+        if case .sleep(let previousNanoseconds, afterFailover) = actions.last,
+            previousNanoseconds + nanoseconds <= 86_400_000_000_000
+        {
+            actions[actions.count - 1] = .sleep(previousNanoseconds + nanoseconds, afterFailover: afterFailover)
         } else {
-            actions.append(.sleep(time, afterFailover: afterFailover))
+            actions.append(.sleep(nanoseconds, afterFailover: afterFailover))
         }
     }
 
@@ -176,8 +187,9 @@ extension ContainerStop.HookStep {
         case .failover: "CLUSTER FAILOVER to a replica"
         case .failoverOfItself: "CLUSTER FAILOVER to itself"
         case .awaitTakeover: "waits for the failover"
-        case .sleep(let time, let afterFailover):
-            "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it sent a failover" : "")"
+        case .sleep(let nanoseconds, let afterFailover):
+            "sleeps \(DurationText.text(ofNanoseconds: Double(nanoseconds)))"
+                + (afterFailover ? " if it sent a failover" : "")
         }
     }
 }
@@ -185,7 +197,7 @@ extension ContainerStop.HookStep {
 extension ShellRun.Command {
     /// It takes no time, and changes nothing that a server depends on.
     var isIgnorable: Bool {
-        let changesFiles = name == "rm" || name == "sed" && words.contains { $0.hasPrefix("-i") }
+        let changesFiles = name == "rm" || (name == "sed" && words.contains { $0.hasPrefix("-i") })
         guard changesFiles else { return PreStopHook.ignorable.contains(name) }
         return !words.contains { word in [".conf", ".rdb", "append", "/data"].contains(where: word.contains) }
     }

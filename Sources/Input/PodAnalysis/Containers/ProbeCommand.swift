@@ -21,11 +21,11 @@ struct ProbeCommand {
         "PONG", "grep", "[", "test ", "case ", "awk", "==", " -e ", "link_status", "cluster_state",
     ]
 
-    private static func asksServer(_ text: String) -> Bool { clients.contains(where: text.contains) }
+    private static func mentionsClient(_ text: String) -> Bool { clients.contains(where: text.contains) }
 
     private static func checksReply(_ text: String) -> Bool { replyCheckWords.contains(where: text.contains) }
 
-    private static func checksLink(_ text: String) -> Bool {
+    private static func checksReplicationLink(_ text: String) -> Bool {
         text.contains("master_link_status") || text.contains("master_link_down_since_seconds")
     }
 
@@ -39,26 +39,26 @@ struct ProbeCommand {
     ) {
         var texts = command
         var run = ShellRun(image: image, variables: variables) { path in
-            let found = script(path)
-            if let found { texts.append(found.text) }
-            return found
+            let mountedScript = script(path)
+            if let mountedScript { texts.append(mountedScript.text) }
+            return mountedScript
         }
         run.run(container: command.map(variables.substituted))
         text = texts.map(Self.withoutComments).joined(separator: "\n")
         commands = run.commands
         denial = run.denial
-        let names = run.commands.map(\.name)
+        let runsNetcat = run.commands.contains { PreStopHook.netcatPrograms.contains($0.name) }
         waitsForAnswer = !text.contains("timeout ")
         if text.contains("cluster_state") {
             requirement = .state
-        } else if Self.checksLink(text) {
+        } else if Self.checksReplicationLink(text) {
             requirement = .link
-        } else if Self.asksServer(text)
-            || names.contains(where: PreStopHook.netcatPrograms.contains) && text.contains("PING")
+        } else if Self.mentionsClient(text)
+            || (runsNetcat && text.contains("PING"))
         {
             // A probe that mentions LOADING is assumed to accept it.
             requirement = Self.checksReply(text) && !text.contains("LOADING") ? .dataset : .answer
-        } else if names.contains(where: PreStopHook.netcatPrograms.contains) || text.contains("/dev/tcp/") {
+        } else if runsNetcat || text.contains("/dev/tcp/") {
             requirement = .connection
         } else if commands.allSatisfy(Self.isUnderstood) {
             requirement = .nothing
@@ -67,11 +67,11 @@ struct ProbeCommand {
 
     /// Records what the command waits for as a readiness probe. A running server is assumed to pass any other check.
     func describe(_ probe: inout ReadinessProbe) {
-        probe.waitsForLink = Self.checksLink(text)
+        probe.waitsForLink = Self.checksReplicationLink(text)
         // Such a probe looks up its own master in CLUSTER NODES, and passes if that master has failed.
         probe.passesWithoutMaster = probe.waitsForLink && text.contains("myself") && text.contains("fail")
         probe.waitsForState = text.contains("cluster_state")
-        let ignoresAnswer = Self.asksServer(text) && !Self.checksReply(text)
+        let ignoresAnswer = Self.mentionsClient(text) && !Self.checksReply(text)
         probe.passesWhileLoading = ignoresAnswer || requirement == .connection
     }
 
@@ -79,20 +79,20 @@ struct ProbeCommand {
         commands.compactMap { command in command.clientCall.map { ($0, command.password) } }
     }
 
-    /// It fails if the server answers with an error.
+    /// Whether the probe fails if the server answers with an error.
     var rejectsErrors: Bool {
         let comparesReply = commands.contains { $0.clientCall != nil && $0.isSubstituted }
         let isChecked = comparesReply || text.contains("PONG") || text.contains(/(?s)-cli.*(grep|awk)/)
-        let passesErrorsOn = commands.contains { $0.clientCall != nil && $0.words.contains("-e") }
-        return (isChecked || passesErrorsOn) && !text.contains("NOAUTH")
+        let exitsOnErrorReply = commands.contains { $0.clientCall != nil && $0.words.contains("-e") }
+        return (isChecked || exitsOnErrorReply) && !text.contains("NOAUTH")
     }
 
-    /// It may succeed although a call has failed.
+    /// Whether the probe may succeed although a call has failed.
     var hasFallback: Bool {
         ["|| true", "|| :", "|| exit 0", "|| echo", "grep -v", "grep -qv"].contains(where: text.contains)
     }
 
-    /// It fails on a server that is not part of a cluster yet.
+    /// Whether the probe fails on a server that is not part of a cluster yet.
     var needsFormedCluster: Bool {
         ["cluster_state:ok", "cluster_slots_assigned:16384", "cluster_slots_ok:16384"].contains(where: text.contains)
             && !["known_nodes", "slots_assigned:0", "cluster_size", "nodes.conf"].contains(where: text.contains)
@@ -100,8 +100,10 @@ struct ProbeCommand {
 
     /// The probe's first action that is not simulated, worded for a message: "runs curl". Nil if there is none.
     var unknownAction: String? {
-        if let other = commands.first(where: { !Self.isUnderstood($0) }) {
-            guard let call = other.clientCall else { return "runs \(YAMLNode.shortened(ShellText.plain(other.name)))" }
+        if let unknownCommand = commands.first(where: { !Self.isUnderstood($0) }) {
+            guard let call = unknownCommand.clientCall else {
+                return "runs \(YAMLNode.shortened(ShellText.plain(unknownCommand.name)))"
+            }
             return "sends \(YAMLNode.shortened(call.commandNames.last?.uppercased() ?? "--cluster"))"
         }
         guard !calls.isEmpty else {
@@ -110,21 +112,22 @@ struct ProbeCommand {
             return testsFiles ? "tests a file" : nil
         }
         guard rejectsErrors, !commands.contains(where: { $0.words.contains("-e") }) else { return nil }
-        // A master has no link to a master.
+        // Only replicas report master_link_status, so the probe must check the role first.
         if text.contains("master_link_status:up"), !text.lowercased().contains("role") { return "may fail on masters" }
-        let ignoresCase = text.contains(/grep +(-\w+ +)*-\w*i/) && text.contains("pong")
-        let isKnown =
-            ignoresCase || Self.checksLink(text)
+        let grepsPongIgnoringCase = text.contains(/grep +(-\w+ +)*-\w*i/) && text.contains("pong")
+        let expectsKnownReply =
+            grepsPongIgnoringCase || Self.checksReplicationLink(text)
             || ["PONG", "loading", "LOADING", "cluster_state"].contains(where: text.contains)
-        return isKnown ? nil : "expects an unusual reply"
+        return expectsKnownReply ? nil : "expects an unusual reply"
     }
 
     private static func isUnderstood(_ command: ShellRun.Command) -> Bool {
         // --cluster check fails while any other server is away.
         if let call = command.clientCall { return call.isReadOnly && call.clusterArguments.isEmpty }
-        return command.isIgnorable || idle.contains(command.name) || PreStopHook.netcatPrograms.contains(command.name)
+        return command.isIgnorable || inspectionPrograms.contains(command.name)
+            || PreStopHook.netcatPrograms.contains(command.name)
     }
 
     /// Programs that inspect processes and files, not the server's replies.
-    private static let idle: Set<String> = ["ps", "ls", "stat", "kill", "find", "sleep", "exit"]
+    private static let inspectionPrograms: Set<String> = ["ps", "ls", "stat", "kill", "find", "sleep", "exit"]
 }

@@ -7,7 +7,9 @@ import SavedText
 /// The user that a container runs as, and the paths that it can write.
 struct ContainerRights {
     let container: Container
+    /// The container's entry in the manifest.
     let node: YAMLNode
+    /// The pod's `spec` in the manifest.
     let pod: YAMLNode
     /// OpenShift gives each pod a user other than root.
     let isOnOpenShift: Bool
@@ -16,12 +18,12 @@ struct ContainerRights {
 
     /// The directories that the official images have, whether they are based on Debian or on Alpine Linux.
     private static let imageDirectories =
-        sharedDirectories + [
+        worldWritableDirectories + [
             "/", "/data", "/etc", "/home", "/mnt", "/opt", "/root", "/run", "/srv", "/usr/local", "/usr/local/bin",
             "/var",
             "/var/cache", "/var/lib", "/var/log", "/var/run",
         ]
-    private static let sharedDirectories = ["/tmp", "/var/tmp"]
+    private static let worldWritableDirectories = ["/tmp", "/var/tmp"]
     private static let rootImages = ["busybox", "alpine", "debian", "ubuntu", "bash"]
     /// Parts of the names of images that state a numeric user other than root.
     private static let nonRootImages = ["bitnami", "opstree/", "exporter", "chainguard/", "nonroot"]
@@ -33,12 +35,13 @@ struct ContainerRights {
 
     private static func isTrue(_ text: String?) -> Bool { ["true", "yes", "on"].contains(text?.lowercased()) }
 
-    /// Nil if only the image knows.
+    /// Whether the container runs as root; nil if that depends on an unknown image.
     var isRoot: Bool? {
         if hasLeftRoot { return false }
         if let user = setting("runAsUser") { return user == "0" }
         if isOnOpenShift || Self.nonRootImages.contains(where: container.image.contains) { return false }
-        return container.hasOfficialImage || Self.rootImages.contains(where: container.hasLibraryImage) ? true : nil
+        let startsAsRoot = container.hasOfficialImage || Self.rootImages.contains(where: container.hasLibraryImage)
+        return startsAsRoot ? true : nil
     }
 
     func drops(_ capability: String) -> Bool {
@@ -74,8 +77,8 @@ struct ContainerRights {
 
     /// Whether a directory is known to exist before any script runs.
     func has(directory: String) -> Bool {
-        let created = container.mounts.map(\.path) + [container.workingDirectory].compactMap(\.self)
-        return Self.imageDirectories.contains(directory) || created.contains { $0.isPath(within: directory) }
+        let createdByRuntime = container.mounts.map(\.path) + [container.workingDirectory].compactMap(\.self)
+        return Self.imageDirectories.contains(directory) || createdByRuntime.contains { $0.isPath(within: directory) }
     }
 
     /// Why a write would fail in this container; nil if it succeeds or if that can't be determined.
@@ -84,15 +87,15 @@ struct ContainerRights {
         let path = PathText.joined("/", write.path)
         if write.kind == .directory, has(directory: path) { return nil }
         let mount = RedisSetFinder.innermostMount(over: path, in: container)
-        let found = if let mount { obstacle(on: mount) } else { obstacle(inImageAt: path) }
+        let pathObstacle = if let mount { obstacle(on: mount) } else { obstacle(inImageAt: path) }
         switch write.kind {
-        case .file: return found
-        case .directory where container.hasOfficialImage: return found
+        case .file: return pathObstacle
+        case .directory where container.hasOfficialImage: return pathObstacle
         // The directory may exist already, or the file may be absent, and then the command has nothing to do.
-        case .directory, .removal: return found.map { WriteObstacle($0.clause, isCertain: false) }
+        case .directory, .removal: return pathObstacle.map { WriteObstacle($0.clause, isCertain: false) }
         case .owner:
             let isRefused = isRoot == false || drops("CHOWN")
-            return found ?? (isRefused ? WriteObstacle("it lacks the capability CHOWN", isCertain: false) : nil)
+            return pathObstacle ?? (isRefused ? WriteObstacle("it lacks the capability CHOWN", isCertain: false) : nil)
         }
     }
 
@@ -112,17 +115,18 @@ struct ContainerRights {
             return Self.isTrue(setting("privileged")) ? nil : WriteObstacle("the container is not privileged")
         }
         if ["/dev", "/proc"].contains(where: path.isPath) { return nil }
-        let isData = path.isPath(within: "/data")
+        let isUnderData = path.isPath(within: "/data")
         if Self.isTrue(node["securityContext"]?["readOnlyRootFilesystem"]?.text) {
             // Some container runtimes make an image's VOLUME writable, and an unknown image may have links.
-            let isKnown = container.hasOfficialImage && !isData || path.isPath(within: "/tmp")
-            return WriteObstacle("readOnlyRootFilesystem is set, and no volume is mounted there", isCertain: isKnown)
+            let isCertain = (container.hasOfficialImage && !isUnderData) || path.isPath(within: "/tmp")
+            return WriteObstacle("readOnlyRootFilesystem is set, and no volume is mounted there", isCertain: isCertain)
         }
-        guard container.hasOfficialImage, isRoot == false, !Self.sharedDirectories.contains(where: path.isPath) else {
+        guard container.hasOfficialImage, isRoot == false, !Self.worldWritableDirectories.contains(where: path.isPath)
+        else {
             return nil
         }
         let user = setting("runAsUser")
-        if isData {
+        if isUnderData {
             // The official images give /data to the server's user, 999.
             let isOwner = user == nil || user == "999"
             return isOwner ? nil : WriteObstacle("it belongs to user 999", isCertain: false)
@@ -139,6 +143,7 @@ extension Container {
         [name, "docker.io/\(name)"].contains(repository) || repository.hasSuffix("library/\(name)")
     }
 
+    /// The image's name without digest and tag. A colon before a slash belongs to the registry's port.
     private var repository: String {
         let name = image.prefix { $0 != "@" }
         guard let colon = name.lastIndex(of: ":"), !name[colon...].contains("/") else { return String(name) }

@@ -23,6 +23,7 @@ package struct CreationJobs {
         self.objects = objects
     }
 
+    /// Reports the scripts that may fail. A failure is certain only if all scripts fail and no server pod exists yet.
     package func notes(for scripts: [ManifestScripts.Script]) -> Notes {
         var notes = Notes()
         let directory = pods.finder.directory
@@ -32,8 +33,8 @@ package struct CreationJobs {
             script.owner.map { (owner: $0, location: script.location, result: result(of: script, $0)) }
         }
         // Somebody may have joined running pods by hand.
-        let isRunning = deployment.objects.pods.contains(where: deployment.roster.owns)
-        let isCertain = !isRunning && jobs.allSatisfy(\.result.isFailure)
+        let hasServerPods = deployment.objects.pods.contains(where: deployment.roster.owns)
+        let isCertain = !hasServerPods && jobs.allSatisfy(\.result.isFailure)
         for job in jobs {
             let name = job.owner.key.reference
             switch isCertain ? job.result : job.result.withoutCertainty {
@@ -79,16 +80,17 @@ package struct CreationJobs {
             let failsBeforeAnyChange = outcome.commands.allSatisfy { $0.clientCall?.isReadOnly ?? true }
             results.append(fatal.isCertain && failsBeforeAnyChange ? result : result.withoutCertainty)
         }
-        // kubectl exec runs a command in a server's own pod.
-        let commands = script.run.commands.filter { $0.pod == nil && $0.clientCall?.isReadOnly == false }
-        guard let first = commands.first?.clientCall else { return .all(results) }
-        results.append(route(of: first, owner))
-        // A script may have one call with a password and one without.
-        let logins = commands.map { login(of: $0, script.run.environment) }
+        // Commands sent through kubectl exec (`pod` is set) run in a server's own pod, so they are not checked.
+        let mutatingCommands = script.run.commands.filter { $0.pod == nil && $0.clientCall?.isReadOnly == false }
+        guard let firstCall = mutatingCommands.first?.clientCall else { return .all(results) }
+        results.append(route(of: firstCall, owner))
+        // One working login is enough, since a script may have one call with a password and one without.
+        let logins = mutatingCommands.map { login(of: $0, script.run.environment) }
         if !logins.contains(.works) { results += logins }
         return .all(results)
     }
 
+    /// Whether the NetworkPolicies let the script's pod reach the servers.
     private func route(of call: ClientCall, _ owner: ManifestScripts.Owner) -> AccessResult {
         let entries = owner.template["metadata"]?["labels"]?.entries ?? []
         var labels = Labels(entries.map { ($0.key, $0.value.text ?? "") })
@@ -110,14 +112,14 @@ package struct CreationJobs {
         }
         let access = pods.access
         var result = access.login(user: call.user, password: command.password.map { Credential($0) })
-        // Passwords from Secrets are not compared, and redis-cli goes on if it needs none.
+        // Only a definite failure counts. If the servers need no password, redis-cli continues after a failed AUTH.
         if !result.isFailure || access.isOpen == true { result = .works }
         if access.plainPort == 0, !call.usesTLS {
             result = .fails("the servers accept only TLS, and it connects without", advice: "add --tls and --cacert")
         }
         // An unknown word may expand to options.
-        let isKnown =
+        let isCertain =
             pods.showsAllSettings && variables.isComplete && !call.clusterArguments.contains { $0.hasPrefix("$") }
-        return isKnown ? result : result.withoutCertainty
+        return isCertain ? result : result.withoutCertainty
     }
 }

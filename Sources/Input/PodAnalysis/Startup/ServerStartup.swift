@@ -31,19 +31,19 @@ package struct ServerStartup {
         let initContainers = rights(spec.initContainers, "initContainers")
         let mainContainers = rights(spec.containers, "containers")
         if !isOnOpenShift { checkAdmission(of: initContainers + mainContainers) }
-        for container in initContainers { run(container) }
-        for container in mainContainers {
-            if container.container.name == pods.container.name {
-                start(container)
+        for container in initContainers { checkScript(container) }
+        for containerRights in mainContainers {
+            if containerRights.container.name == pods.container.name {
+                checkServerContainer(containerRights)
             } else {
                 // Without its sidecar, a pod is never Ready.
-                add(container.creation.withoutCertainty, at: container.node.location)
+                report(containerRights.creation.withoutCertainty, at: containerRights.node.location)
             }
         }
     }
 
     /// Only the first failure is reported, because nothing runs after it.
-    private mutating func add(
+    private mutating func report(
         _ result: AccessResult, id: String = "start", rule: Rule = .failedStart, at location: InputLocation
     ) {
         guard notes.findings.isEmpty else { return }
@@ -69,15 +69,15 @@ package struct ServerStartup {
         guard namespace?.labels["pod-security.kubernetes.io/enforce"] == "restricted", pods.operatorKind == nil,
             let field = containers.compactMap(\.missingRestriction).first
         else { return }
-        add(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.location)
+        report(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.location)
     }
 
     @discardableResult
-    private mutating func run(_ rights: ContainerRights) -> ScriptOutcome {
+    private mutating func checkScript(_ rights: ContainerRights) -> ScriptOutcome {
         let container = rights.container
         let finder = pods.finder
         let set = pods.set
-        add(rights.creation, at: rights.node.location)
+        report(rights.creation, at: rights.node.location)
         let outcome = ScriptOutcome(
             of: container, variables: finder.variables(of: container, set.namespace),
             script: { finder.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
@@ -88,15 +88,16 @@ package struct ServerStartup {
                 advice: fatal.path == nil
                     ? "run the script with sh, or give its volume defaultMode: 0755"
                     : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
-            add(fatal.isCertain ? result : result.withoutCertainty, rule: .failedScript, at: rights.node.location)
+            report(fatal.isCertain ? result : result.withoutCertainty, rule: .failedScript, at: rights.node.location)
         }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
-            add(.unknown(refusal.clause), at: rights.node.location)
+            report(.unknown(refusal.clause), at: rights.node.location)
         }
         return outcome
     }
 
-    /// Whether the configuration was read as if a write to this path had succeeded.
+    /// Whether `path` is, or contains, a configuration or ACL file that the scripts write. The configuration was read
+    /// on the assumption that such writes succeed.
     private func isConfiguration(_ path: String?, in container: Container) -> Bool {
         guard let path, pods.finder.script(at: path, in: container, of: pods.set) == nil else { return false }
         if pods.includesFiles, path.hasSuffix(".conf") { return true }
@@ -107,17 +108,21 @@ package struct ServerStartup {
         }
     }
 
-    private mutating func start(_ container: ContainerRights) {
-        var server = container
+    private mutating func checkServerContainer(_ initialRights: ContainerRights) {
+        var serverRights = initialRights
         let usesEntrypoint = pods.hasOfficialImage && pods.container.command.isEmpty && !pods.start.hasShell
-        server.hasLeftRoot = run(container).switchesUser || usesEntrypoint
-        if server.hasLeftRoot, container.isRoot == true, let lost = ["SETUID", "SETGID"].first(where: server.drops) {
-            add(.unknown("it starts as root, and can't switch users without \(lost)"), at: container.node.location)
+        serverRights.hasLeftRoot = checkScript(initialRights).switchesUser || usesEntrypoint
+        if serverRights.hasLeftRoot, initialRights.isRoot == true,
+            let droppedCapability = ["SETUID", "SETGID"].first(where: serverRights.drops)
+        {
+            report(
+                .unknown("it starts as root, and can't switch users without \(droppedCapability)"),
+                at: initialRights.node.location)
         }
         let paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
-        checkWrittenFiles(paths, server)
+        checkWrittenFiles(paths, serverRights)
         checkReadFiles()
-        if let mount = paths.identityMount { checkOwner(of: mount, container) }
+        if let mount = paths.identityMount { checkOwner(of: mount, initialRights) }
     }
 
     // MARK: The server's files
@@ -141,9 +146,9 @@ package struct ServerStartup {
                     advice: "for \(name), \(Self.writeAdvice)")
                 // Without an AOF, the server starts, and fails at its first snapshot or full resync.
                 let isCertain = obstacle.isCertain && pods.showsAllSettings && (name != "dir" || conf.appendOnly)
-                add(isCertain ? result : result.withoutCertainty, id: id, at: location)
+                report(isCertain ? result : result.withoutCertainty, id: id, at: location)
             } else if mayLackDirectory(of: path, server) {
-                add(.unknown("nothing creates the directory for \(name)"), id: id, at: location)
+                report(.unknown("nothing creates the directory for \(name)"), id: id, at: location)
             }
         }
     }
@@ -162,17 +167,18 @@ package struct ServerStartup {
         }
     }
 
+    /// Reports certificates and modules that neither the image nor a volume provides.
     private mutating func checkReadFiles() {
         // A script may create any file.
         guard pods.hasOfficialImage, !pods.start.hasShell, pods.operatorKind == nil else { return }
-        let existing = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
+        let directoriesInImage = ["/data", "/etc/ssl", "/usr/local/lib/redis"]
         let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
         for name in certificates + ["loadmodule"] {
             guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
-                !existing.contains(where: path.isPath),
+                !directoriesInImage.contains(where: path.isPath),
                 RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
             else { continue }
-            add(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
+            report(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
         }
     }
 
@@ -182,9 +188,10 @@ package struct ServerStartup {
             !container.isOnOpenShift, !commands.contains(where: { ["chown", "chmod"].contains($0.name) }),
             let storage = VolumeLookup(set: pods.set, objects: pods.finder.manifests.objects).storageClass(
                 mount.volume),
+            // Keep "openebs" from matching "ebs".
             Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
         else { return }
-        add(
+        report(
             .unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"),
             at: container.node.location)
     }

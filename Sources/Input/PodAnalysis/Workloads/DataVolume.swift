@@ -34,45 +34,45 @@ package struct DataVolume {
     package init(of set: StatefulSet, _ objects: ClusterObjects, _ conf: RedisConf) {
         let paths = ServerPaths(of: RedisSetFinder.container(of: set), set, conf)
         identityPath = paths.identity
-        let mounted = paths.identityMount?.volume
-        volume = mounted
-        template = set.volumeClaimTemplates.first { $0.name == mounted }
-        let volumes = VolumeLookup(set: set, objects: objects)
-        let source = volumes.source(mounted)
-        // `subPathExpr: $(POD_NAME)` gives each pod its own directory on the volume, and so do per-pod names in
-        // redis.conf.
-        let location = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
+        let identityVolume = paths.identityMount?.volume
+        volume = identityVolume
+        template = set.volumeClaimTemplates.first { $0.name == identityVolume }
+        let lookup = VolumeLookup(set: set, objects: objects)
+        let source = lookup.source(identityVolume)
+        // A location with a variable, as from `subPathExpr: $(POD_NAME)`, differs for each pod. So only a location
+        // without variables (`ShellText.isKnown`) can be shared.
+        let identityLocation = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
         switch source {
-        case .claim(let claim) where template == nil && ShellText.isKnown(location):
-            shared = ("persistentvolumeclaim/\(claim)", location)
-        case .other(let kind) where Self.sharedKinds.contains(kind) && ShellText.isKnown(location):
-            shared = ("volume/\(mounted ?? kind)", location)
+        case .claim(let claim) where template == nil && ShellText.isKnown(identityLocation):
+            shared = ("persistentvolumeclaim/\(claim)", identityLocation)
+        case .other(let kind) where Self.sharedKinds.contains(kind) && ShellText.isKnown(identityLocation):
+            shared = ("volume/\(identityVolume ?? kind)", identityLocation)
         default: shared = nil
         }
         let dataLocation = "\(paths.datasetMount?.subPath ?? ""):\(paths.dataset)"
-        if template == nil, shared == nil, case .claim(let claim) = volumes.source(paths.datasetMount?.volume),
+        if template == nil, shared == nil, case .claim(let claim) = lookup.source(paths.datasetMount?.volume),
             ShellText.isKnown(dataLocation)
         {
             sharedData = claim
         } else {
             sharedData = nil
         }
-        if case .hostPath(let path) = source, ShellText.isKnown(location) {
-            hostPath = path + location
+        if case .hostPath(let path) = source, ShellText.isKnown(identityLocation) {
+            hostPath = path + identityLocation
         } else {
             hostPath = nil
         }
         var seenServers: Set<String> = []
-        servers = volumes.persistentVolumes(mounted).compactMap { $0.nfs?.server }.filter {
+        servers = lookup.persistentVolumes(identityVolume).compactMap { $0.nfs?.server }.filter {
             seenServers.insert($0).inserted
         }
-        kind = volumes.kind(mounted)
-        nfsProduct = kind == .nfs ? volumes.nfsProduct(mounted) : nil
+        kind = lookup.kind(identityVolume)
+        nfsProduct = kind == .nfs ? lookup.nfsProduct(identityVolume) : nil
         var files = ServerFiles(
-            identity: volumes.survival(mounted), dataset: volumes.survival(paths.datasetMount?.volume),
+            identity: lookup.survival(identityVolume), dataset: lookup.survival(paths.datasetMount?.volume),
             directory: conf.directory, identityFile: conf.clusterConfigFile)
-        files.identityLocation = volumes.location(of: paths.identity, under: paths.identityMount)
-        files.datasetLocation = volumes.location(of: paths.dataset, under: paths.datasetMount)
+        files.identityLocation = lookup.location(of: paths.identity, under: paths.identityMount)
+        files.datasetLocation = lookup.location(of: paths.dataset, under: paths.datasetMount)
         self.files = files
     }
 
@@ -113,14 +113,18 @@ package struct DataVolume {
                 volumes.append((location, [set]))
             }
         }
-        return volumes.map { ($0.location.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
-            .filter { $0.pods > 1 }
+        return volumes.compactMap { location, sets in
+            let podCount = sets.reduce(0) { $0 + $1.replicas }
+            return podCount > 1 ? (claim: location.claim, sets: sets, pods: podCount) : nil
+        }
     }
 }
 
 /// The paths of a server's files in its container, and the volumes mounted there.
 struct ServerPaths {
+    /// The path of nodes.conf.
     let identity: String
+    /// The directory of the AOF and the snapshots.
     let dataset: String
     let identityMount: VolumeMount?
     let datasetMount: VolumeMount?
@@ -134,10 +138,11 @@ struct ServerPaths {
         dataset = PathText.joined(workingDirectory ?? "/data", conf.directory)
         identity = PathText.joined(dataset, conf.clusterConfigFile)
         // An unknown image is assumed to work in the pod's own volume.
-        let isUnknown = workingDirectory == nil && !conf.directory.hasPrefix("/")
-        knowsDirectory = !isUnknown
+        let isDirectoryUnknown = workingDirectory == nil && !conf.directory.hasPrefix("/")
+        knowsDirectory = !isDirectoryUnknown
         let fallbackMount =
-            isUnknown ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
+            isDirectoryUnknown
+            ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
         datasetMount = ServerPaths.mount(at: dataset, mounts) ?? fallbackMount
         let isInDataDirectory = !conf.clusterConfigFile.hasPrefix("/")
         identityMount = isInDataDirectory ? datasetMount : ServerPaths.mount(at: identity, mounts)
@@ -149,7 +154,8 @@ struct ServerPaths {
         let name = path.last?.split(separator: ":").first ?? ""
         let owner = path.dropLast().last ?? "library"
         if image.contains("bitnami") { return "/bitnami/\(image.contains("valkey") ? "valkey" : "redis")/data" }
-        let isOfficial = ["library", "valkey", "redis"].contains(owner) || owner.contains(".") || owner.contains(":")
+        let isRegistryHost = owner.contains(".") || owner.contains(":")
+        let isOfficial = ["library", "valkey", "redis"].contains(owner) || isRegistryHost
         return isOfficial && ["redis", "valkey", "redis-stack-server"].contains(name) ? "/data" : nil
     }
 

@@ -25,22 +25,23 @@ package struct RedisSetFinder {
         let all = manifests.objects.statefulSets
         // Deployments that run the servers have been converted to StatefulSets (`adoptServerWorkloads`), and take
         // precedence.
-        var sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
-        let others = setsOutsideCluster(among: sets)
-        sets.removeAll(where: others.contains)
-        if !others.isEmpty, !sets.contains(where: Self.runsRedis) {
-            log.add(refusal(of: others.compactMap(source(of:))))
+        let convertedDeployments = all.filter { $0.controller == .deployment }
+        var sets = convertedDeployments.isEmpty ? all : convertedDeployments
+        let nonClusterSets = setsOutsideCluster(among: sets)
+        sets.removeAll(where: nonClusterSets.contains)
+        if !nonClusterSets.isEmpty, !sets.contains(where: Self.runsRedis) {
+            log.add(refusal(of: nonClusterSets.compactMap(source(of:))))
             return []
         }
         let scored = sets.map { (set: $0, matchScore: matchScore($0)) }
-        let best = scored.map(\.matchScore).max() ?? 0
-        let candidates = scored.filter { $0.matchScore == best }.map(\.set)
+        let bestScore = scored.map(\.matchScore).max() ?? 0
+        let candidates = scored.filter { $0.matchScore == bestScore }.map(\.set)
         if !sets.contains(where: Self.runsRedis), MissingServers(finder: self).logExplanation() { return [] }
-        if let first = candidates.first, best > 0 || sets.count == 1 {
+        if let first = candidates.first, bestScore > 0 || sets.count == 1 {
             let family = family(of: first)?.sets ?? [first]
             if candidates.allSatisfy(family.contains) { return family }
         }
-        let names = (best > 0 ? candidates : sets).map(displayName).joined(separator: ", ")
+        let names = (bestScore > 0 ? candidates : sets).map(displayName).joined(separator: ", ")
         log.error(
             at: .start(of: directory.manifestRoot), "it is unclear which \([sets[0]].kind) runs Redis",
             "it could be any of \(names)",
@@ -56,7 +57,9 @@ package struct RedisSetFinder {
         // More StatefulSets than this are assumed to be an operator's shards.
         guard (2...50).contains(servers.count) else { return [] }
         return servers.filter { set in
-            isOutsideCluster(set, among: (family(of: set)?.sets ?? [set]).reduce(0) { $0 + $1.replicas })
+            let relatedSets = family(of: set)?.sets ?? [set]
+            let podCount = relatedSets.reduce(0) { $0 + $1.replicas }
+            return isOutsideCluster(set, among: podCount)
         }
     }
 
@@ -89,15 +92,15 @@ package struct RedisSetFinder {
     /// Finds a StatefulSet by name, or by NAMESPACE/NAME if several have that name.
     private func statefulSet(named name: String, at location: InputLocation) -> StatefulSet? {
         let sets = manifests.objects.statefulSets
-        let found = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
-        if found.count > 1 {
+        let matches = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
+        if matches.count > 1 {
             log.error(
-                at: location, "\(found.count) StatefulSets \(YAMLNode.shortened(name))",
+                at: location, "\(matches.count) StatefulSets \(YAMLNode.shortened(name))",
                 "they are in different namespaces",
-                instead: "write one of \(found.map(displayName).joined(separator: ", "))")
+                instead: "write one of \(matches.map(displayName).joined(separator: ", "))")
             return nil
         }
-        if let set = found.first { return set }
+        if let set = matches.first { return set }
         if sets.isEmpty, MissingServers(finder: self).logExplanation() { return nil }
         log.error(
             at: location, "no StatefulSet \(YAMLNode.shortened(name))", "kubernetes/ doesn't describe it",
@@ -107,8 +110,8 @@ package struct RedisSetFinder {
 
     /// The shortest name that identifies the StatefulSet.
     private func displayName(_ set: StatefulSet) -> String {
-        let isAlone = manifests.objects.statefulSets.count { $0.name == set.name } == 1
-        return isAlone ? set.name : "\(set.namespace)/\(set.name)"
+        let hasUniqueName = manifests.objects.statefulSets.count { $0.name == set.name } == 1
+        return hasUniqueName ? set.name : "\(set.namespace)/\(set.name)"
     }
 
     /// Whether a container's command, image or port is that of a server. A custom image may hide one.
@@ -116,12 +119,13 @@ package struct RedisSetFinder {
         set.template.spec.containers.contains { container in
             let image = container.image.split(separator: "/").last ?? ""
             return container.words.contains(where: ServerStart.isServer)
-                || ["redis", "valkey"].contains(where: image.hasPrefix) && !image.contains("exporter")
+                || (["redis", "valkey"].contains(where: image.hasPrefix) && !image.contains("exporter"))
                 || container.ports.contains { $0.containerPort == 6379 }
         }
     }
 
     /// Scores how much a StatefulSet looks like Redis Cluster; 0 means not at all.
+    /// The server's command is the strongest evidence, and the client port the weakest.
     private func matchScore(_ set: StatefulSet) -> Int {
         var points = 0
         for container in set.template.spec.containers {
@@ -132,12 +136,11 @@ package struct RedisSetFinder {
             if container.ports.contains(where: { $0.containerPort == 6379 }) { points += 1 }
             if container.ports.contains(where: { $0.containerPort == 16_379 }) { points += 2 }
         }
-        if set.template.spec.volumes.contains(where: { volume in
+        let mountsConfFile = set.template.spec.volumes.contains { volume in
             guard case .configMap(let name) = volume.source else { return false }
             return configMap(name, set.namespace)?.data.entries.contains { $0.key.hasSuffix(".conf") } ?? false
-        }) {
-            points += 2
         }
+        if mountsConfFile { points += 2 }
         return points
     }
 

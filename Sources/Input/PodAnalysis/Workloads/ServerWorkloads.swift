@@ -10,22 +10,23 @@ struct ServerWorkloads {
 
     private static let kinds = OtherWorkload.Kind.allCases.map(\.rawValue)
 
+    /// The named workloads. Without names, those that run cluster servers, unless a StatefulSet does.
+    ///
     /// - Parameter names: the names from environment.yaml. A StatefulSet with such a name takes precedence.
     func sources(named names: [String]) -> [ManifestSet.Source] {
-        let sets = manifests.objects.statefulSets
-        let workloads = manifests.sources.filter { Self.kinds.contains($0.kind) && !isOfDeployment($0.node) }
+        let workloads = manifests.sources.filter { Self.kinds.contains($0.kind) && !isOwnedByDeployment($0.node) }
         if !names.isEmpty {
-            func isNamed(_ namespace: String, _ name: String) -> (String) -> Bool {
-                { $0 == name || $0 == "\(namespace)/\(name)" }
+            let unmatchedNames = namesWithoutStatefulSet(names)
+            return workloads.filter { workload in
+                unmatchedNames.contains { Self.refers($0, to: workload.name, in: workload.namespace) }
             }
-            let unmatchedNames = names.filter { name in !sets.contains { isNamed($0.namespace, $0.name)(name) } }
-            return workloads.filter { unmatchedNames.contains(where: isNamed($0.namespace, $0.name)) }
         }
-        return hasServers ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
+        return hasClusterStatefulSet
+            ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
     }
 
     /// Whether any existing StatefulSet could run the servers.
-    private var hasServers: Bool {
+    private var hasClusterStatefulSet: Bool {
         let family = StatefulSetGroup(manifests: manifests)
         return manifests.objects.statefulSets.contains {
             RedisSetFinder.runsRedis($0) && family.suggestsClusterMode($0)
@@ -35,20 +36,30 @@ struct ServerWorkloads {
     /// Workloads that own server pods but are missing from the manifests.
     func implied(named names: [String]) -> [ImpliedSets.Implied] {
         let sets = manifests.objects.statefulSets
-        if names.isEmpty, hasServers || sets.contains(where: RedisSetFinder.runsRedis) { return [] }
-        let missing = names.filter { name in !sets.contains { name == $0.name || name == "\($0.namespace)/\($0.name)" }
-        }
-        guard names.isEmpty || !missing.isEmpty else { return [] }
-        let found = ImpliedSets(manifests) { isServerOfCluster($0.node, $0.namespace) }.sets
-        return found.filter { workload in
+        if names.isEmpty, hasClusterStatefulSet || sets.contains(where: RedisSetFinder.runsRedis) { return [] }
+        let unmatchedNames = namesWithoutStatefulSet(names)
+        guard names.isEmpty || !unmatchedNames.isEmpty else { return [] }
+        let inferred = ImpliedSets(manifests) { isServerOfCluster($0.node, $0.namespace) }.sets
+        return inferred.filter { workload in
             names.isEmpty
-                || missing.contains {
-                    $0 == workload.set.name || $0 == "\(workload.set.namespace)/\(workload.set.name)"
+                || unmatchedNames.contains {
+                    Self.refers($0, to: workload.set.name, in: workload.set.namespace)
                 }
         }
     }
 
-    private func isOfDeployment(_ node: YAMLNode) -> Bool {
+    private func namesWithoutStatefulSet(_ names: [String]) -> [String] {
+        names.filter { name in
+            !manifests.objects.statefulSets.contains { Self.refers(name, to: $0.name, in: $0.namespace) }
+        }
+    }
+
+    /// Whether a reference, written as NAME or NAMESPACE/NAME, names this object.
+    private static func refers(_ reference: String, to name: String, in namespace: String) -> Bool {
+        reference == name || reference == "\(namespace)/\(name)"
+    }
+
+    private func isOwnedByDeployment(_ node: YAMLNode) -> Bool {
         (node["metadata"]?["ownerReferences"]?.elements ?? []).contains { $0["kind"]?.text == "Deployment" }
     }
 

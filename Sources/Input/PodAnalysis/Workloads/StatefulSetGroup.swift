@@ -24,9 +24,10 @@ struct StatefulSetGroup {
         }
         guard let first = related.first else { return nil }
         let sets = ([set] + related.map(\.set)).sorted { one, other in
-            let oneHasReplicas = SetRole.roleHint(by: one)?.role == .replica
-            let otherHasReplicas = SetRole.roleHint(by: other)?.role == .replica
-            return oneHasReplicas == otherHasReplicas ? one.precedes(other) : otherHasReplicas
+            let oneHasReplicaRole = SetRole.roleHint(by: one)?.role == .replica
+            let otherHasReplicaRole = SetRole.roleHint(by: other)?.role == .replica
+            if oneHasReplicaRole != otherHasReplicaRole { return otherHasReplicaRole }
+            return one.precedes(other)
         }
         return (sets, first.tie)
     }
@@ -48,8 +49,8 @@ struct StatefulSetGroup {
             return value == label.value ? "they have \(label.key): \(value)" : nil
         }
         if areSingleServers {
-            return !one.singleServerStem.isEmpty && one.singleServerStem == other.singleServerStem
-                ? Self.similarNames : nil
+            let haveSameStem = !one.singleServerStem.isEmpty && one.singleServerStem == other.singleServerStem
+            return haveSameStem ? Self.similarNames : nil
         }
         // Two clusters may be called redis-1 and redis-2.
         let mayBeWholeCluster = [one, other].contains {
@@ -100,12 +101,12 @@ struct StatefulSetGroup {
     /// Whether the mounted configuration enables cluster mode or, if it doesn't set it, whether any name mentions a
     /// cluster. Similar names are not enough, since standalone and Sentinel servers have them too.
     func suggestsClusterMode(_ set: StatefulSet) -> Bool {
-        let mounted = set.template.spec.volumes.flatMap { volume -> [String] in
+        let mountedTexts = set.template.spec.volumes.flatMap { volume -> [String] in
             guard case .configMap(let name) = volume.source else { return [] }
             let map = manifests.objects.configMaps.first { $0.name == name && $0.namespace == set.namespace }
             return map?.data.entries.map(\.value) ?? []
         }
-        if let setting = Self.enablesCluster(mounted) { return setting }
+        if let setting = Self.enablesCluster(mountedTexts) { return setting }
         let metadata = source(set)?["metadata"]
         let template = source(set)?["spec"]?["template"]
         return [
@@ -126,9 +127,9 @@ struct StatefulSetGroup {
 
     private func mentionsCluster(_ node: YAMLNode) -> Bool {
         if let text = node.text {
-            // The names of Services end with svc.cluster.local.
+            // 16379 is the default bus port. The DNS suffix cluster.local refers to Kubernetes, not to Redis.
             return text == "16379" || text.hasSuffix("Cluster")
-                || text.contains("cluster") && !text.contains("cluster.local")
+                || (text.contains("cluster") && !text.contains("cluster.local"))
         }
         return (node.entries?.map(\.value) ?? node.elements ?? []).contains(where: mentionsCluster)
     }

@@ -22,10 +22,10 @@ extension RedisSetFinder {
             ["StatefulSet", "Deployment"].contains($0.kind) && $0.namespace == workloads[0].namespace
         }
         if topology == .replication { topology = OtherTopology(suggestedBy: neighbours.flatMap(texts(of:))) }
-        let servers = workloads.reduce(0) { $0 + ($1.node["spec"]?["replicas"]?.kubectlInteger ?? 1) }
+        let serverCount = workloads.reduce(0) { $0 + ($1.node["spec"]?["replicas"]?.kubectlInteger ?? 1) }
         let subject = workloads.prefix(4).map { "\($0.node["kind"]?.text ?? $0.kind) \($0.name)" }
         return topology.refusal(
-            of: subject.joined(separator: ", "), servers: servers, at: location ?? workloads[0].node.location,
+            of: subject.joined(separator: ", "), servers: serverCount, at: location ?? workloads[0].node.location,
             remedy: Self.remedy)
     }
 
@@ -55,9 +55,10 @@ extension RedisSetFinder {
     /// - Parameter count: the number of pods that could form a cluster with its pods.
     func isOutsideCluster(_ set: StatefulSet, among count: Int) -> Bool {
         guard let container = Self.container(of: set) else { return false }
-        let quiet = RedisSetFinder(manifests: manifests, directory: directory, log: DiagnosticLog())
+        // This is a trial reading, so its errors go to a log that is discarded.
+        let silentFinder = RedisSetFinder(manifests: manifests, directory: directory, log: DiagnosticLog())
         let engine = ContainerServer(of: container, in: manifests).engine.engine
-        var reader = PodConfigurationReader(quiet, set, container, engine, ofAll: count)
+        var reader = PodConfigurationReader(silentFinder, set, container, engine, ofAll: count)
         reader.read([])
         return !reader.conf.conf.clusterEnabled
     }
@@ -68,11 +69,11 @@ extension PodConfigurationReader {
     mutating func resolveClusterMode(isConfigKnown: Bool) {
         guard !conf.conf.clusterEnabled else { return rejectReplicaOf() }
         guard let source = finder.source(of: set) else { return }
-        let stated = conf.given.first { $0.name == "cluster-enabled" }
+        let clusterEnabledSetting = conf.given.first { $0.name == "cluster-enabled" }
         let texts = finder.texts(of: source)
         let isSuggested = StatefulSetGroup(manifests: finder.manifests).suggestsClusterMode(set)
-        if isConfigKnown || stated != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
-            return finder.log.add(finder.refusal(of: [source], at: stated?.location))
+        if isConfigKnown || clusterEnabledSetting != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
+            return finder.log.add(finder.refusal(of: [source], at: clusterEnabledSetting?.location))
         }
         assume("cluster-enabled is yes, set by the image")
         conf.enableCluster()
@@ -84,15 +85,19 @@ extension PodConfigurationReader {
             instead: "add the redis.conf that sets cluster-enabled yes")
     }
 
+    /// Decides from indirect evidence, for a configuration that does not show cluster-enabled.
+    ///
     /// - Parameter isSuggested: a name, a label or a port mentions a cluster.
     private func isOutsideCluster(_ texts: [String], isSuggested: Bool) -> Bool {
         if finder.directory.listing != nil || OtherTopology.enableCluster(texts) { return false }
         if conf.origin.isKnown || OtherTopology(suggestedBy: texts) != .standalone { return true }
-        let isCreated = ClusterCreation.find(in: finder.directory.manifests) != nil
-        guard !isSuggested, !isCreated, finder.directory.environment?["spec"]?["cluster"] == nil else { return false }
+        let hasCreationCommand = ClusterCreation.find(in: finder.directory.manifests) != nil
+        guard !isSuggested, !hasCreationCommand, finder.directory.environment?["spec"]?["cluster"] == nil else {
+            return false
+        }
         // redis-cli needs at least three servers to create a cluster. Six or more pods without any configuration are
         // more likely a shortened manifest of a cluster, whose configuration is then unknown.
-        return count < 3 || count < 6 && runsPlainImage
+        return count < 3 || (count < 6 && runsPlainImage)
     }
 
     /// The container runs the default command of a public image, which starts a standalone server.
@@ -101,8 +106,8 @@ extension PodConfigurationReader {
         let name = path.joined(separator: "/").prefix { $0 != ":" }
         let isOfficial = ["redis", "library/redis", "valkey/valkey"].contains(name)
         let isBitnami = name.hasPrefix("bitnami") && (name.hasSuffix("/redis") || name.hasSuffix("/valkey"))
-        let hasSettings = !finder.variables(of: container, set.namespace).isComplete || container.mounts.count > 1
-        return container.words.isEmpty && (isOfficial || isBitnami && !hasSettings)
+        let mayHaveSettings = !finder.variables(of: container, set.namespace).isComplete || container.mounts.count > 1
+        return container.words.isEmpty && (isOfficial || (isBitnami && !mayHaveSettings))
     }
 
     /// `replicaof` is not allowed in a cluster, which assigns masters itself.

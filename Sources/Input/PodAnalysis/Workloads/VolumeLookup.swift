@@ -17,7 +17,8 @@ struct VolumeLookup {
         set.template.spec.volumes.first { $0.name == name }?.source
     }
 
-    /// The claim of a volume, from its claim template or by name.
+    /// The claim of a volume: its claim template, or the claim that it names, or a placeholder if the input lacks that
+    /// claim. Nil for other kinds of volume.
     private func claim(_ name: String?) -> PersistentVolumeClaim? {
         if let template = set.volumeClaimTemplates.first(where: { $0.name == name }) { return template }
         guard case .claim(let claim) = source(name) else { return nil }
@@ -30,11 +31,14 @@ struct VolumeLookup {
         guard let claim = claim(name) else { return [] }
         return objects.persistentVolumes.filter { volume in
             if claim.volumeName == volume.name { return true }
-            if let owner = volume.claim {
+            if let boundClaim = volume.claim {
                 // Dynamically provisioned volumes have the class of their claim, and may have more access modes than it
                 // requests.
-                guard owner.namespace == set.namespace else { return false }
-                if owner.name == claim.name || owner.name.hasPrefix("\(claim.name)-\(set.name)-") { return true }
+                guard boundClaim.namespace == set.namespace else { return false }
+                // A StatefulSet names its claims TEMPLATE-STATEFULSET-ORDINAL.
+                if boundClaim.name == claim.name || boundClaim.name.hasPrefix("\(claim.name)-\(set.name)-") {
+                    return true
+                }
             }
             return volume.claim == nil && claim.accessModes.allSatisfy(volume.accessModes.contains)
                 && volume.storageClass == (claim.storageClass ?? "")
@@ -58,25 +62,26 @@ struct VolumeLookup {
     /// The managed or highly available product that serves an NFS volume; nil for a plain server.
     func nfsProduct(_ name: String?) -> String? {
         if case .other(let driver) = source(name) { return NFSProduct.name(of: driver) }
-        let ofClass: String? = storageClass(name).flatMap { storage in
+        let productOfClass: String? = storageClass(name).flatMap { storage in
             NFSProduct.name(of: storage.provisioner) ?? storage.parameters["server"].flatMap(NFSProduct.name(of:))
         }
-        let ofVolumes: [String?] = persistentVolumes(name).map { volume in
+        let productsOfVolumes: [String?] = persistentVolumes(name).map { volume in
             NFSProduct.name(of: volume.driver) ?? volume.nfs.flatMap { NFSProduct.name(of: $0.server) }
         }
-        return NFSProduct.common(to: ofVolumes) ?? ofClass
+        return NFSProduct.common(to: productsOfVolumes) ?? productOfClass
     }
 
     /// The storage behind a path of the container, and the path within it. Nil if the file ends with its pod.
     func location(of path: String, under mount: VolumeMount?) -> String? {
         guard let mount, survival(mount.volume) >= .worker else { return nil }
         // An unknown image is assumed to work in its volume, and its paths are written as if that were /data.
-        let inner = path.hasPrefix(mount.path) ? path.dropFirst(mount.path.count) : path.trimmingPrefix("/data")
-        let tail = "\(mount.subPath ?? "")/\(inner)"
-        if let claim = claim(mount.volume) { return "claim \(claim.name):\(PathText.joined("/", tail))" }
+        let pathBelowMount =
+            path.hasPrefix(mount.path) ? path.dropFirst(mount.path.count) : path.trimmingPrefix("/data")
+        let pathInVolume = "\(mount.subPath ?? "")/\(pathBelowMount)"
+        if let claim = claim(mount.volume) { return "claim \(claim.name):\(PathText.joined("/", pathInVolume))" }
         return switch source(mount.volume) {
-        case .hostPath(let directory): "hostPath:\(PathText.joined("/", "\(directory)/\(tail)"))"
-        case .other(let kind): "\(kind):\(PathText.joined("/", tail))"
+        case .hostPath(let directory): "hostPath:\(PathText.joined("/", "\(directory)/\(pathInVolume)"))"
+        case .other(let kind): "\(kind):\(PathText.joined("/", pathInVolume))"
         default: nil
         }
     }

@@ -4,6 +4,9 @@ package import SavedText
 package import SystemModel
 
 /// Pasted output of `CLUSTER NODES`, or a nodes.conf: slot owners, replication and hosts.
+///
+/// A member is a listed node that is simulated as a server; as an `Int` it is an index into `members`. A view is the
+/// output of one server, and a pasted text may hold several.
 package struct ClusterListing {
     /// Masters in slot order, then replicas as listed. Servers are numbered in this order.
     package let members: [ClusterView.Node]
@@ -32,6 +35,8 @@ package struct ClusterListing {
     package var asInventory: ClusterListing { ClusterListing(text, isInventory: true, DiagnosticLog()) ?? self }
 
     /// Nil, with an error logged, if the text has no cluster to start from.
+    ///
+    /// - Parameter isInventory: whether failed and idle nodes count as members; see `asInventory`.
     package init?(_ text: PastedListing, isInventory: Bool, _ log: DiagnosticLog) {
         self.text = text
         location = text.location(ofLine: text.first, column: 1)
@@ -83,15 +88,16 @@ package struct ClusterListing {
         let location = text.location(ofLine: text.first, column: 1)
         let lacksMaster = roles.orphans.contains { orphan in orphan.master.map { view[$0] == nil } ?? false }
         if let slots, slots.unowned == 0 || !lacksMaster { return slots }
-        if let other = text.otherView {
+        if let otherView = text.otherView {
             var what = "a second cluster in one file"
             var why = "from here on another node is flagged myself, and both own the same slots"
-            if other.isOfSameCluster {
+            if otherView.isOfSameCluster {
                 what = "two views of one cluster that differ"
                 why = "from here on nodes are listed again, with different roles or slots"
             }
             log.error(
-                at: text.location(ofLine: other.line, column: 1), what, why, instead: "keep the lines of one of them")
+                at: text.location(ofLine: otherView.line, column: 1), what, why,
+                instead: "keep the lines of one of them")
         } else if slots == nil {
             log.error(
                 at: location, "some slots are listed under two masters",
@@ -109,10 +115,10 @@ package struct ClusterListing {
         -> [Diagnostic]
     {
         var warnings: [Diagnostic] = []
-        if let other = text.otherView, other.isOfSameCluster {
+        if let otherView = text.otherView, otherView.isOfSameCluster {
             warnings.append(
                 Diagnostic(
-                    at: text.location(ofLine: other.line, column: 1), "a second view of the cluster, which differs",
+                    at: text.location(ofLine: otherView.line, column: 1), "a second view of the cluster, which differs",
                     "for each node, the line with the latest epoch is used",
                     instead: "keep the lines of one view if they were taken at different times"))
         }
@@ -161,9 +167,11 @@ package struct ClusterListing {
         let node = members[master]
         // A node without an address is never pinged, so it is never flagged as failed.
         guard node.flags.has(.fail) else { return node.flags.has([.noAddress, .handshake]) }
-        // With a majority, a replica that can take over does so about a second after FAIL. A listing rarely catches
-        // that second. A master that is connected again only waits for the flag to expire.
-        return !node.isConnected && 2 * silentMasters.count < members.count { !$0.slots.isEmpty }
+        // With a quorum, an eligible replica takes over about a second after FAIL. So a failed master that still owns
+        // slots most likely has no such replica, unless the master is connected again and its flag has yet to expire.
+        let slotOwnerCount = members.count { !$0.slots.isEmpty }
+        let hasQuorum = 2 * silentMasters.count < slotOwnerCount
+        return !node.isConnected && hasQuorum
     }
 
     private static func initialState(
@@ -180,11 +188,11 @@ package struct ClusterListing {
         initialState.renumberedSlots = slots.renumbered
         initialState.unownedSlots = slots.unowned
         let epochs = members.prefix(masters).map(\.configEpoch)
-        let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
+        let highestEpoch = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
         // Implausibly high epochs are dropped, because elections could make them overflow.
-        if highest < 1 << 48 {
+        if highestEpoch < 1 << 48 {
             initialState.configEpochs = epochs
-            initialState.currentEpoch = highest
+            initialState.currentEpoch = highestEpoch
         }
         return initialState
     }
@@ -200,14 +208,14 @@ package struct ClusterListing {
 
     /// The servers as bare processes, each on the host of its address.
     package var deployment: ProcessDeployment {
-        var known: [String] = []
+        var distinctHosts: [String] = []
         let placement = hosts.map { host -> Int in
-            if let index = known.firstIndex(of: host) { return index }
-            known.append(host)
-            return known.count - 1
+            if let index = distinctHosts.firstIndex(of: host) { return index }
+            distinctHosts.append(host)
+            return distinctHosts.count - 1
         }
         var deployment = ProcessDeployment(
-            hosts: known.map { PrintableText.line(of: $0) }, placement: placement, storage: .local)
+            hosts: distinctHosts.map { PrintableText.line(of: $0) }, placement: placement, storage: .local)
         deployment.names = names
         return deployment
     }

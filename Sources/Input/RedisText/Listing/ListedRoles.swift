@@ -19,32 +19,34 @@ struct ListedRoles {
     /// - Parameter isInventory: true if the input has no pods, so that only the listing tells which servers exist.
     ///   Failed nodes and masters without slots then count as replicas of the shards that have the fewest.
     init(_ view: ClusterView, isInventory: Bool) {
-        var followers: [ClusterView.Node] = []
+        var listedReplicas: [ClusterView.Node] = []
         var failedMasters: [ClusterView.Node] = []
         for node in view.nodes {
             let isGone = node.slots.isEmpty && node.flags.has([.fail, .noAddress, .handshake])
             if isGone, !isInventory || Self.isStaleEntry(node, in: view) {
                 leaveOut(node, "its flags are \(node.flags.text)")
             } else if node.flags.has(.replica) {
-                followers.append(node)
+                listedReplicas.append(node)
             } else if isGone {
                 failedMasters.append(node)
             } else {
                 masters.append(node)
             }
         }
-        masters.sort { a, b in
-            (a.slots.first?.lowerBound ?? .max, a.id) < (b.slots.first?.lowerBound ?? .max, b.id)
+        // By first slot, with masters that own no slots last.
+        masters.sort { left, right in
+            (left.slots.first?.lowerBound ?? .max, left.id) < (right.slots.first?.lowerBound ?? .max, right.id)
         }
-        let followed = Set(followers.compactMap(\.master))
-        let idle = isInventory ? masters.filter { $0.slots.isEmpty && !followed.contains($0.id) } : []
-        masters.removeAll(where: idle.contains)
-        attach(followers)
-        for node in idle { attachToLeastReplicated(node) }
+        let replicatedIDs = Set(listedReplicas.compactMap(\.master))
+        let idleMasters = isInventory ? masters.filter { $0.slots.isEmpty && !replicatedIDs.contains($0.id) } : []
+        masters.removeAll(where: idleMasters.contains)
+        attach(listedReplicas)
+        for node in idleMasters { attachToLeastReplicated(node) }
         // A master that was replaced returns as a replica of the shard that is missing one.
         for node in failedMasters {
             let counts = replicaCounts
-            if counts.contains(0) || Set(counts).count > 1 {
+            let someShardLacksReplica = counts.contains(0) || Set(counts).count > 1
+            if someShardLacksReplica {
                 attachToLeastReplicated(node)
             } else {
                 leaveOut(node, "its flags are \(node.flags.text)")
@@ -67,23 +69,23 @@ struct ListedRoles {
         leftOut.append(node)
     }
 
-    private mutating func attach(_ followers: [ClusterView.Node]) {
-        let numbers = Dictionary(uniqueKeysWithValues: masters.enumerated().map { ($0.element.id, $0.offset) })
-        let followed = Dictionary(uniqueKeysWithValues: followers.map { ($0.id, $0.master) })
-        for node in followers {
-            var master = node.master
-            // Follow a chain of replicas to its master.
-            for _ in followers.indices {
-                guard let next = master, let further = followed[next] else { break }
-                master = further
+    private mutating func attach(_ listedReplicas: [ClusterView.Node]) {
+        let masterIndexByID = Dictionary(uniqueKeysWithValues: masters.enumerated().map { ($0.element.id, $0.offset) })
+        let masterIDByReplicaID = Dictionary(uniqueKeysWithValues: listedReplicas.map { ($0.id, $0.master) })
+        for node in listedReplicas {
+            var masterID = node.master
+            // Follow a chain of replicas to its master. The loop is bounded because the chain may be a cycle.
+            for _ in listedReplicas.indices {
+                guard let currentID = masterID, let upstreamID = masterIDByReplicaID[currentID] else { break }
+                masterID = upstreamID
             }
-            guard let number = master.flatMap({ numbers[$0] }) else {
+            guard let masterIndex = masterID.flatMap({ masterIndexByID[$0] }) else {
                 leaveOut(node, "its master is not among the nodes")
                 orphans.append(node)
                 continue
             }
             replicas.append(node)
-            attachments.append(number)
+            attachments.append(masterIndex)
         }
     }
 
@@ -109,9 +111,9 @@ struct ListedRoles {
     ///
     /// A node that reaches no other node flags all of them as PFAIL, so its `fail?` is no evidence about a master.
     func silentMasters(in view: ClusterView) -> [Int] {
-        let silent: NodeFlags =
+        let unresponsiveFlags: NodeFlags =
             view.isIsolated ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
-        return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(silent) }
+        return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(unresponsiveFlags) }
     }
 
     static func displayName(_ node: ClusterView.Node) -> String {
@@ -129,12 +131,14 @@ extension ClusterView {
     /// is removed, so that the two don't seem to share a pod or a host.
     mutating func forgetReusedOwnAddress() {
         guard let index = nodes.firstIndex(where: { $0.flags.has(.myself) }) else { return }
-        let own = nodes[index]
-        let holders = nodes.filter { node in
-            node.id != own.id && node.address.ip == own.address.ip && node.address.port == own.address.port
+        let myselfNode = nodes[index]
+        let othersAtAddress = nodes.filter { node in
+            node.id != myselfNode.id && node.address.ip == myselfNode.address.ip
+                && node.address.port == myselfNode.address.port
         }
         // If more servers have it, they all announce the address of one Service.
-        guard holders.count == 1, holders[0].isConnected, !holders[0].flags.has([.failing, .noAddress, .handshake])
+        guard othersAtAddress.count == 1, othersAtAddress[0].isConnected,
+            !othersAtAddress[0].flags.has([.failing, .noAddress, .handshake])
         else { return }
         nodes[index].address.ip = ""
         nodes[index].address.port = 0
@@ -147,27 +151,33 @@ struct ListedSlots {
     private(set) var ranges: [ClosedRange<Int>?] = []
     /// Empty if `ranges` are the real ones.
     private(set) var renumbered: [InitialClusterState.RenumberedSlots] = []
+    /// The number of slots that no master owns.
     let unowned: Int
 
     /// Nil if a slot has several owners.
     ///
     /// - Parameter masters: in the order of their first slots.
     init?(_ masters: [ClusterView.Node]) {
-        let all = masters.flatMap(\.slots).sorted { $0.lowerBound < $1.lowerBound }
-        guard zip(all, all.dropFirst()).allSatisfy({ $0.upperBound < $1.lowerBound }) else { return nil }
-        unowned = SlotLayout.slotCount - all.reduce(0) { $0 + $1.count }
-        let nextStarts = all.dropFirst().map(\.lowerBound) + [SlotLayout.slotCount]
+        let listedRanges = masters.flatMap(\.slots).sorted { $0.lowerBound < $1.lowerBound }
+        guard zip(listedRanges, listedRanges.dropFirst()).allSatisfy({ $0.upperBound < $1.lowerBound }) else {
+            return nil
+        }
+        unowned = SlotLayout.slotCount - listedRanges.reduce(0) { $0 + $1.count }
+        let nextStarts = listedRanges.dropFirst().map(\.lowerBound) + [SlotLayout.slotCount]
         // Each range's width includes the unowned slots that follow it.
-        let widths = Dictionary(uniqueKeysWithValues: zip(all, nextStarts).map { ($0.lowerBound, $1 - $0.lowerBound) })
-        var first = 0
-        var next = all.first?.lowerBound ?? 0
+        let widthByFirstSlot = Dictionary(
+            uniqueKeysWithValues: zip(listedRanges, nextStarts).map { range, nextStart in
+                (range.lowerBound, nextStart - range.lowerBound)
+            })
+        var masterStart = 0
+        var nextSlot = listedRanges.first?.lowerBound ?? 0
         for master in masters {
             for range in master.slots {
-                renumbered.append(InitialClusterState.RenumberedSlots(real: range, start: next))
-                next += widths[range.lowerBound] ?? range.count
+                renumbered.append(InitialClusterState.RenumberedSlots(real: range, start: nextSlot))
+                nextSlot += widthByFirstSlot[range.lowerBound] ?? range.count
             }
-            ranges.append(master.slots.isEmpty ? nil : first...(next - 1))
-            first = next
+            ranges.append(master.slots.isEmpty ? nil : masterStart...(nextSlot - 1))
+            masterStart = nextSlot
         }
         if unowned == 0, masters.allSatisfy({ $0.slots.count <= 1 }) { renumbered = [] }
     }

@@ -5,7 +5,7 @@ import YAML
 /// The lines of CLUSTER NODES in pasted text: below a prompt, in a JSON string with `\n`, in a table, or from several
 /// nodes in a row.
 package struct PastedListing {
-    /// One line per node; any other line is empty.
+    /// One line per node. All other lines are blank, which preserves the line numbers for messages.
     package let text: String
     /// The one-based number of the first line with a node.
     let first: Int
@@ -34,24 +34,26 @@ package struct PastedListing {
         let escaped = Self.escaped(file.lines)
         isEscaped = escaped != nil
         let lines = ClusterCheckText.listing(file.lines) ?? escaped ?? file.lines
-        let found = NodeLines(lines)
+        let nodeLines = NodeLines(lines)
         // If a node is listed several times, the line with the latest epoch wins.
-        var known: [Substring: (line: Int, epoch: UInt64, state: [String])] = [:]
-        var kept: [Substring] = []
+        var latestByID: [Substring: (line: Int, epoch: UInt64, state: [String])] = [:]
+        var outputLines: [Substring] = []
         var hasMyself = false
         var peerAddresses: [Substring: Substring] = [:]
-        for (number, line) in lines.enumerated() {
-            kept.append("")
-            if found.nodes[number] == nil, found.usedLines.contains(number) { continue }
-            let plain = Self.unquoted(line)
+        for (lineIndex, rawLine) in lines.enumerated() {
+            outputLines.append("")
+            let continuesEarlierNode = nodeLines.nodes[lineIndex] == nil && nodeLines.usedLines.contains(lineIndex)
+            if continuesEarlierNode { continue }
+            let unquotedLine = Self.unquoted(rawLine)
             // In a wrapped listing the slots may be on the next line.
             let isContinued =
-                found.usedLines.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
-            let recovered = found.nodes[number]?[...] ?? plain
-            let line = NodeLines.isPlain(plain) && !isContinued ? plain : recovered
+                nodeLines.usedLines.contains(lineIndex + 1) && (lineIndex + 1 < lines.count)
+                && nodeLines.nodes[lineIndex + 1] == nil
+            let recovered = nodeLines.nodes[lineIndex]?[...] ?? unquotedLine
+            let line = NodeLines.isPlain(unquotedLine) && !isContinued ? unquotedLine : recovered
             let words = line.split(whereSeparator: \.isWhitespace)
             // nodes.conf ends with a line that begins with "vars".
-            guard let id = words.first, Self.isID(id) && words.count > 1 || id == "vars" else { continue }
+            guard let id = words.first, (Self.isID(id) && words.count > 1) || id == "vars" else { continue }
             func field(_ index: Int) -> Substring { index < words.count ? words[index] : "" }
             let epoch = UInt64(field(Field.configEpoch)) ?? 0
             let flags = field(Field.flags)
@@ -61,21 +63,21 @@ package struct PastedListing {
             if field(Field.linkState) == "connected", flags == "master" || flags == "slave" {
                 peerAddresses[id] = words[Field.address]
             }
-            if let before = known[id] {
-                if before.state != state, otherView?.isOfSameCluster != true {
-                    otherView = (line: number + 1, isOfSameCluster: true)
+            if let earlier = latestByID[id] {
+                if earlier.state != state, otherView?.isOfSameCluster != true {
+                    otherView = (line: lineIndex + 1, isOfSameCluster: true)
                 }
-                guard epoch > before.epoch else { continue }
-                kept[before.line] = ""
+                guard epoch > earlier.epoch else { continue }
+                outputLines[earlier.line] = ""
             } else if isMyself {
-                if hasMyself, otherView == nil { otherView = (line: number + 1, isOfSameCluster: false) }
+                if hasMyself, otherView == nil { otherView = (line: lineIndex + 1, isOfSameCluster: false) }
                 hasMyself = true
             }
-            known[id] = (number, epoch, state)
-            kept[number] = line
+            latestByID[id] = (lineIndex, epoch, state)
+            outputLines[lineIndex] = line
         }
-        first = (kept.firstIndex { !$0.isEmpty } ?? 0) + 1
-        text = kept.map { Self.withAddressFromPeer($0, peerAddresses) }.joined(separator: "\n")
+        first = (outputLines.firstIndex { !$0.isEmpty } ?? 0) + 1
+        text = outputLines.map { Self.withAddressFromPeer($0, peerAddresses) }.joined(separator: "\n")
     }
 
     /// A restarted server keeps its old address in its own line, so the address in another server's view is better.
@@ -94,7 +96,7 @@ package struct PastedListing {
 
     /// Splits a quoted string at its escaped line breaks; nil if the file has real lines.
     private static func escaped(_ lines: [Substring]) -> [Substring]? {
-        let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count >= 8 }
+        let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count > Field.linkState }
         guard escaped.count == 1, !lines.contains(where: { !$0.contains("\\n") && isNode($0) }) else { return nil }
         return escaped[0].replacing("\\r", with: "").components(separatedBy: "\\n").map { $0[...] }
     }
@@ -137,8 +139,12 @@ package struct PastedListing {
         // Splitting every long line of a manifest would take longer than parsing it.
         guard line.utf8.count > 60, TextBytes.has(":", in: String(line)) else { return false }
         let words = words(of: line)
-        guard words.count >= 8, isID(words[0]), words[1].contains(":") else { return false }
-        return ["master", "slave", "replica", "noflags", "handshake", "noaddr"].contains { words[2].contains($0) }
+        guard words.count > Field.linkState, isID(words[Field.id]), words[Field.address].contains(":") else {
+            return false
+        }
+        return ["master", "slave", "replica", "noflags", "handshake", "noaddr"].contains {
+            words[Field.flags].contains($0)
+        }
     }
 
     /// Whether a word is a node id, possibly truncated.

@@ -6,6 +6,8 @@ package import SystemModel
 
 /// Builds the configuration of the servers from a redis.conf, command-line options and `--set`, later ones winning.
 /// A source never overrides one of higher precedence; see `Origin`.
+///
+/// Simulated directives go into `conf` and `given`; the rest go into `others` and `settings`.
 package struct RedisConfReader {
     /// The kind of input that is being read.
     package var source = Origin.manifest
@@ -24,13 +26,13 @@ package struct RedisConfReader {
     /// Directives that are not simulated, with their arguments; sizing uses some of them. If one is given twice, the
     /// last wins.
     package private(set) var others: [(name: String, arguments: [String], location: InputLocation)] = []
-    /// Their values in the files, even if a server's answer or `--set` overrides them.
+    /// The values of `others` in the files, by name, even if a server's answer or `--set` overrides them.
     package private(set) var writtenOthers: [String: String] = [:]
     package var settings = ServerSettings()
     /// The directives with a value that the servers would not start with.
     package var refusedValues: [(String, InputLocation)] = []
     /// Directives whose last value is known only inside the pods.
-    private var unknown: Set<String> = []
+    private var runtimeOnlyNames: Set<String> = []
     /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
     /// Directives that Rehearse doesn't know but the servers may.
@@ -78,8 +80,8 @@ package struct RedisConfReader {
 
     /// Records configuration that could not be read, unless a source of higher precedence replaces it.
     package mutating func markUnread(_ clause: String, directive: String? = nil) {
-        let replacement = given.first { $0.name == directive }?.source ?? completeSource
-        if replacement <= source { unread.append((directive, PrintableText.line(of: clause))) }
+        let replacingSource = given.first { $0.name == directive }?.source ?? completeSource
+        if replacingSource <= source { unread.append((directive, PrintableText.line(of: clause))) }
     }
 
     package mutating func read(_ text: RedisConfText) {
@@ -109,10 +111,10 @@ package struct RedisConfReader {
     private mutating func plain(_ line: RedisConfText.Line, _ lookalikes: inout LookalikeCharacters)
         -> RedisConfText.Line
     {
-        let known = lookalikes.replacements.count
+        let reportedCount = lookalikes.replacements.count
         var plain = line
         plain.text = lookalikes.plain(line.text)
-        for replacement in lookalikes.replacements[known...] {
+        for replacement in lookalikes.replacements[reportedCount...] {
             remark(
                 at: line.location(column: replacement.column - 1), replacement.what,
                 LookalikeCharacters.Replacement.why,
@@ -121,7 +123,7 @@ package struct RedisConfReader {
         return plain
     }
 
-    private func quoted(_ value: String) -> String {
+    private func displayValue(_ value: String) -> String {
         isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(value)
     }
 
@@ -129,10 +131,10 @@ package struct RedisConfReader {
     package mutating func forget(_ name: String) {
         guard let directive = RedisDirective.named(name) else { return }
         others.removeAll { RedisDirective.named($0.name)?.name == directive.name }
-        unknown.insert(directive.name)
+        runtimeOnlyNames.insert(directive.name)
     }
 
-    package func isUnknown(_ name: String) -> Bool { unknown.contains(name) }
+    package func isUnknown(_ name: String) -> Bool { runtimeOnlyNames.contains(name) }
 
     /// Resolves a relative `dir` against a directory.
     package mutating func begin(in directory: String) {
@@ -141,7 +143,9 @@ package struct RedisConfReader {
 
     /// Takes a file path that is fully known only in the pod: `/data/$(POD_NAME)`.
     package mutating func takePodPath(_ name: String, _ value: String, at location: InputLocation, origin: String) {
-        guard let directive = known(name), directive.isHostSpecific, directive.take(&conf, value) else { return }
+        guard let directive = supportedDirective(name), directive.isHostSpecific, directive.take(&conf, value) else {
+            return
+        }
         given.removeAll { $0.name == directive.name }
         given.append(
             Given(
@@ -165,7 +169,7 @@ package struct RedisConfReader {
         isFileLine: Bool
     ) {
         let name = written.lowercased()
-        guard let directive = known(name) else {
+        guard let directive = supportedDirective(name) else {
             return reportUnknown(written, name, at: directiveLocation)
         }
         guard directive.isSimulated else {
@@ -178,7 +182,7 @@ package struct RedisConfReader {
         let value = arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")
         if isLiteral, name == "dir", !ShellText.isKnown(value) {
             return log.error(
-                at: valueLocation, "dir \(quoted(value))",
+                at: valueLocation, "dir \(displayValue(value))",
                 "redis-server does not expand variables, and exits if there is no such directory",
                 instead: "pass it on the command line: --dir /data/$(POD_NAME)")
         }
@@ -186,24 +190,24 @@ package struct RedisConfReader {
             // Nothing expands a `$` in literal text, so it must not be mistaken for a per-pod variable.
             let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
             let text = try directive.value(of: arguments, for: release ?? engine.version)
-            var changed = conf
-            guard directive.take(&changed, text) else { throw directive.bound }
+            var updatedConf = conf
+            guard directive.take(&updatedConf, text) else { throw directive.bound }
             let setting = Given(
                 name: directive.name, value: value, location: directiveLocation, origin: origin, source: source,
                 editableLocation: directiveLocation)
-            merge(setting, of: directive, giving: changed, isFileLine: isFileLine)
+            merge(setting, of: directive, giving: updatedConf, isFileLine: isFileLine)
         } catch {
             guard isLiteral || ShellText.isKnown(value), !value.contains("{{") else {
                 if !directive.isHostSpecific { markUnknownValue(of: directive) }
                 return remark(
-                    at: valueLocation, "\(name) \(quoted(value))",
+                    at: valueLocation, "\(name) \(displayValue(value))",
                     "its value is known only at run time, so it is ignored", instead: "set it with --set \(name)=VALUE")
             }
             // Several options in one word are parsed as arguments of the first.
-            let isJoined = arguments.dropFirst().contains { $0.hasPrefix("--") }
+            let hasJoinedOptions = arguments.dropFirst().contains { $0.hasPrefix("--") }
             log.error(
-                at: valueLocation, "\(name) \(quoted(value))", error.why,
-                instead: isJoined ? "pass each option as a separate argument" : error.instead)
+                at: valueLocation, "\(name) \(displayValue(value))", error.why,
+                instead: hasJoinedOptions ? "pass each option as a separate argument" : error.instead)
         }
     }
 
@@ -214,25 +218,28 @@ package struct RedisConfReader {
     /// Takes a setting unless a source of higher precedence has set the directive. Paths and ports are exempt: they
     /// follow the container.
     private mutating func merge(
-        _ setting: Given, of directive: RedisDirective, giving changed: RedisConf, isFileLine: Bool
+        _ setting: Given, of directive: RedisDirective, giving updatedConf: RedisConf, isFileLine: Bool
     ) {
         var setting = setting
-        var changed = changed
+        var updatedConf = updatedConf
         let earlier = given.first { $0.name == directive.name }
         if let earlier, earlier.source != source, !directive.isHostSpecific {
-            let lower = earlier.source < source ? earlier : setting
-            if lower.source > .assumed, directive.differs(conf, changed) { overridden.append(lower) }
+            let losingSetting = earlier.source < source ? earlier : setting
+            if losingSetting.source > .assumed, directive.differs(conf, updatedConf) {
+                overridden.append(losingSetting)
+            }
             if earlier.source > source { return }
         }
         if source == .server || source == .assumed { setting.editableLocation = earlier?.editableLocation }
         setting.writtenValue = source == .manifest || source == .file ? setting.value : earlier?.writtenValue
+        // The save lines of one source accumulate, except that `save ""` clears them.
         if isFileLine, setting.name == "save", let earlier, earlier.source == source,
             ![setting.value, earlier.value].contains("\"\"")
         {
             setting.value = "\(earlier.value) \(setting.value)"
-            changed.snapshotRules = conf.snapshotRules + changed.snapshotRules
+            updatedConf.snapshotRules = conf.snapshotRules + updatedConf.snapshotRules
         }
-        conf = changed
+        conf = updatedConf
         given.removeAll { $0.name == directive.name }
         given.append(setting)
         if source > .assumed { unread.removeAll { $0.directive == directive.name } }
@@ -244,15 +251,15 @@ package struct RedisConfReader {
         guard let release, !Engine.nearest(to: release).rules.savesInOneLine, arguments.count != 2, arguments != [""]
         else { return arguments }
         remark(
-            at: location, "save \(quoted(arguments.joined(separator: " ")))",
+            at: location, "save \(displayValue(arguments.joined(separator: " ")))",
             "\(release.server) takes one pair per line, and ignores this one", instead: "write a line for each pair")
         return given.contains { $0.name == "save" } ? nil : [""]
     }
 
-    // MARK: Others
+    // MARK: Unsimulated and unknown directives
 
     /// Nil if the servers don't know the name.
-    private func known(_ name: String) -> RedisDirective? {
+    private func supportedDirective(_ name: String) -> RedisDirective? {
         guard let directive = RedisDirective.named(name) else { return nil }
         // An unknown version may be the newest.
         let version = release ?? ServerVersion(engine.version.product, .max, 0)
@@ -265,9 +272,9 @@ package struct RedisConfReader {
         valueLocation: InputLocation
     ) {
         if name == "include" {
-            markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
+            markUnread("the included file \(displayValue(arguments.joined(separator: " "))) is missing")
             return remark(
-                at: valueLocation, "include \(quoted(arguments.joined(separator: " ")))",
+                at: valueLocation, "include \(displayValue(arguments.joined(separator: " ")))",
                 "the file is not part of the model, so its settings are unknown",
                 instead: "put a copy of it next to this file")
         }
@@ -279,25 +286,25 @@ package struct RedisConfReader {
         guard !isHidden || directive.use != .sizing || (try? directive.value(of: arguments, for: engine.version)) != nil
         else {
             return remark(
-                at: valueLocation, "\(name) \(quoted(""))", "redis-server would not start with it",
+                at: valueLocation, "\(name) \(displayValue(""))", "redis-server would not start with it",
                 instead: "check its value")
         }
-        unknown.remove(directive.name)
+        runtimeOnlyNames.remove(directive.name)
         others.append((name, arguments, valueLocation))
         settings.add(name, arguments, at: valueLocation)
-        let written = arguments.joined(separator: " ")
-        // No advice changes the buffer limits of other clients than replicas.
-        let clients = name == "client-output-buffer-limit" ? written.split(separator: " ").first : nil
-        let isNonReplicaLimit = clients.map { $0 != "replica" && $0 != "slave" } ?? false
-        if source == .manifest || source == .file, !isNonReplicaLimit { writtenOthers[name] = written }
+        let writtenValue = arguments.joined(separator: " ")
+        // Advice only changes the buffer limit of replicas, so other client classes must not overwrite it.
+        let clientClass = name == "client-output-buffer-limit" ? writtenValue.split(separator: " ").first : nil
+        let isNonReplicaLimit = clientClass.map { $0 != "replica" && $0 != "slave" } ?? false
+        if source == .manifest || source == .file, !isNonReplicaLimit { writtenOthers[name] = writtenValue }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
-        let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
-        guard isWritten, let release, RedisDirective.isCovered(release) else { return }
+        let hasFinalValue = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
+        guard hasFinalValue, let release, RedisDirective.isCovered(release) else { return }
         do {
             _ = try directive.value(of: arguments, for: release)
         } catch {
             if source != .server { refusedValues.append((directive.name, valueLocation)) }
-            let value = directive.isSecret ? "" : " " + quoted(arguments.joined(separator: " "))
+            let value = directive.isSecret ? "" : " " + displayValue(arguments.joined(separator: " "))
             remark(
                 at: valueLocation, name + value, "\(release.server) would not start with it: \(error.why)",
                 instead: error.instead)
@@ -339,7 +346,7 @@ package struct RedisConfReader {
             isHidden
             ? ("\(release.server) would not start with it", "check the line (its text is not shown here)")
             : RedisDirectives.refusal(of: name, release)
-        let what = isHidden ? quoted("") : "\"\(YAMLNode.shortened(written))\""
+        let what = isHidden ? displayValue("") : "\"\(YAMLNode.shortened(written))\""
         log.error(at: location, "unknown directive \(what)", why, instead: instead)
     }
 
@@ -374,15 +381,15 @@ package struct RedisConfReader {
         let names = unknownDirectives.map { YAMLNode.shortened($0.name) }
         let isSingle = names.count == 1
         let server = release?.server ?? "the image's server"
-        let known = RedisDirectives.allNames(of: release ?? engine.version)
-        let meant = isSingle ? Suggestion.nearest(to: first.name, among: known) : nil
+        let knownNames = RedisDirectives.allNames(of: release ?? engine.version)
+        let suggestion = isSingle ? Suggestion.nearest(to: first.name, among: knownNames) : nil
         let noun = isSingle ? "directive" : "directives"
         let pronoun = isSingle ? "it" : "them"
         return remarks + [
             Diagnostic(
                 at: first.location, "unknown \(noun) \(names.joined(separator: ", "))",
                 "\(server) may support \(pronoun), but the simulation ignores \(pronoun)",
-                instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
+                instead: suggestion.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
         ]
     }
 }

@@ -13,9 +13,10 @@ package struct RedisConfText {
         /// The text comes from a Secret, so it is never quoted.
         package var isHidden = false
 
+        /// - Parameter column: the zero-based offset in `text`, in Unicode scalars.
         func location(column: Int) -> InputLocation {
-            guard hasColumns, case .file(let path, let line, let first) = start else { return start }
-            return .file(path, line: line, column: first + column)
+            guard hasColumns, case .file(let path, let line, let startColumn) = start else { return start }
+            return .file(path, line: line, column: startColumn + column)
         }
     }
 
@@ -41,17 +42,19 @@ package struct RedisConfText {
     /// A value of a ConfigMap. The lines of a literal block are those of the file, indented.
     package init(value: YAMLNode, in file: SourceFile?, origin: String) {
         let contents = SourceFile.lines(of: value.text ?? "").map(String.init)
-        guard case .scalar(_, .block) = value.content, case .file(let path, let first, _) = value.location, let file
+        guard case .scalar(_, .block) = value.content, case .file(let path, let headerLine, _) = value.location,
+            let file
         else {
             lines = RedisConfText(lines: contents, at: value.location, origin: origin).lines
             return
         }
         lines = contents.enumerated().map { index, content in
-            let line = first + index
-            let written = line < file.lines.count ? file.lines[line].unicodeScalars.count : 0
-            let indentation = max(0, written - content.unicodeScalars.count)
+            // The one-based number of the line with `|` is also the zero-based index of the block's first line.
+            let fileLineIndex = headerLine + index
+            let lengthInFile = fileLineIndex < file.lines.count ? file.lines[fileLineIndex].unicodeScalars.count : 0
+            let indentation = max(0, lengthInFile - content.unicodeScalars.count)
             return Line(
-                text: content, start: .file(path, line: line + 1, column: indentation + 1), hasColumns: true,
+                text: content, start: .file(path, line: fileLineIndex + 1, column: indentation + 1), hasColumns: true,
                 origin: origin)
         }
     }
@@ -73,8 +76,9 @@ package struct RedisConfText {
 
     /// Looking up a Unicode property is slow, and nearly all characters are printable ASCII.
     private static func isWhitespace(_ character: Unicode.Scalar) -> Bool {
-        let value = character.value
-        return value == 32 || (value < 32 || value > 126) && character.properties.isWhitespace
+        if character == " " { return true }
+        let isPrintableASCII = character.value >= 32 && character.value <= 126
+        return !isPrintableASCII && character.properties.isWhitespace
     }
 
     private static func word(in characters: [Unicode.Scalar], from index: inout Int) -> String? {
@@ -95,6 +99,7 @@ package struct RedisConfText {
         return String(word)
     }
 
+    /// Reads from the opening quote at `index` to just after the closing one; nil if there is none.
     private static func quoted(in characters: [Unicode.Scalar], from index: inout Int) -> String? {
         let quote = characters[index]
         var text = String.UnicodeScalarView()
@@ -123,6 +128,7 @@ package struct RedisConfText {
         return nil
     }
 
+    /// The character that a backslash followed by `escaped` means. For `\xHH`, moves `index` past the two digits.
     private static func unescaped(
         _ escaped: Unicode.Scalar, in characters: [Unicode.Scalar], from index: inout Int
     ) -> Unicode.Scalar {

@@ -5,7 +5,7 @@ package import SystemModel
 
 /// Counts the connections in CLIENT LIST. packaging/kubectl-rehearse applies the same rules in awk.
 extension ConnectedClients {
-    /// The connections of any further library count as unidentified.
+    /// The maximum number of library versions that are listed. Connections of further ones count as unidentified.
     static let maxLibraries: Int = 50
     private static let maxNameLength: Int = 32
     private static let maxVersionLength: Int = 16
@@ -29,7 +29,7 @@ extension ConnectedClients {
             // The flags of a replica's link, a master's link and a monitor.
             let isInternal = field("flags=").contains { $0 == "S" || $0 == "M" || $0 == "O" }
             if isInternal || Self.toolNames.contains(field("name=")) { continue }
-            // Before Redis 7 the field lacks the subcommand.
+            // Skip the connection that sent CLIENT LIST. Before Redis 7 its cmd field lacks the subcommand.
             let command = field("cmd=")
             if !hasSeenOwnConnection, command == "client|list" || command == "client" {
                 hasSeenOwnConnection = true
@@ -44,10 +44,11 @@ extension ConnectedClients {
         let lowered: String = name.lowercased()
         let nameStart: Substring = lowered.prefix { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) }
         let versionStart: Substring = version.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
-        var number: Substring = versionStart.prefix(Self.maxVersionLength)
-        while number.last == "." { number = number.dropLast() }
+        var versionNumber: Substring = versionStart.prefix(Self.maxVersionLength)
+        while versionNumber.last == "." { versionNumber = versionNumber.dropLast() }
         let library = Library(
-            name: String(nameStart.prefix(Self.maxNameLength)), version: String(number), connections: connections)
+            name: String(nameStart.prefix(Self.maxNameLength)), version: String(versionNumber), connections: connections
+        )
         if let index = libraries.firstIndex(where: { $0.name == library.name && $0.version == library.version }) {
             libraries[index].connections += connections
         } else if library.name.isEmpty || libraries.count >= Self.maxLibraries {
@@ -95,20 +96,20 @@ extension ConnectedClients {
 
     /// The sum over all servers; nil if no report has a list.
     package init?(of reports: [ServerReport], members: [ClusterView.Node]) {
-        var answered: [ServerReport] = []
-        for report in reports where report.clients != nil && !answered.contains(where: report.isOfSameServer) {
-            answered.append(report)
+        var reportsWithList: [ServerReport] = []
+        for report in reports where report.clients != nil && !reportsWithList.contains(where: report.isOfSameServer) {
+            reportsWithList.append(report)
         }
-        guard !answered.isEmpty else { return nil }
+        guard !reportsWithList.isEmpty else { return nil }
         self.init(libraries: [], unidentified: 0, unaskedServers: 0)
-        for list in answered.compactMap(\.clients) {
+        for list in reportsWithList.compactMap(\.clients) {
             unidentified += list.unidentified
             for library in list.libraries { add(library.connections, name: library.name, version: library.version) }
         }
-        let ids: [NodeName] = answered.compactMap(\.id)
-        let reportsWithoutID: Int = answered.count - ids.count
-        let unansweredMembers = members.filter { !ids.contains($0.id) }
-        let reportsWithoutList = reports.filter { $0.isDocument && !answered.contains(where: $0.isOfSameServer) }
+        let answeredIDs: [NodeName] = reportsWithList.compactMap(\.id)
+        let reportsWithoutID: Int = reportsWithList.count - answeredIDs.count
+        let unansweredMembers = members.filter { !answeredIDs.contains($0.id) }
+        let reportsWithoutList = reports.filter { $0.isDocument && !reportsWithList.contains(where: $0.isOfSameServer) }
         // Both are lower bounds. Each report without an ID accounts for one of the unmatched members.
         unaskedServers = max(unansweredMembers.count - reportsWithoutID, reportsWithoutList.count)
     }

@@ -18,7 +18,7 @@ package struct ServerReport: Sendable {
     package private(set) var earlierInfo: [String: String] = [:]
     /// Values as CONFIG GET prints them, by the directives' current names. Nil if the command was refused or not sent.
     package var config: [String: String]?
-    /// The same for `TunableDirectives`.
+    /// The CONFIG GET values of `TunableDirectives`, by their current names.
     package private(set) var tunables: [String: String] = [:]
     /// The answer to ACL USERS; empty if there is none.
     package var users: [String] = []
@@ -61,7 +61,7 @@ package struct ServerReport: Sendable {
 
     private static let infoFieldSet: Set<String> = Set(infoFields)
 
-    private static func isKept(_ name: String) -> Bool {
+    private static func isAllowedInfoField(_ name: String) -> Bool {
         infoFieldSet.contains(name) || isNumbered(name, "db") || name.hasPrefix("cmdstat_")
     }
 
@@ -81,18 +81,18 @@ package struct ServerReport: Sendable {
 
     /// Keeps the allowed fields of INFO.
     package mutating func setInfo(_ fields: [(name: String, value: String)]) {
-        for (name, value) in fields where Self.isKept(name) {
+        for (name, value) in fields where Self.isAllowedInfoField(name) {
             info[name] = value
         }
     }
 
     /// Keeps the allowed directives.
     package mutating func setConfig(_ values: [(name: String, value: String)]) {
-        var kept: [String: String] = [:]
+        var allowedValues: [String: String] = [:]
         for (name, value) in values where Self.directiveNames.contains(name) {
-            kept[RedisDirective.named(name)?.name ?? name] = value
+            allowedValues[RedisDirective.named(name)?.name ?? name] = value
         }
-        config = kept
+        config = allowedValues
         for (name, value) in values where TunableDirectives.names.contains(name) {
             tunables[TunableDirectives.currentName(of: name)] = value
         }
@@ -116,11 +116,11 @@ package struct ServerReport: Sendable {
 
     /// The directives that INFO reveals.
     package var directivesOfInfo: [String: String] {
-        let found = [
+        let valueByDirective = [
             "appendonly": info["aof_enabled"].map { $0 == "0" ? "no" : "yes" }, "maxmemory": info["maxmemory"],
             "maxmemory-policy": info["maxmemory_policy"],
         ]
-        return found.compactMapValues(\.self)
+        return valueByDirective.compactMapValues(\.self)
     }
 }
 
@@ -135,17 +135,17 @@ extension ServerReport {
         address = fields.text("address")
         pod = fields.text("pod")
         error = fields.text("error")
-        if let written = fields.take("node") {
-            node = (try? ClusterView(parsing: written.text ?? ""))?.nodes.first
+        if let field = fields.take("node") {
+            node = (try? ClusterView(parsing: field.text ?? ""))?.nodes.first
             if node == nil {
                 log.error(
-                    at: written.location, "\(written.displayName) as node", "one line of CLUSTER NODES is needed",
+                    at: field.location, "\(field.displayName) as node", "one line of CLUSTER NODES is needed",
                     instead: "copy the line that is flagged myself, in quotes")
             }
         }
         id = readID(fields) ?? node?.id
         setInfo(Self.pairs(fields, "info") ?? [])
-        for (name, value) in Self.pairs(fields, "earlierInfo") ?? [] where Self.isKept(name) {
+        for (name, value) in Self.pairs(fields, "earlierInfo") ?? [] where Self.isAllowedInfoField(name) {
             earlierInfo[name] = value
         }
         if let values = Self.pairs(fields, "config") {
@@ -166,10 +166,10 @@ extension ServerReport {
     }
 
     private func readID(_ fields: Fields) -> NodeName? {
-        guard let written = fields.take("id") else { return nil }
-        if let id = written.text.flatMap({ NodeName($0) }) { return id }
+        guard let field = fields.take("id") else { return nil }
+        if let id = field.text.flatMap({ NodeName($0) }) { return id }
         fields.log.error(
-            at: written.location, "\(written.displayName) as id", "a node ID has 40 hex digits",
+            at: field.location, "\(field.displayName) as id", "a node ID has 40 hex digits",
             instead: "copy it from CLUSTER MYID, in quotes")
         return nil
     }
@@ -221,19 +221,21 @@ extension ServerReport {
             !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") })
         else { return [] }
         var reports: [ServerReport] = []
-        var address: String?
-        for (number, line) in file.lines.enumerated() {
-            if line.hasPrefix(addressHeading) { address = line.dropFirst(addressHeading.count).trimmed }
+        // The address in the latest heading, until a report takes it.
+        var pendingAddress: String?
+        for (lineIndex, line) in file.lines.enumerated() {
+            if line.hasPrefix(addressHeading) { pendingAddress = line.dropFirst(addressHeading.count).trimmed }
             guard let colon = line.firstIndex(of: ":") else { continue }
             let name = line[..<colon].trimmed
-            guard isKept(name) || isNumbered(name, "slave") else { continue }
-            if reports.isEmpty || address != nil || reports[reports.count - 1].info[name] != nil {
+            guard isAllowedInfoField(name) || isNumbered(name, "slave") else { continue }
+            let beginsReport = reports.isEmpty || pendingAddress != nil || reports[reports.count - 1].info[name] != nil
+            if beginsReport {
                 var report = ServerReport()
-                report.address = address
+                report.address = pendingAddress
                 report.isDocument = false
-                report.location = .file(file.path, line: reports.isEmpty ? 1 : number + 1, column: 1)
+                report.location = .file(file.path, line: reports.isEmpty ? 1 : lineIndex + 1, column: 1)
                 reports.append(report)
-                address = nil
+                pendingAddress = nil
             }
             reports[reports.count - 1].info[name] = line[line.index(after: colon)...].trimmed
         }

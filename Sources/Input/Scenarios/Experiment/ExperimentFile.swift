@@ -3,7 +3,8 @@ import RedisText
 package import SavedText
 package import SystemModel
 
-/// A sweep saved as a file, with the options of `rehearse sweep`.
+/// The options of `rehearse sweep`, saved as a file. A sweep runs one scenario with several values of some settings,
+/// and compares the results.
 package struct ExperimentFile: Sendable {
     package var name = ""
     /// The model's directory, resolved so that it can be opened from the working directory.
@@ -13,6 +14,7 @@ package struct ExperimentFile: Sendable {
     package var scenario = ""
     /// `KEY=VALUE` pairs, as for `--set`.
     package var overrides: [String] = []
+    /// The settings to vary, each with its values (`vary` in the file).
     package var factors: [Factor] = []
     /// The name of the alternative that the others are compared with.
     package var baseline: String?
@@ -85,9 +87,10 @@ package struct ExperimentFile: Sendable {
         statistics = ExpressionList.statistics(spec.take("statistics"), log)
         expectations = ExpressionList.expectations(spec.take("expect"), log)
         precision = ExpressionList.precision(spec.take("precision"), log)
-        runCount = spec.count("replications", in: 1...10_000_000)
-        minimumRuns = spec.count("minReplications", in: 1...10_000_000)
-        maximumRuns = spec.count("maxReplications", in: 1...10_000_000)
+        let validRunCounts: ClosedRange<Int> = 1...10_000_000
+        runCount = spec.count("replications", in: validRunCounts)
+        minimumRuns = spec.count("minReplications", in: validRunCounts)
+        maximumRuns = spec.count("maxReplications", in: validRunCounts)
         seed = spec.count("seed", in: 0...Int.max)
         spec.finish()
     }

@@ -21,8 +21,9 @@ struct ExpressionParser {
     }
 
     private let tokens: [Token]
-    private var next = 0
-    private let end: Int
+    private var nextIndex = 0
+    /// The column just after the text, for errors about a missing token.
+    private let endColumn: Int
     private let location: (Int) -> InputLocation
 
     /// - Parameter location: maps a one-based column of the text to its location in the user's input.
@@ -46,7 +47,7 @@ struct ExpressionParser {
         }
         self.tokens = tokens
         self.location = location
-        end = scalars.count + 1
+        endColumn = scalars.count + 1
     }
 
     private static func isComparator(_ scalar: Unicode.Scalar) -> Bool { "<>=!≤≥".unicodeScalars.contains(scalar) }
@@ -61,41 +62,42 @@ struct ExpressionParser {
         let statistic = try self.statistic()
         let comparison = try self.comparison(after: "\(statistic)", for: statistic.kind)
         let limit = try self.limit(of: statistic.kind)
-        try finish()
+        try requireEnd()
         return ForecastExpectation(statistic, comparison, limit)
     }
 
     mutating func precision() throws(Diagnostic) -> PrecisionGoal {
         let statistic = try self.statistic()
         guard let word = take() else {
-            throw missing("a width", "a precision needs the maximum half-width of the interval", "within 5%")
+            throw missingTokenError("a width", "a precision needs the maximum half-width of the interval", "within 5%")
         }
         guard word.text.lowercased() == "within" else {
             throw error(
-                at: word, "\"\(shown(word))\"", "the statistic must be followed by within and a width",
+                at: word, "\"\(displayText(word))\"", "the statistic must be followed by within and a width",
                 instead: "write \(statistic) within 5%")
         }
-        let isRelative = isPercent(at: next) && statistic.kind != .event
-        let position = next
-        let width = try isRelative ? share(of: "a width") : limit(of: statistic.kind)
+        // A percentage is relative to the estimate, except for a probability, where it means percentage points.
+        let isRelative = isPercent(at: nextIndex) && statistic.kind != .event
+        let widthIndex = nextIndex
+        let width = try isRelative ? fraction(of: "a width") : limit(of: statistic.kind)
         guard width.value > 0 else {
             throw error(
-                at: tokens[position], "a width of \(width.text)", "no number of runs can shrink an interval to 0",
+                at: tokens[widthIndex], "a width of \(width.text)", "no number of runs can shrink an interval to 0",
                 instead: "write more than 0")
         }
-        try finish()
+        try requireEnd()
         return PrecisionGoal(statistic, within: width, isRelative: isRelative)
     }
 
     mutating func statisticAlone() throws(Diagnostic) -> Statistic {
         let statistic = try self.statistic()
-        try finish()
+        try requireEnd()
         return statistic
     }
 
     mutating func eventAlone() throws(Diagnostic) -> RunEvent {
         let event = try self.event()
-        try finish()
+        try requireEnd()
         return event
     }
 
@@ -107,10 +109,11 @@ struct ExpressionParser {
         return .event(try eventAlone())
     }
 
-    private func finish() throws(Diagnostic) {
-        guard tokens.indices.contains(next) else { return }
+    private func requireEnd() throws(Diagnostic) {
+        guard tokens.indices.contains(nextIndex) else { return }
         throw error(
-            at: tokens[next], "\"\(shown(tokens[next]))\" at the end", "the expression is already complete",
+            at: tokens[nextIndex], "\"\(displayText(tokens[nextIndex]))\" at the end",
+            "the expression is already complete",
             instead: "leave it out, or write two expressions")
     }
 
@@ -118,52 +121,53 @@ struct ExpressionParser {
 
     private mutating func statistic() throws(Diagnostic) -> Statistic {
         guard let word = take() else {
-            throw missing("a statistic", "the expression needs a quantity to measure", "outage.anySlot p99")
+            throw missingTokenError("a statistic", "the expression needs a quantity to measure", "outage.anySlot p99")
         }
         if word.text == "P" || word.text == "p", peek() == "(" {
-            next += 1
+            nextIndex += 1
             let event = try self.event()
             guard take()?.text == ")" else {
-                throw missing(")", "P( must be closed after the event", "P(\(event))", at: next - 1)
+                throw missingTokenError(")", "P( must be closed after the event", "P(\(event))", at: nextIndex - 1)
             }
             return .probability(event)
         }
-        let (quantity, suffix) = try quantity(of: word)
+        let (quantity, attachedAggregate) = try quantity(of: word)
         if quantity.kind == .event {
-            guard suffix == nil else { throw noAggregate(word, quantity) }
+            guard attachedAggregate == nil else { throw aggregateOfEventError(word, quantity) }
             if let following = peek(), ExpressionParser.aggregate(following) != nil {
-                throw noAggregate(tokens[next], quantity)
+                throw aggregateOfEventError(tokens[nextIndex], quantity)
             }
             return .probability(RunEvent(quantity, .holds(true)))
         }
-        if let suffix { return suffix.statistic(of: quantity) }
+        if let attachedAggregate { return attachedAggregate.statistic(of: quantity) }
         guard let following = peek(), let aggregate = ExpressionParser.aggregate(following) else {
-            let wrong = tokens.indices.contains(next) ? tokens[next] : Token(text: "", column: end)
+            let unexpectedToken =
+                tokens.indices.contains(nextIndex) ? tokens[nextIndex] : Token(text: "", column: endColumn)
             throw error(
-                at: wrong, "no mean or quantile after \(quantity.rawValue)",
+                at: unexpectedToken, "no mean or quantile after \(quantity.rawValue)",
                 "its value differs from run to run",
                 instead: "write \(quantity.rawValue) p99, with any pNN, or \(quantity.rawValue) mean")
         }
-        next += 1
+        nextIndex += 1
         return aggregate.statistic(of: quantity)
     }
 
     private mutating func event() throws(Diagnostic) -> RunEvent {
         guard var word = take() else {
-            throw missing("an event", "a probability needs a condition", "outage.anySlot > 10s")
+            throw missingTokenError("an event", "a probability needs a condition", "outage.anySlot > 10s")
         }
         let negated = word.text.lowercased() == "not"
         if negated {
             guard let following = take() else {
-                throw missing("a name", "not must be followed by a name", "not recovered")
+                throw missingTokenError("a name", "not must be followed by a name", "not recovered")
             }
             word = following
         }
-        let (quantity, suffix) = try quantity(of: word)
+        let (quantity, attachedAggregate) = try quantity(of: word)
         if quantity.kind == .event { return RunEvent(quantity, .holds(!negated)) }
-        guard !negated, suffix == nil else {
+        guard !negated, attachedAggregate == nil else {
             throw error(
-                at: word, "\"\(shown(word))\" as an event", "\(quantity.rawValue) is a value, not a condition",
+                at: word, "\"\(displayText(word))\" as an event", "\(quantity.rawValue) is a value, not a condition",
                 instead: "write \(quantity.rawValue) > \(ExpressionParser.example(of: quantity.kind))")
         }
         let comparison = try self.comparison(after: quantity.rawValue, for: quantity.kind)
@@ -186,7 +190,7 @@ struct ExpressionParser {
     private static func aggregate(_ word: String) -> Aggregate? {
         let word = word.lowercased()
         if word == "mean" { return .mean }
-        guard word.first == "p", word.dropFirst().allSatisfy({ $0.isASCII && $0.isNumber || $0 == "." }),
+        guard word.first == "p", word.dropFirst().allSatisfy({ ($0.isASCII && $0.isNumber) || $0 == "." }),
             // Parse with an exponent instead of dividing by 100, so that p99.9 is exactly the Double 0.999.
             let probability = Double(word.dropFirst() + "e-2"), (0...1).contains(probability)
         else { return nil }
@@ -205,10 +209,10 @@ struct ExpressionParser {
             }
         }
         let names = Quantity.allCases.map(\.rawValue)
-        let known = Quantity.allCases.first { $0.shortName == word.text }.map(\.rawValue)
+        let fullName = Quantity.allCases.first { $0.shortName == word.text }.map(\.rawValue)
         throw error(
-            at: word, "no quantity \"\(shown(word))\"", "runs don't measure a quantity with that name",
-            instead: known.map { "did you mean \"\($0)\"?" }
+            at: word, "no quantity \"\(displayText(word))\"", "runs don't measure a quantity with that name",
+            instead: fullName.map { "did you mean \"\($0)\"?" }
                 ?? Suggestion.sentence(
                     for: word.text, among: names + Quantity.aliases.map(\.name), noun: "quantity",
                     plural: "quantities"))
@@ -217,14 +221,14 @@ struct ExpressionParser {
     /// Matching is case-insensitive.
     private static func quantity(named name: String) -> Quantity? {
         if let quantity = Quantity(named: name) { return quantity }
-        let plain = name.lowercased()
-        return Quantity.allCases.first { $0.rawValue.lowercased() == plain }
-            ?? Quantity.aliases.first { $0.name.lowercased() == plain }?.quantity
+        let lowercasedName = name.lowercased()
+        return Quantity.allCases.first { $0.rawValue.lowercased() == lowercasedName }
+            ?? Quantity.aliases.first { $0.name.lowercased() == lowercasedName }?.quantity
     }
 
-    private func noAggregate(_ token: Token, _ quantity: Quantity) -> Diagnostic {
+    private func aggregateOfEventError(_ token: Token, _ quantity: Quantity) -> Diagnostic {
         error(
-            at: token, "\"\(shown(token))\" of \(quantity.rawValue)",
+            at: token, "\"\(displayText(token))\" of \(quantity.rawValue)",
             "it is a probability, which has no mean and no quantiles", instead: "write \(quantity.rawValue) alone")
     }
 
@@ -233,13 +237,13 @@ struct ExpressionParser {
     private mutating func comparison(after what: String, for kind: Quantity.Kind) throws(Diagnostic) -> Comparison {
         let example = "\(what) < \(ExpressionParser.example(of: kind))"
         guard let token = take() else {
-            throw missing("a comparison", "the value must be compared with a limit", example)
+            throw missingTokenError("a comparison", "the value must be compared with a limit", example)
         }
         let written = ["≤": "<=", "≥": ">="][token.text] ?? token.text
         if let comparison = Comparison(rawValue: written) { return comparison }
         let correction = ["=<": "<=", "=>": ">="][token.text] ?? example
         throw error(
-            at: token, "\"\(shown(token))\" as a comparison", "it must be one of <, <=, > and >=",
+            at: token, "\"\(displayText(token))\" as a comparison", "it must be one of <, <=, > and >=",
             instead: "write \(correction)")
     }
 
@@ -254,24 +258,24 @@ struct ExpressionParser {
     /// A duration may be written with a space before its unit.
     private mutating func limit(of kind: Quantity.Kind) throws(Diagnostic) -> Limit {
         switch kind {
-        case .event: return try share(of: "a limit")
+        case .event: return try fraction(of: "a limit")
         case .duration:
-            guard let token = take() else { throw missing("a limit", "it must be a duration", "12s") }
+            guard let token = take() else { throw missingTokenError("a limit", "it must be a duration", "12s") }
             var text = token.text
             if text.last?.isNumber == true, let unit = peek(), unit.first?.isLetter == true {
                 text += unit
-                next += 1
+                nextIndex += 1
             }
             do {
                 return Limit(value: Double(try DurationText.parse(text)), text: text)
             } catch {
-                throw self.error(at: token, "\"\(shown(token))\" as a limit", error.why, instead: error.instead)
+                throw self.error(at: token, "\"\(displayText(token))\" as a limit", error.why, instead: error.instead)
             }
         case .amount:
-            guard let token = take() else { throw missing("a limit", "it must be a number", "2") }
+            guard let token = take() else { throw missingTokenError("a limit", "it must be a number", "2") }
             guard let value = ExpressionParser.number(token.text) else {
                 throw error(
-                    at: token, "\"\(shown(token))\" as a limit",
+                    at: token, "\"\(displayText(token))\" as a limit",
                     "this is a count, so a number without a unit is needed", instead: "write a number such as 2")
             }
             return Limit(value: value, text: token.text)
@@ -279,15 +283,15 @@ struct ExpressionParser {
     }
 
     /// `99%` or `0.99`.
-    private mutating func share(of what: String) throws(Diagnostic) -> Limit {
-        let isPercent = isPercent(at: next)
-        guard let token = take() else { throw missing(what, "it must be a percentage", "99%") }
+    private mutating func fraction(of what: String) throws(Diagnostic) -> Limit {
+        let isPercent = isPercent(at: nextIndex)
+        guard let token = take() else { throw missingTokenError(what, "it must be a percentage", "99%") }
         let isSignSeparate = isPercent && !token.text.hasSuffix("%")
-        if isSignSeparate { next += 1 }
+        if isSignSeparate { nextIndex += 1 }
         let number = ExpressionParser.number(isPercent && !isSignSeparate ? String(token.text.dropLast()) : token.text)
         guard let number, number <= (isPercent ? 100 : 1) else {
             throw error(
-                at: token, "\"\(shown(token))\" as \(what)", "it must be from 0% to 100%, or from 0 to 1",
+                at: token, "\"\(displayText(token))\" as \(what)", "it must be from 0% to 100%, or from 0 to 1",
                 instead: "write 99% or 0.99")
         }
         return Limit(value: isPercent ? number / 100 : number, text: token.text + (isSignSeparate ? "%" : ""))
@@ -296,7 +300,8 @@ struct ExpressionParser {
     /// `99%`, or with a space before the percent sign.
     private func isPercent(at index: Int) -> Bool {
         guard tokens.indices.contains(index) else { return false }
-        return tokens[index].text.hasSuffix("%") || tokens.indices.contains(index + 1) && tokens[index + 1].text == "%"
+        if tokens[index].text.hasSuffix("%") { return true }
+        return tokens.indices.contains(index + 1) && tokens[index + 1].text == "%"
     }
 
     private static func number(_ text: String) -> Double? {
@@ -306,22 +311,24 @@ struct ExpressionParser {
 
     // MARK: Tokens and messages
 
-    private func peek() -> String? { tokens.indices.contains(next) ? tokens[next].text : nil }
+    private func peek() -> String? { tokens.indices.contains(nextIndex) ? tokens[nextIndex].text : nil }
 
+    /// Consumes the next token. At the end it returns nil, but still advances the index.
     private mutating func take() -> Token? {
-        defer { next += 1 }
-        return tokens.indices.contains(next) ? tokens[next] : nil
+        defer { nextIndex += 1 }
+        return tokens.indices.contains(nextIndex) ? tokens[nextIndex] : nil
     }
 
-    private func shown(_ token: Token) -> String { YAMLNode.shortened(token.text) }
+    private func displayText(_ token: Token) -> String { YAMLNode.shortened(token.text) }
 
     private func error(at token: Token, _ what: String, _ why: String, instead: String) -> Diagnostic {
         Diagnostic(at: location(token.column), what, why, instead: instead)
     }
 
     /// An error about a missing token, at that index or at the end.
-    private func missing(_ what: String, _ why: String, _ example: String, at index: Int? = nil) -> Diagnostic {
-        let column = index.flatMap { tokens.indices.contains($0) ? tokens[$0].column : nil } ?? end
+    private func missingTokenError(_ what: String, _ why: String, _ example: String, at index: Int? = nil) -> Diagnostic
+    {
+        let column = index.flatMap { tokens.indices.contains($0) ? tokens[$0].column : nil } ?? endColumn
         return Diagnostic(at: location(column), "\(what) is missing", why, instead: "write it as in \(example)")
     }
 }

@@ -6,6 +6,7 @@ import SystemModel
 /// Reads the scenario steps that are administrative commands: CLUSTER REPLICATE, FORGET, RESET and MEET, and slot
 /// migrations. Each method returns nil, with an error logged, if its step is invalid.
 struct AdminCommandReader {
+    /// Resolves a target to its servers, if they are known before the run.
     let extent: TargetExtent
     let targets: TargetReader
     let log: DiagnosticLog
@@ -14,35 +15,39 @@ struct AdminCommandReader {
 
     /// `replicate: {process: 5, of: process/0}`
     func replicate(_ fields: Fields) -> Action? {
-        let master = fields.require("of", "replicate needs the new master", instead: "add of: \(example)")
-        guard let target = targets.read(fields), let master, let other = singleServer(master, "of") else { return nil }
+        let masterField = fields.require("of", "replicate needs the new master", instead: "add of: \(example)")
+        guard let target = targets.read(fields), let masterField, let newMaster = singleServer(masterField, "of") else {
+            return nil
+        }
         guard !selectsMasters(target) else {
             log.error(
                 at: fields.node.location, "replicate sent to a master", "a master refuses this while it has slots",
                 instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
-        guard isMaster(other, master, "only a master can have replicas"), areDistinct(target, other, master) else {
+        guard requireMaster(newMaster, masterField, "only a master can have replicas"),
+            requireDistinct(target, newMaster, masterField)
+        else {
             return nil
         }
-        return .replicate(target, of: other)
+        return .replicate(target, of: newMaster)
     }
 
     /// `forget: {process: 5}`, sent to all other servers unless `by` is given.
     func forget(_ fields: Fields) -> Action? {
-        let node = fields.take("by")
+        let byField = fields.take("by")
         guard let target = targets.read(fields) else { return nil }
-        guard let node else { return .forget(target, by: .all) }
-        guard let others = targets.standalone(node) else { return nil }
-        if let forgotten = extent.processes(of: target), let recipients = extent.processes(of: others),
+        guard let byField else { return .forget(target, by: .all) }
+        guard let recipientTarget = targets.standalone(byField) else { return nil }
+        if let forgotten = extent.processes(of: target), let recipients = extent.processes(of: recipientTarget),
             recipients.isSubset(of: forgotten)
         {
             log.error(
-                at: node.location, "forget sent to the server itself", "no server can forget itself",
+                at: byField.location, "forget sent to the server itself", "no server can forget itself",
                 instead: "write by: all, or leave it out")
             return nil
         }
-        return .forget(target, by: others)
+        return .forget(target, by: recipientTarget)
     }
 
     /// `reset: {process: 5, hard: true}`
@@ -60,30 +65,34 @@ struct AdminCommandReader {
 
     /// `meet: {process: 5, with: process/0}`, with any master unless `with` is given.
     func meet(_ fields: Fields) -> Action? {
-        let node = fields.take("with")
+        let withField = fields.take("with")
         guard let target = targets.read(fields) else { return nil }
-        guard let node else { return .meet(target, with: .masters(count: 1)) }
-        guard let member = singleServer(node, "with"), areDistinct(target, member, node) else { return nil }
+        guard let withField else { return .meet(target, with: .masters(count: 1)) }
+        guard let member = singleServer(withField, "with"), requireDistinct(target, member, withField) else {
+            return nil
+        }
         return .meet(target, with: member)
     }
 
     /// `moveSlots: {from: process/0, to: process/1, slots: 1000, over: 20s}`
     func moveSlots(_ fields: Fields) -> Action? {
-        let from = fields.require("from", "moveSlots needs a source master", instead: "add from: \(example)")
-        let to = fields.require("to", "moveSlots needs a destination master", instead: "add to: \(example)")
+        let fromField = fields.require("from", "moveSlots needs a source master", instead: "add from: \(example)")
+        let toField = fields.require("to", "moveSlots needs a destination master", instead: "add to: \(example)")
         let slots = fields.take("slots")
         let duration = fields.take("over").map { Scalars.duration($0, "over", log) } ?? 0
-        var count: Int?
+        // Nil means all slots of the source.
+        var slotCount: Int?
         if let slots, slots.text != "all" {
-            count = Scalars.count(slots, "slots", in: 1...SlotLayout.slotCount, log)
-            guard count != nil else { return nil }
+            slotCount = Scalars.count(slots, "slots", in: 1...SlotLayout.slotCount, log)
+            guard slotCount != nil else { return nil }
         }
-        guard let from, let to, let duration, let source = targets.standalone(from),
-            let target = singleServer(to, "to"),
-            isMaster(source, from, "only masters have slots"), isMaster(target, to, "only masters have slots"),
-            source == .all || areDistinct(source, target, to)
+        guard let fromField, let toField, let duration, let source = targets.standalone(fromField),
+            let destination = singleServer(toField, "to"),
+            requireMaster(source, fromField, "only masters have slots"),
+            requireMaster(destination, toField, "only masters have slots"),
+            source == .all || requireDistinct(source, destination, toField)
         else { return nil }
-        return .moveSlots(from: source, to: target, count: count, duration: duration)
+        return .moveSlots(from: source, to: destination, count: slotCount, duration: duration)
     }
 
     // MARK: Targets
@@ -113,13 +122,14 @@ struct AdminCommandReader {
         }
     }
 
-    private func isMaster(_ target: Target, _ node: YAMLNode, _ why: String) -> Bool {
+    /// Logs an error and returns false if the target is known to be a replica.
+    private func requireMaster(_ target: Target, _ node: YAMLNode, _ why: String) -> Bool {
         guard targets.selectsReplicas(target, isFirst: isFirstStep) else { return true }
         log.error(at: node.location, "\(node.displayName), which is a replica", why, instead: "name a master")
         return false
     }
 
-    private func areDistinct(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
+    private func requireDistinct(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
         guard let shared = extent.overlap(target, other) else { return true }
         log.error(
             at: node.location, "\(shared) on both sides", "a server can't be both",

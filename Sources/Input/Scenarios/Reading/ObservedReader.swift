@@ -4,6 +4,9 @@ import SavedText
 import SystemModel
 
 /// Reads a scenario's `observed` section: the observations from a real incident.
+///
+/// An observation is either a measured value with its range of uncertainty, or the number of trials in which an event
+/// occurred. `trials` is the number of times that the incident was observed, 1 by default.
 struct ObservedReader {
     private static let observationLimit = 100
     private static let trialLimit = 1_000_000
@@ -46,12 +49,12 @@ struct ObservedReader {
         ).flatMap { Scalars.text($0, "note", log) }
         fields.finish()
         guard let subject, let seen, let note else { return nil }
-        let finding: ObservedFact.Value?
+        let observedValue: ObservedFact.Value?
         switch subject {
-        case .quantity(let quantity): finding = measured(quantity, seen, range, trials, in: node)
-        case .event(let event): finding = counted(event, seen, range, trials)
+        case .quantity(let quantity): observedValue = measured(quantity, seen, range, trials, in: node)
+        case .event(let event): observedValue = counted(event, seen, range, trials)
         }
-        return finding.map { ObservedFact($0, note: Self.onOneLine(note)) }
+        return observedValue.map { ObservedFact($0, note: Self.onOneLine(note)) }
     }
 
     private func subject(_ node: YAMLNode) -> ObservedFact.Subject? {
@@ -74,21 +77,22 @@ struct ObservedReader {
                 instead: "add range: \(quantity.kind == .duration ? "7s..7.2s" : "2..3"), and say why in note")
             return nil
         }
-        let count = trials.map { Scalars.count($0, "trials", in: 1...Self.trialLimit, log) } ?? 1
-        guard let value = value(of: seen, quantity, "seen"), let ends = ends(of: range, quantity), let count else {
+        let trialCount = trials.map { Scalars.count($0, "trials", in: 1...Self.trialLimit, log) } ?? 1
+        guard let value = value(of: seen, quantity, "seen"), let bounds = bounds(of: range, quantity), let trialCount
+        else {
             return nil
         }
-        guard ends.low <= value, value <= ends.high else {
+        guard bounds.low <= value, value <= bounds.high else {
             log.error(
                 at: range.location, "\(range.displayName) as range",
                 "\(seen.text ?? "the observed value") is not in it",
                 instead: "write a range that contains the observed value")
             return nil
         }
-        return .measured(quantity, seen: value, low: ends.low, high: ends.high, trials: count)
+        return .measured(quantity, seen: value, low: bounds.low, high: bounds.high, trials: trialCount)
     }
 
-    private func ends(of node: YAMLNode, _ quantity: Quantity) -> (low: Double, high: Double)? {
+    private func bounds(of node: YAMLNode, _ quantity: Quantity) -> (low: Double, high: Double)? {
         let parts = (node.text ?? "").split(separator: "..", omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
@@ -96,15 +100,16 @@ struct ObservedReader {
                 instead: quantity.kind == .duration ? "write 7s..7.2s" : "write 2..3")
             return nil
         }
-        let texts = parts.map {
+        let boundNodes = parts.map {
             YAMLNode(content: .scalar(String($0).trimmed, .plain), location: node.location)
         }
-        guard let low = value(of: texts[0], quantity, "the range's low end"),
-            let high = value(of: texts[1], quantity, "the range's high end")
+        guard let low = value(of: boundNodes[0], quantity, "the range's low end"),
+            let high = value(of: boundNodes[1], quantity, "the range's high end")
         else { return nil }
         return (low, high)
     }
 
+    /// A duration in nanoseconds, or a plain number, depending on the kind of quantity.
     private func value(of node: YAMLNode, _ quantity: Quantity, _ noun: String) -> Double? {
         if quantity.kind == .duration { return Scalars.duration(node, noun, log).map(Double.init) }
         if let text = node.text, text.first?.isNumber == true, let value = try? NumberText.value(text) { return value }
@@ -125,8 +130,8 @@ struct ObservedReader {
                 instead: "leave it out; write seen: 2 of 9 if it happened in some trials")
             return nil
         }
-        if let (times, count) = Self.share(seen.text ?? "") {
-            guard trials == nil, count > 0, times <= count, count <= Self.trialLimit else {
+        if let (times, trialCount) = Self.occurrences(seen.text ?? "") {
+            guard trials == nil, trialCount > 0, times <= trialCount, trialCount <= Self.trialLimit else {
                 log.error(
                     at: trials?.location ?? seen.location,
                     "\((trials ?? seen).displayName) together with \(seen.displayName)",
@@ -134,17 +139,17 @@ struct ObservedReader {
                     instead: "write seen: 2 of 9, without trials")
                 return nil
             }
-            return .counted(event, times: times, trials: count)
+            return .counted(event, times: times, trials: trialCount)
         }
-        let count = trials.map { Scalars.count($0, "trials", in: 1...Self.trialLimit, log) } ?? 1
-        guard let count else { return nil }
+        let trialCount = trials.map { Scalars.count($0, "trials", in: 1...Self.trialLimit, log) } ?? 1
+        guard let trialCount else { return nil }
         guard let isSeen = Self.yesOrNo(seen.text) else {
             log.error(
                 at: seen.location, "\(seen.displayName) as seen", "\(event) either happened or did not",
                 instead: "write yes, no, or 2 of 9")
             return nil
         }
-        return .counted(event, times: isSeen ? count : 0, trials: count)
+        return .counted(event, times: isSeen ? trialCount : 0, trials: trialCount)
     }
 
     private static func yesOrNo(_ text: String?) -> Bool? {
@@ -156,7 +161,7 @@ struct ObservedReader {
     }
 
     /// Parses a text such as `2 of 9`.
-    private static func share(_ text: String) -> (times: Int, trials: Int)? {
+    private static func occurrences(_ text: String) -> (times: Int, trials: Int)? {
         let words = text.split(separator: " ")
         guard words.count == 3, words[1] == "of", let times = Int(words[0]), let trials = Int(words[2]), times >= 0
         else { return nil }

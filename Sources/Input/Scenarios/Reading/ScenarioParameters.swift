@@ -3,6 +3,8 @@ import SavedText
 import Settings
 
 /// The declared parameters of a scenario, their effective values, and their use in its steps.
+///
+/// Call `substitute` on each part of the scenario that may refer to a parameter, and then `refuseUnused`.
 struct ScenarioParameters {
     enum Kind: String, CaseIterable { case duration, count, choice, boolean, pod, node, zone, rack, process }
 
@@ -18,14 +20,14 @@ struct ScenarioParameters {
     }
 
     /// Durations without an end, and times that never come.
-    private static let endless = ["forever", "never"]
+    private static let endlessWords = ["forever", "never"]
 
     private(set) var parameters: [Parameter] = []
     /// Names whose declarations are invalid. That is already reported, so using them is not another error.
-    private var misdeclared: [String] = []
+    private var invalidNames: [String] = []
     /// The allowed values of each parameter of the type `choice`.
     private var choicesByName: [String: [String]] = [:]
-    private var used: Set<String> = []
+    private var usedNames: Set<String> = []
     private let names: SystemNames
     private let log: DiagnosticLog
 
@@ -34,9 +36,10 @@ struct ScenarioParameters {
         self.log = log
         if let node { declare(node) }
         for override in overrides { apply(override) }
+        // Normalise spellings such as `Forever` to lower case.
         for index in parameters.indices where parameters[index].kind == .duration {
             let value = parameters[index].value
-            if let word = value.text?.lowercased(), Self.endless.contains(word) {
+            if let word = value.text?.lowercased(), Self.endlessWords.contains(word) {
                 parameters[index].value = YAMLNode(content: .scalar(word, .plain), location: value.location)
             }
         }
@@ -53,7 +56,7 @@ struct ScenarioParameters {
         }
         for entry in entries {
             guard let fields = Fields(entry.value, "the parameter \(entry.key)", log) else {
-                misdeclared.append(entry.key)
+                invalidNames.append(entry.key)
                 continue
             }
             let kind = fields.require("type", "it is needed to validate the values", instead: "add type: duration")
@@ -64,10 +67,10 @@ struct ScenarioParameters {
             let choices = fields.take("choices")
             fields.finish()
             guard let kind, let value else {
-                misdeclared.append(entry.key)
+                invalidNames.append(entry.key)
                 continue
             }
-            if kind == .choice { choicesByName[entry.key] = texts(choices, entry) }
+            if kind == .choice { choicesByName[entry.key] = readChoices(choices, entry) }
             if !entry.key.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" }) || entry.key.isEmpty {
                 log.error(
                     at: entry.keyLocation, "the parameter name \"\(YAMLNode.shortened(entry.key))\"",
@@ -79,7 +82,7 @@ struct ScenarioParameters {
         }
     }
 
-    private func texts(_ node: YAMLNode?, _ entry: YAMLNode.Entry) -> [String] {
+    private func readChoices(_ node: YAMLNode?, _ entry: YAMLNode.Entry) -> [String] {
         let texts = node?.elements?.compactMap(\.text) ?? []
         if texts.isEmpty {
             log.error(
@@ -105,13 +108,13 @@ struct ScenarioParameters {
     private mutating func apply(_ override: Override) {
         guard case .parameter(let name) = override.reach else { return }
         guard let index = parameters.firstIndex(where: { $0.name == name }) else {
-            if misdeclared.contains(name) { return }
-            let known = parameters.map(\.name)
+            if invalidNames.contains(name) { return }
+            let declaredNames = parameters.map(\.name)
             log.error(
                 at: override.location, "no parameter \"\(YAMLNode.shortened(name))\"",
-                "the scenario declares \(known.isEmpty ? "none" : known.joined(separator: ", "))",
-                instead: known.isEmpty
-                    ? "leave it out" : Suggestion.sentence(for: name, among: known, noun: "parameter"))
+                "the scenario declares \(declaredNames.isEmpty ? "none" : declaredNames.joined(separator: ", "))",
+                instead: declaredNames.isEmpty
+                    ? "leave it out" : Suggestion.sentence(for: name, among: declaredNames, noun: "parameter"))
             return
         }
         parameters[index].value = override.node
@@ -122,7 +125,7 @@ struct ScenarioParameters {
         let name = parameter.name
         switch parameter.kind {
         case .duration:
-            if !Self.endless.contains(value.text ?? "") { _ = Scalars.duration(value, name, log) }
+            if !Self.endlessWords.contains(value.text ?? "") { _ = Scalars.duration(value, name, log) }
         case .count: _ = Scalars.count(value, name, in: 0...20_000, log)
         case .boolean: _ = Scalars.boolean(value, name, log)
         case .pod: names.checkPod(value, log)
@@ -146,13 +149,13 @@ struct ScenarioParameters {
             guard text.first == "$" else { return node }
             let name = String(text.dropFirst())
             guard let parameter = parameters.first(where: { $0.name == name }) else {
-                if misdeclared.contains(name) { return node }
+                if invalidNames.contains(name) { return node }
                 log.error(
                     at: node.location, "\"\(YAMLNode.shortened(text))\"", "no parameter of that name is declared",
                     instead: Suggestion.sentence(for: name, among: parameters.map(\.name), noun: "parameter"))
                 return node
             }
-            used.insert(name)
+            usedNames.insert(name)
             return parameter.value
         case .sequence(let elements):
             return YAMLNode(content: .sequence(elements.map { substitute(in: $0) }), location: node.location)
@@ -166,7 +169,7 @@ struct ScenarioParameters {
 
     /// Rejects a parameter that no step uses, since setting it would have no effect.
     func refuseUnused() {
-        for parameter in parameters where !used.contains(parameter.name) {
+        for parameter in parameters where !usedNames.contains(parameter.name) {
             log.error(
                 at: parameter.location, "the parameter \(parameter.name) is never used",
                 "setting it would change nothing",

@@ -53,30 +53,34 @@ struct ScenarioReader {
     private func read(_ spec: Fields, name: String, _ overrides: [Override]) -> Reading? {
         let names = SystemNames(model)
         let question = spec.take("question").flatMap { Scalars.text($0, "question", log) } ?? "What does \(name) do?"
-        let declared = spec.take("parameters")
-        var parameters = ScenarioParameters(declared, overrides, names: names, log: log)
-        let template = spec.require("timeline", "nothing would happen", instead: "add timeline: with at least one step")
-        let timeline = template.map { parameters.substitute(in: $0) }
+        let declarations = spec.take("parameters")
+        var parameters = ScenarioParameters(declarations, overrides, names: names, log: log)
+        let timelineTemplate = spec.require(
+            "timeline", "nothing would happen", instead: "add timeline: with at least one step")
+        let timeline = timelineTemplate.map { parameters.substitute(in: $0) }
         let until = spec.take("until").map { parameters.substitute(in: $0) }
         let expectations = ExpressionList.expectations(spec.take("expect"), log)
         let observed = ObservedReader(log: log).read(spec.take("observed"))
         spec.finish()
         if log.errors.isEmpty { parameters.refuseUnused() }
         guard log.errors.isEmpty else { return nil }
-        let steps = timeline.map(withoutNever).flatMap { self.steps($0, names) }
-        guard let template, let steps, log.errors.isEmpty else { return nil }
-        let horizons = HorizonReader(model: model, log: log)
-        var horizon = horizons.defaultHorizon(of: steps)
+        let steps = timeline.map(withoutDisabledSteps).flatMap { self.steps($0, names) }
+        guard let timelineTemplate, let steps, log.errors.isEmpty else { return nil }
+        // The horizon is the length of time for which a run is observed.
+        let horizonReader = HorizonReader(model: model, log: log)
+        var horizon = horizonReader.defaultHorizon(of: steps)
         if let until {
-            let written = overrides.isEmpty ? nil : defaultSteps(of: template, parameters: declared, names)
-            guard let stated = horizons.read(until, steps: steps, written: written ?? steps) else { return nil }
-            horizon = stated
+            let stepsWithDefaults =
+                overrides.isEmpty ? nil : defaultSteps(of: timelineTemplate, parameters: declarations, names)
+            guard let statedHorizon = horizonReader.read(until, steps: steps, written: stepsWithDefaults ?? steps)
+            else { return nil }
+            horizon = statedHorizon
         }
         let oneLineQuestion = question.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         var scenario = Scenario(
             name: name, question: oneLineQuestion,
             parameters: parameters.parameters.map { ($0.name, $0.value.text ?? "") },
-            timeline: Self.fromFirstStep(steps), horizon: horizon)
+            timeline: Self.relativeToFirstStep(steps), horizon: horizon)
         scenario.expectations = expectations
         scenario.observed = observed
         let summary = ScenarioSummary(
@@ -90,7 +94,8 @@ struct ScenarioReader {
     }
 
     /// Removes the steps that a parameter disables with `at: never`.
-    private func withoutNever(_ timeline: YAMLNode) -> YAMLNode {
+    /// If that would leave no step, the timeline is returned unchanged.
+    private func withoutDisabledSteps(_ timeline: YAMLNode) -> YAMLNode {
         guard let elements = timeline.elements else { return timeline }
         let enabled = elements.filter { $0["at"]?.text?.lowercased() != "never" }
         return enabled.isEmpty ? timeline : YAMLNode(content: .sequence(enabled), location: timeline.location)
@@ -114,6 +119,7 @@ struct ScenarioReader {
                     "sameAs could mean either", instead: "give each step a unique label")
             }
             guard let (step, label) = StepReader(model: model, targets: targets, log: log).read(element) else {
+                // An invalid step keeps its place, so that the indices of later steps stay right.
                 earlier.add(nil, label: nil)
                 continue
             }
@@ -135,7 +141,7 @@ struct ScenarioReader {
     }
 
     /// The steps with times relative to the first step.
-    private static func fromFirstStep(_ steps: [Scenario.Step]) -> [Scenario.Step] {
+    private static func relativeToFirstStep(_ steps: [Scenario.Step]) -> [Scenario.Step] {
         let start = steps.first?.at ?? 0
         return steps.map { Scenario.Step(at: $0.at - start, action: $0.action) }
     }
@@ -145,6 +151,6 @@ struct ScenarioReader {
         let reader = ScenarioReader(model: model, log: DiagnosticLog())
         var defaults = ScenarioParameters(parameters, [], names: names, log: reader.log)
         let substituted = defaults.substitute(in: timeline)
-        return reader.log.errors.isEmpty ? reader.steps(withoutNever(substituted), names) : nil
+        return reader.log.errors.isEmpty ? reader.steps(withoutDisabledSteps(substituted), names) : nil
     }
 }

@@ -2,7 +2,8 @@ import InputFields
 import SavedText
 import SystemModel
 
-/// Reads one step of a timeline: a time and one verb.
+/// Reads one step of a timeline: a time and one verb, as in `{at: 0s, kill: {role: master}}`. `action` dispatches to a
+/// method for each verb, which logs any errors. Durations are in nanoseconds.
 struct StepReader {
     /// The action of a step, named by its key.
     private enum Verb: String, CaseIterable {
@@ -28,17 +29,17 @@ struct StepReader {
         let at = fields.require("at", "every step needs a time", instead: "add at: 0s")
             .flatMap { Scalars.duration($0, "at", log) }
         let label = fields.text("as")
-        let present = fields.keys.filter { Self.verbs.contains($0) }
+        let verbsInStep = fields.keys.filter { Self.verbs.contains($0) }
         let verb = fields.firstKey(among: Self.verbs)
-        let errors = log.errors.count
+        let errorsBefore = log.errors.count
         fields.finish()
-        guard let verb, present.count == 1 else {
+        guard let verb, verbsInStep.count == 1 else {
             // A misspelt verb has been reported as an unknown key.
-            if present.isEmpty, log.errors.count > errors { return nil }
-            let count = present.isEmpty ? "no verb" : present.joined(separator: " and ")
+            if verbsInStep.isEmpty, log.errors.count > errorsBefore { return nil }
+            let verbsText = verbsInStep.isEmpty ? "no verb" : verbsInStep.joined(separator: " and ")
             log.error(
-                at: node.location, "a step with \(count)", "a step must have exactly one verb",
-                instead: present.isEmpty
+                at: node.location, "a step with \(verbsText)", "a step must have exactly one verb",
+                instead: verbsInStep.isEmpty
                     ? "add one of \(Self.verbs.joined(separator: ", "))" : "write a step for each, with the same at:")
             return nil
         }
@@ -50,73 +51,73 @@ struct StepReader {
         guard let verb = Verb(rawValue: entry.key) else { return nil }
         let location = entry.keyLocation
         switch verb {
-        case .delete: return mapping(entry) { delete($0, location) }
+        case .delete: return readMapping(entry) { delete($0, location) }
         case .kill:
-            return mapping(entry) { fields in
-                let (after, isNew) = restart(fields)
-                return targets.read(fields).map { .kill($0, restartAfter: after, newAddress: isNew) }
+            return readMapping(entry) { fields in
+                let (delay, getsNewAddress) = restart(fields)
+                return targets.read(fields).map { .kill($0, restartAfter: delay, newAddress: getsNewAddress) }
             }
         case .terminate:
-            return mapping(entry) { fields in
-                let (after, isNew) = restart(fields)
-                return targets.read(fields).map { .terminate($0, restartAfter: after, newAddress: isNew) }
+            return readMapping(entry) { fields in
+                let (delay, getsNewAddress) = restart(fields)
+                return targets.read(fields).map { .terminate($0, restartAfter: delay, newAddress: getsNewAddress) }
             }
-        case .outOfMemory: return mapping(entry, outOfMemory)
+        case .outOfMemory: return readMapping(entry, outOfMemory)
         case .freeze: return timedFault(entry, targets.read) { .freeze($0, duration: $1) }
         case .fillDisk: return timedFault(entry, targets.read) { .fillDisk($0, duration: $1) }
         case .crash: return timedFault(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
         case .cut: return timedFault(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
-            return mapping(entry, partition)
-        case .nfs: return mapping(entry) { nfs($0, location) }
-        case .link: return mapping(entry, link)
+            return readMapping(entry, partition)
+        case .nfs: return readMapping(entry) { nfs($0, location) }
+        case .link: return readMapping(entry, link)
         case .failover:
-            return mapping(entry) { fields in
+            return readMapping(entry) { fields in
                 let mode = fields.choice("mode", FailoverMode.self) ?? .plain
                 return targets.read(fields).flatMap { failover($0, mode, fields.node.location) }
             }
         case .loseVolume:
-            return mapping(entry) { fields in
-                let after = restartAfter(fields)
-                return targets.read(fields).map { .loseVolume($0, restartAfter: after) }
+            return readMapping(entry) { fields in
+                let delay = restartAfter(fields)
+                return targets.read(fields).map { .loseVolume($0, restartAfter: delay) }
             }
         case .rollout: return rollout(entry)
-        case .rollingRestart: return mapping(entry) { restartServers($0, location) }
-        case .drain: return mapping(entry) { drain($0, location) }
-        case .shutdown: return mapping(entry) { shutdown($0, location) }
-        case .upgrade: return mapping(entry) { upgrade($0, location) }
-        case .uncordon: return mapping(entry) { targets.workers($0).flatMap { uncordon($0, location) } }
+        case .rollingRestart: return readMapping(entry) { restartServers($0, location) }
+        case .drain: return readMapping(entry) { drain($0, location) }
+        case .shutdown: return readMapping(entry) { shutdown($0, location) }
+        case .upgrade: return readMapping(entry) { upgrade($0, location) }
+        case .uncordon: return readMapping(entry) { targets.workers($0).flatMap { uncordon($0, location) } }
         case .outOfService:
-            return mapping(entry) { fields in
+            return readMapping(entry) { fields in
                 requireKubernetes(location, "outOfService", "only a Kubernetes worker can be tainted")
                 return targets.workers(fields).map { .outOfService($0) }
             }
         case .preStop: return preStop(entry)
         case .create: return create(entry)
-        case .replicate: return mapping(entry, commands.replicate)
-        case .forget: return mapping(entry, commands.forget)
-        case .reset: return mapping(entry, commands.reset)
-        case .meet: return mapping(entry, commands.meet)
-        case .moveSlots: return mapping(entry, commands.moveSlots)
+        case .replicate: return readMapping(entry, commands.replicate)
+        case .forget: return readMapping(entry, commands.forget)
+        case .reset: return readMapping(entry, commands.reset)
+        case .meet: return readMapping(entry, commands.meet)
+        case .moveSlots: return readMapping(entry, commands.moveSlots)
         }
     }
 
     /// A verb whose value is a mapping; nil after any error in it.
-    private func mapping(_ entry: YAMLNode.Entry, _ read: (Fields) -> Action?) -> Action? {
+    private func readMapping(_ entry: YAMLNode.Entry, _ read: (Fields) -> Action?) -> Action? {
         guard let fields = Fields(entry.value, entry.key, log) else { return nil }
-        let errors = log.errors.count
+        let errorsBefore = log.errors.count
         let action = read(fields)
         // After an error some valid keys may not have been read.
-        if log.errors.count == errors { fields.finish() }
-        return log.errors.count == errors ? action : nil
+        if log.errors.count == errorsBefore { fields.finish() }
+        return log.errors.count == errorsBefore ? action : nil
     }
 
     /// A verb that affects a target for a duration.
     private func timedFault(
         _ entry: YAMLNode.Entry, _ read: (Fields) -> Target?, _ action: (Target, Int64?) -> Action
     ) -> Action? {
-        mapping(entry) { fields in
+        readMapping(entry) { fields in
             let duration = duration(fields)
             return read(fields).map { action($0, duration) }
         }
@@ -127,13 +128,13 @@ struct StepReader {
         let shortage = fields.choice("when", MemoryShortage.self) ?? .now
         let durationNode = fields.take("for")
         let duration = duration(fields)
-        let after = restartAfter(fields)
+        let delay = restartAfter(fields)
         if shortage == .now, let durationNode {
             log.error(
                 at: durationNode.location, "a duration (for) on a single OOM kill", "a single kill has no duration",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
-        return targets.read(fields).map { .outOfMemory($0, shortage, duration: duration, restartAfter: after) }
+        return targets.read(fields).map { .outOfMemory($0, shortage, duration: duration, restartAfter: delay) }
     }
 
     private func drain(_ fields: Fields, _ location: InputLocation) -> Action? {
@@ -160,10 +161,12 @@ struct StepReader {
             return nil
         }
         let cordoned = targets.earlier.drained + names.cordoned
-        guard let free = target.workers.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
+        guard let schedulableWorker = target.workers.first(where: { !cordoned.contains($0) }) else {
+            return .uncordon(target)
+        }
         log.error(
-            at: location, "uncordon of \(free), which is not cordoned", "it already accepts pods",
-            instead: "write a step before it: drain: {node: \(free)}")
+            at: location, "uncordon of \(schedulableWorker), which is not cordoned", "it already accepts pods",
+            instead: "write a step before it: drain: {node: \(schedulableWorker)}")
         return nil
     }
 
@@ -198,8 +201,8 @@ struct StepReader {
                 instead: "write rollout: restart")
             return nil
         }
-        let most = max(1, model.shape.nodes - 1)
-        let atOnce = fields.take("atOnce").map { Scalars.count($0, "atOnce", in: 1...most, log) } ?? 1
+        let maxAtOnce = max(1, model.shape.nodes - 1)
+        let atOnce = fields.take("atOnce").map { Scalars.count($0, "atOnce", in: 1...maxAtOnce, log) } ?? 1
         let downtime = fields.take("restartAfter").map { Scalars.duration($0, "restartAfter", log) } ?? 0
         let failover = fields.take("failover")
         let handsOver = failover.flatMap { Scalars.boolean($0, "failover", log) } ?? false
@@ -253,19 +256,19 @@ struct StepReader {
     }
 
     private func restart(_ fields: Fields) -> (after: Int64?, newAddress: Bool) {
-        let after = restartAfter(fields)
-        guard let node = fields.take("newAddress") else { return (after, false) }
-        let isNew = Scalars.boolean(node, "newAddress", log) ?? false
+        let delay = restartAfter(fields)
+        guard let node = fields.take("newAddress") else { return (delay, false) }
+        let getsNewAddress = Scalars.boolean(node, "newAddress", log) ?? false
         if names.isKubernetes {
             log.error(
                 at: node.location, "newAddress in a model with manifests",
                 "a container that is started again keeps its pod's address", instead: "leave it out, or delete the pod")
-        } else if isNew, fields.take("restartAfter") == nil {
+        } else if getsNewAddress, fields.take("restartAfter") == nil {
             log.error(
                 at: node.location, "newAddress without restartAfter", "a server that is not restarted has no address",
                 instead: "add restartAfter: 3s")
         }
-        return (after, isNew)
+        return (delay, getsNewAddress)
     }
 
     private func restartAfter(_ fields: Fields) -> Int64? {
@@ -307,10 +310,10 @@ struct StepReader {
         }
         let groups = elements.compactMap { targets.standalone($0) }
         for (index, group) in groups.enumerated() {
-            for (position, other) in groups.enumerated().dropFirst(index + 1) {
-                guard let shared = extent.overlap(group, other), position < elements.count else { continue }
+            for (otherIndex, other) in groups.enumerated().dropFirst(index + 1) {
+                guard let shared = extent.overlap(group, other), otherIndex < elements.count else { continue }
                 log.error(
-                    at: elements[position].location, "\(shared) in two groups", "nothing can be cut off from itself",
+                    at: elements[otherIndex].location, "\(shared) in two groups", "nothing can be cut off from itself",
                     instead: "name each member in one group only")
                 return nil
             }

@@ -22,16 +22,16 @@ struct TargetReader {
 
     /// The target among the keys of a step; nil, with an error logged, if there is none.
     func read(_ fields: Fields) -> Target? {
-        let present = fields.keys.filter { Self.keys.contains($0) }
+        let targetKeys = fields.keys.filter { Self.keys.contains($0) }
         guard let entry = fields.firstKey(among: Self.keys) else {
             log.error(
                 at: fields.node.location, "\(fields.noun) without a target", "it needs at least one target",
                 instead: Self.example)
             return nil
         }
-        guard present.count == 1 else {
+        guard targetKeys.count == 1 else {
             log.error(
-                at: fields.node.location, "\(fields.noun) with \(present.joined(separator: " and "))",
+                at: fields.node.location, "\(fields.noun) with \(targetKeys.joined(separator: " and "))",
                 "a step has one target",
                 instead: "keep one, or write target: [...] with several")
             return nil
@@ -55,6 +55,7 @@ struct TargetReader {
 
     private var domainReader: DomainReader { DomainReader(names: names, log: log) }
 
+    /// The meaning of `node: with-master`: the worker that runs one of the masters.
     private static let nodeOfMaster = Target.workerOf(.masters(count: 1))
 
     /// The first step that targets `node: with-master`. Later steps refer to the same worker.
@@ -74,10 +75,10 @@ struct TargetReader {
 
     /// The workers or hosts that a step's keys select; nil, with an error logged, if there are none.
     func workers(_ fields: Fields) -> Target? {
-        let present = fields.keys.filter { $0 == "node" || DomainReader.keys.contains($0) }
-        guard present.count < 2 else {
+        let targetKeys = fields.keys.filter { $0 == "node" || DomainReader.keys.contains($0) }
+        guard targetKeys.count < 2 else {
             log.error(
-                at: fields.node.location, "\(fields.noun) with \(present.joined(separator: " and "))",
+                at: fields.node.location, "\(fields.noun) with \(targetKeys.joined(separator: " and "))",
                 "a step has one target", instead: "keep one, or write a step for each, with the same at:")
             return nil
         }
@@ -113,10 +114,10 @@ struct TargetReader {
             fields.finish()
             return target
         }
-        return named(text, node)
+        return targetFromText(text, node)
     }
 
-    private func named(_ text: String, _ node: YAMLNode) -> Target? {
+    private func targetFromText(_ text: String, _ node: YAMLNode) -> Target? {
         switch text {
         case "all": return .all
         case "one", "master": return masters(1, node)
@@ -143,12 +144,12 @@ struct TargetReader {
 
     private func role(_ node: YAMLNode, count: YAMLNode?) -> Target? {
         guard let role = Scalars.choice(node, "role", Role.self, log) else { return nil }
-        var number = 1
+        var serverCount = 1
         if let count {
             guard let given = Scalars.count(count, "count", in: 1...20_000, log) else { return nil }
-            number = given
+            serverCount = given
         }
-        return role == .master ? masters(number, count ?? node) : replicas(number, count ?? node)
+        return role == .master ? masters(serverCount, count ?? node) : replicas(serverCount, count ?? node)
     }
 
     private func masters(_ count: Int, _ node: YAMLNode) -> Target? {
@@ -162,12 +163,13 @@ struct TargetReader {
     }
 
     private func replicas(_ count: Int, _ node: YAMLNode) -> Target? {
-        let present = shape.nodes - shape.masters
-        guard count <= present else {
+        let replicaCount = shape.nodes - shape.masters
+        guard count <= replicaCount else {
             log.error(
-                at: node.location, "\(count) replicas", "the cluster has \(present == 0 ? "none" : "\(present)")",
-                instead: present == 0
-                    ? "set cluster.replicas-per-master, or target a master" : "write \(present) or less")
+                at: node.location, "\(count) replicas",
+                "the cluster has \(replicaCount == 0 ? "none" : "\(replicaCount)")",
+                instead: replicaCount == 0
+                    ? "set cluster.replicas-per-master, or target a master" : "write \(replicaCount) or less")
             return nil
         }
         return .replicas(count: count)
@@ -192,6 +194,7 @@ struct TargetReader {
     }
 
     /// Whether the target selects replicas, by role or, in the first step, by number.
+    /// Masters are numbered first, but after the first step a failover may have changed the roles.
     func selectsReplicas(_ target: Target, isFirst: Bool) -> Bool {
         switch target {
         case .replicas: true
@@ -230,6 +233,7 @@ struct TargetReader {
         return nil
     }
 
+    /// The index of the earlier step with this label; nil, with an error logged, if there is none.
     private func step(called node: YAMLNode, _ key: String) -> Int? {
         guard let label = Scalars.text(node, key, log) else { return nil }
         if let step = earlier.labels.firstIndex(of: label) { return step }

@@ -8,12 +8,14 @@ import SystemModel
 package struct ByteSizesReader {
     struct Reading {
         var sizes: ByteSizes
+        /// The origin of the numbers, if the file states one.
         var source: String?
     }
 
     /// The largest value that redis-server accepts: `proto-max-bulk-len`, 512 MiB.
     package static let largest = 536_870_912.0
 
+    /// The setting's name, for error messages.
     let noun: String
     let log: DiagnosticLog
 
@@ -33,9 +35,10 @@ package struct ByteSizesReader {
             return size(entry.value).map { Reading(sizes: ByteSizes(constant: $0), source: source) }
         }
         guard let arguments = arguments(of: entry) else { return nil }
-        // A lognormal has no maximum, so the limit applies to all but about one size in a million.
+        // A lognormal has no maximum, so only about one size in a million may exceed twice the limit.
+        let tailQuantile: Double = 1 - 0x1p-20
         guard let form = form(entry.key, arguments), let distribution = try? Distribution(form),
-            distribution.quantile(1 - 0x1p-20) <= Self.largest * 2
+            distribution.quantile(tailQuantile) <= Self.largest * 2
         else {
             log.error(
                 at: entry.value.location, "\(noun): invalid arguments for \(entry.key)",
@@ -43,8 +46,8 @@ package struct ByteSizesReader {
                 instead: "write {quantiles: {p50: 100B, p99: 4KiB}}")
             return nil
         }
-        let phrase = arguments.map { "\($0.name) \($0.text)" }.joined(separator: ", ")
-        return Reading(sizes: ByteSizes(distribution, text: "\(entry.key)(\(phrase))"), source: source)
+        let argumentsText = arguments.map { "\($0.name) \($0.text)" }.joined(separator: ", ")
+        return Reading(sizes: ByteSizes(distribution, text: "\(entry.key)(\(argumentsText))"), source: source)
     }
 
     private struct Argument {
@@ -89,11 +92,11 @@ package struct ByteSizesReader {
 
     private func size(_ node: YAMLNode) -> Double? {
         if let bytes = node.text.flatMap(UnitText.bytes), bytes <= Self.largest { return bytes }
-        if let (thousands, decimals) = node.text.flatMap(UnitText.thousandsOrDecimals) {
+        if let (asThousands, asDecimal) = node.text.flatMap(UnitText.thousandsOrDecimals) {
             log.error(
                 at: node.location, "\(node.displayName) as \(noun)",
                 "the point may be a thousands or a decimal separator",
-                instead: "write \(thousands) or \(decimals)")
+                instead: "write \(asThousands) or \(asDecimal)")
             return nil
         }
         log.error(

@@ -4,9 +4,13 @@ package import SavedText
 package import SystemModel
 
 /// Reads a workload file, with the `--set demand.PATH=VALUE` options applied.
+///
+/// The options edit the YAML tree first. Each section is then read with a `QuantityReader`, which records the source of
+/// every value in `Demand.provenance`. Times are in seconds.
 package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."
+    /// The keys of the settings that may have a `growth`.
     private static let growingAmounts: [String] = Demand.growingAmounts.map(\.key)
 
     /// Splits the `--set` options into those that change the workload and those that change the model.
@@ -59,11 +63,9 @@ package enum DemandReader {
                 location: location)
         }
         // An amount that is measured later needs an entry now, to receive its growth.
-        let unset = mapping(
-            [("value", "0"), ("source", "default")].map {
-                ($0, YAMLNode(content: .scalar($1, .plain), location: location))
-            })
-        var root = mapping([("spec", mapping(growingAmounts.map { ($0, unset) }))])
+        func scalar(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .plain), location: location) }
+        let placeholder = mapping([("value", scalar("0")), ("source", scalar("default"))])
+        var root = mapping([("spec", mapping(growingAmounts.map { ($0, placeholder) }))])
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
         if let spec = Fields(root, "the workload", log)?.section("spec", "spec") {
@@ -110,8 +112,8 @@ package enum DemandReader {
             content: .scalar(text[text.index(after: equals)...].trimmed, .plain), location: .option(text))
         if path == ["growth"] { return grow(root, by: value) }
         // The value of a setting changes; its growth stays.
-        let present = path.reduce(root[alike: "spec"]) { $0?[alike: $1] }
-        if present?["value"] != nil { path.append("value") }
+        let existingSetting = path.reduce(root[alike: "spec"]) { $0?[alike: $1] }
+        if existingSetting?["value"] != nil { path.append("value") }
         if let replaced = root.replacing((["spec"] + path)[...], by: value) { return replaced }
         log.error(
             at: .option(text), "the path \(path.joined(separator: "."))",
@@ -164,8 +166,8 @@ package enum DemandReader {
         demand.pipelining = reader.quantity(
             "pipelining", pipelineDepth, "a number from 1 to 10000", standard: 1, origin: "default")
         demand.hottestShard = reader.quantity(
-            "hottestShard", factorFromOne, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
-        demand.hottestLoad = reader.optional("hottestLoad", factorFromOne, "a factor of 1 or more, such as 1.3")
+            "hottestShard", factorOfAtLeastOne, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
+        demand.hottestLoad = reader.optional("hottestLoad", factorOfAtLeastOne, "a factor of 1 or more, such as 1.3")
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
@@ -179,18 +181,19 @@ package enum DemandReader {
 
     private static func readDate(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog) {
         guard let text = spec.text("asOf") else { return }
-        let days = DateText.days(text)
+        let possibleDates = DateText.days(text)
         let location = spec.take("asOf")?.location ?? spec.node.location
-        guard days.count == 1 else {
+        guard possibleDates.count == 1 else {
             return log.error(
                 at: location, "\"\(YAMLNode.shortened(text))\" as asOf",
-                days.isEmpty
+                possibleDates.isEmpty
                     ? "it must be a day of the calendar, with a four-digit year"
-                    : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
+                    : "it may mean \(possibleDates[0]) or \(possibleDates[1])",
+                instead: "write a date such as 2026-11-01")
         }
-        demand.asOf = days[0]
+        demand.asOf = possibleDates[0]
         let source = if case .option = location { "--set" } else { "the workload file" }
-        demand.provenance.append(.init(path: "asOf", value: days[0].description, source: source))
+        demand.provenance.append(.init(path: "asOf", value: possibleDates[0].description, source: source))
     }
 
     private static let expectedRate = "a number of requests, such as 500/s, 6000/min or 5k/s,"
@@ -218,7 +221,7 @@ package enum DemandReader {
             value.size = reader.sizes("size", standard: value.size)
             if value.kind != .string {
                 value.elements = reader.quantity(
-                    "elements", countFromOne, "a number of elements from 1 up", standard: 10, origin: "default")
+                    "elements", countOfAtLeastOne, "a number of elements from 1 up", standard: 10, origin: "default")
             }
             if value.kind == .hash { value.fieldSize = reader.sizes("fieldSize", standard: value.fieldSize) }
             demand.provenance += reader.finish()
@@ -258,7 +261,7 @@ package enum DemandReader {
         var reader = QuantityReader(fields, prefix: "server.", log: log)
         var server = demand.server
         server.fragmentation = reader.quantity(
-            "fragmentation", factorFromOne, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
+            "fragmentation", factorOfAtLeastOne, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
             origin: "public sizing guides: 1.2 to 1.5")
         let benchmarkSource = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
         server.requestTime = reader.quantity(
@@ -268,7 +271,7 @@ package enum DemandReader {
             "commandTime", atMostOneSecond, "a duration such as 2us, up to 1s,", standard: server.commandTime,
             origin: benchmarkSource, in: .seconds)
         server.connectionsAtHalf = reader.quantity(
-            "connectionsAtHalf", countFromOne, "a number of connections", standard: server.connectionsAtHalf,
+            "connectionsAtHalf", countOfAtLeastOne, "a number of connections", standard: server.connectionsAtHalf,
             origin: "redis.io, benchmarks: 30,000 connections have half the throughput of 100")
         server.forkPerGibibyte = reader.quantity(
             "forkPerGiB", seconds, "a duration such as 12ms", standard: server.forkPerGibibyte,
@@ -313,9 +316,9 @@ package enum DemandReader {
         guard let fields else { return }
         var expected = demand.expectations
         if let latency = fields.section("latency", "the latency") {
-            let bounds = latency.keys.filter { $0.first == "p" }
-            if bounds.count == 1, let percent = Double(bounds[0].dropFirst()), (1..<100).contains(percent),
-                let bound = latency.take(bounds[0]).flatMap({ Scalars.duration($0, "latency", log) })
+            let quantileKeys = latency.keys.filter { $0.first == "p" }
+            if quantileKeys.count == 1, let percent = Double(quantileKeys[0].dropFirst()), (1..<100).contains(percent),
+                let bound = latency.take(quantileKeys[0]).flatMap({ Scalars.duration($0, "latency", log) })
             {
                 expected.quantile = percent / 100
                 expected.latency = Double(bound) / 1e9
@@ -336,16 +339,16 @@ package enum DemandReader {
         demand.expectations = expected
     }
 
-    private static func factorFromOne(_ text: String) -> Double? {
+    private static func factorOfAtLeastOne(_ text: String) -> Double? {
         UnitText.number(text).flatMap { $0 >= 1 ? $0 : nil }
     }
 
-    private static func countFromOne(_ text: String) -> Double? {
+    private static func countOfAtLeastOne(_ text: String) -> Double? {
         UnitText.count(text).flatMap { $0 >= 1 ? $0 : nil }
     }
 
     private static func pipelineDepth(_ text: String) -> Double? {
-        countFromOne(text).flatMap { $0 <= 10_000 ? $0 : nil }
+        countOfAtLeastOne(text).flatMap { $0 <= 10_000 ? $0 : nil }
     }
 
     private static func atMostOneSecond(_ text: String) -> Double? { seconds(text).flatMap { $0 <= 1 ? $0 : nil } }

@@ -5,6 +5,7 @@ import SystemModel
 /// Reads the settings of one section of a workload, and records the source of each. A setting is a single value or
 /// `{value: ..., source: ...}`; a setting that grows also has `growth`.
 package struct QuantityReader {
+    /// Nil if the file omits the section, so that every setting has its default.
     let fields: Fields?
     /// The prefix of a setting's name in listings: `server.`, or empty.
     let prefix: String
@@ -29,6 +30,7 @@ package struct QuantityReader {
         return standard
     }
 
+    /// Reads a number without a default; nil if it is omitted, or invalid, which is logged.
     mutating func optional(_ key: String, _ parse: (String) -> Double?, _ expected: String) -> Double? {
         guard let node = fields?.take(key) else { return nil }
         guard let parts = parts(of: node, key) else { return nil }
@@ -87,6 +89,7 @@ package struct QuantityReader {
         return value
     }
 
+    /// Reports the section's unknown keys, and returns the sources of its settings.
     mutating func finish() -> [Environment.Provenance] {
         fields?.finish()
         return provenance
@@ -111,11 +114,11 @@ package struct QuantityReader {
         guard node.entries != nil else {
             return Parts(value: node, source: Self.source(of: node, stated: nil))
         }
-        guard let inner = Fields(node, prefix + key, log) else { return nil }
-        let source = inner.text("source")
-        let growth = allowsGrowth ? inner.take("growth") : nil
-        let value = inner.require("value", "a value is required", instead: "add value: ...")
-        inner.finish()
+        guard let settingFields = Fields(node, prefix + key, log) else { return nil }
+        let source = settingFields.text("source")
+        let growth = allowsGrowth ? settingFields.take("growth") : nil
+        let value = settingFields.require("value", "a value is required", instead: "add value: ...")
+        settingFields.finish()
         return value.map {
             Parts(value: $0, source: Self.source(of: $0, stated: source), growth: growth)
         }
@@ -125,13 +128,14 @@ package struct QuantityReader {
         _ parts: Parts, _ key: String, _ parse: (String) -> Double?, _ expected: String
     ) -> Double? {
         guard let text = parts.value.text, let value = parse(text) else {
-            if let text = parts.value.text, let (thousands, decimals) = UnitText.thousandsOrDecimals(text) {
+            if let text = parts.value.text, let (asThousands, asDecimal) = UnitText.thousandsOrDecimals(text) {
                 log.error(
                     at: parts.value.location, "\(parts.value.displayName) as \(prefix)\(key)",
                     "the point may be a thousands or a decimal separator",
-                    instead: "write \(thousands) or \(decimals)")
+                    instead: "write \(asThousands) or \(asDecimal)")
                 return nil
             }
+            // If the number would be valid with a unit of size, then only the unit is missing.
             if let text = parts.value.text, let number = NumberText.whole(text), number > 0,
                 parse("\(number)GiB") != nil
             {

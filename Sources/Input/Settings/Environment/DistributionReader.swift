@@ -32,6 +32,7 @@ package struct DistributionReader {
     /// The limit for all but one sample in a million, in ns: 30 days.
     static let maxSample = 30.0 * 86_400e9
 
+    /// The setting's name, for error messages.
     package let noun: String
     package let log: DiagnosticLog
 
@@ -69,17 +70,17 @@ package struct DistributionReader {
 
     private func readText(_ text: String, _ node: YAMLNode) -> Distribution? {
         let text = text.trimmed
-        guard let open = text.firstIndex(of: "("), text.hasSuffix(")") else {
-            return duration(node, noun).flatMap { make(.constant($0), at: node) }
+        guard let openParenthesis = text.firstIndex(of: "("), text.hasSuffix(")") else {
+            return duration(node, noun).flatMap { validated(.constant($0), at: node) }
         }
-        let kind = text[..<open].trimmed.lowercased()
-        let inside = text[text.index(after: open)...].dropLast()
-        let names = Self.kinds.first { $0.name == kind }?.arguments ?? []
-        let arguments = inside.split(separator: ",").enumerated().map { index, part in
+        let kind = text[..<openParenthesis].trimmed.lowercased()
+        let argumentsText = text[text.index(after: openParenthesis)...].dropLast()
+        let positionalNames = Self.kinds.first { $0.name == kind }?.arguments ?? []
+        let arguments = argumentsText.split(separator: ",").enumerated().map { index, part in
             let words = part.split { $0.isWhitespace || $0 == "=" || $0 == ":" }.map(String.init)
             // An argument name begins with a letter, so `4 ms` is unnamed.
             let isNamed = words.count > 1 && words[0].first?.isLetter == true
-            let name = isNamed ? words[0].lowercased() : names.dropFirst(index).first ?? ""
+            let name = isNamed ? words[0].lowercased() : positionalNames.dropFirst(index).first ?? ""
             let value = YAMLNode(
                 content: .scalar(words.dropFirst(isNamed ? 1 : 0).joined(separator: " "), .plain),
                 location: node.location)
@@ -90,7 +91,7 @@ package struct DistributionReader {
 
     private func distribution(_ kind: String, _ given: [Argument]?, at node: YAMLNode) -> Distribution? {
         guard let given else { return nil }
-        guard let known = Self.kinds.first(where: { $0.name == kind }) else {
+        guard let signature = Self.kinds.first(where: { $0.name == kind }) else {
             refuse(
                 node, "there is no distribution \"\(YAMLNode.shortened(kind))\"",
                 Suggestion.sentence(for: kind, among: Self.kinds.map(\.name), noun: "distribution"))
@@ -102,24 +103,25 @@ package struct DistributionReader {
             refuse(argument.value, "\(kind) has \(argument.name) twice", "write each argument once")
             return nil
         }
-        for argument in given where !known.arguments.contains(argument.name) {
+        for argument in given where !signature.arguments.contains(argument.name) {
             refuse(
                 argument.value, "\(kind) has no argument \"\(YAMLNode.shortened(argument.name))\"",
-                "use these arguments: \(known.arguments.joined(separator: ", "))")
+                "use these arguments: \(signature.arguments.joined(separator: ", "))")
             return nil
         }
         var values: [Double] = []
-        for name in known.arguments {
+        for name in signature.arguments {
             guard let argument = given.first(where: { $0.name == name }) else {
-                refuse(node, "\(kind) needs \(known.arguments.joined(separator: " and "))")
+                refuse(node, "\(kind) needs \(signature.arguments.joined(separator: " and "))")
                 return nil
             }
             guard let value = value(of: argument) else { return nil }
             values.append(value)
         }
-        return form(kind, values).flatMap { make($0, at: node) }
+        return form(kind, values).flatMap { validated($0, at: node) }
     }
 
+    /// - Parameter values: the arguments, in the order that `kinds` lists them.
     private func form(_ kind: String, _ values: [Double]) -> Distribution.Form? {
         switch (kind, values.count) {
         case ("constant", 1): .constant(values[0])
@@ -146,7 +148,7 @@ package struct DistributionReader {
             guard let value = duration(argument.value, "\(noun) \(argument.name)") else { return nil }
             points.append(Distribution.Quantile(p: percent / 100, value: value))
         }
-        return make(.quantiles(points), at: node)
+        return validated(.quantiles(points), at: node)
     }
 
     /// Nanoseconds, or a plain number if the argument is a ratio.
@@ -169,7 +171,8 @@ package struct DistributionReader {
         return nil
     }
 
-    private func make(_ form: Distribution.Form, at node: YAMLNode) -> Distribution? {
+    /// Creates the distribution; nil, with an error logged, if its arguments are invalid or its tail is too long.
+    private func validated(_ form: Distribution.Form, at node: YAMLNode) -> Distribution? {
         do {
             let distribution = try Distribution(form)
             if distribution.quantile(0.999999) <= Self.maxSample { return distribution }

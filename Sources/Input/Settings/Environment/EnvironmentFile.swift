@@ -14,7 +14,7 @@ package struct EnvironmentFile {
 
     package struct Host {
         package var name: String
-        /// The creation indices of the host's servers; nil leaves them to the placement rule.
+        /// The numbers of the host's servers (masters first, from 0); nil if they are placed automatically.
         package var processes: [Int]?
         var zone: String?
         var rack: String?
@@ -39,6 +39,7 @@ package struct EnvironmentFile {
     package enum AddressKind: String, CaseIterable { case hosts, pods }
 
     package var name: String?
+    /// The server version whose behaviour is simulated.
     package var engine = Engine.redis70
     package var engineIsGiven = false
     package var kubernetesVersion: (value: KubernetesVersion, location: InputLocation)?
@@ -62,7 +63,9 @@ package struct EnvironmentFile {
     /// The hosts' servers were matched with CLUSTER NODES by node ID.
     package var hostsFollowNodeIDs = false
     package var storage: (value: ProcessDeployment.Storage, location: InputLocation)?
+    /// The entries of `redisConf`.
     package var directives: [Directive] = []
+    /// The timings, rates and other numeric settings.
     package var environment = Environment()
     /// The start of the file, or of the directory if there is no file.
     package var location: InputLocation
@@ -85,8 +88,9 @@ package struct EnvironmentFile {
         fields.finish()
         readSystem(spec, log)
         var settings = SettingsReader(log: log)
-        let empty = Fields(YAMLNode(content: .mapping([]), location: root.location), "spec", log)
-        if let spec = spec ?? empty {
+        // The settings are read even without a spec, so that the source of each default is recorded.
+        let emptySpec = Fields(YAMLNode(content: .mapping([]), location: root.location), "spec", log)
+        if let spec = spec ?? emptySpec {
             settings.read(spec)
             environment = settings.environment
             environment.operations = OperationsReader(spec).operations

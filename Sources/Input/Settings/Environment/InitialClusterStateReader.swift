@@ -4,6 +4,8 @@ import SavedText
 package import SystemModel
 
 /// Reads `cluster.created`: the initial state of the cluster, if it differs from what redis-cli creates.
+///
+/// The initialiser only collects the lists. `initialState` validates them later, when the cluster's size is known.
 package struct InitialClusterStateReader {
     private struct List {
         var location: InputLocation
@@ -35,9 +37,9 @@ package struct InitialClusterStateReader {
         {
             currentEpoch = (UInt64(epoch), node.location)
         }
-        if let last = fields.section("lastAddresses", "the lastAddresses section") {
-            lastAddresses = last.node.entries ?? []
-            for entry in lastAddresses { _ = last.take(entry.key) }
+        if let section = fields.section("lastAddresses", "the lastAddresses section") {
+            lastAddresses = section.node.entries ?? []
+            for entry in lastAddresses { _ = section.take(entry.key) }
         }
         fields.finish()
     }
@@ -65,21 +67,22 @@ package struct InitialClusterStateReader {
         if let ranges = initialState.slots, let slots { checkCoverage(ranges.compactMap { $0 }, slots.location) }
         readAddresses(shape, nodes, into: &initialState)
         if let currentEpoch {
-            let largest = initialState.configEpochs?.max() ?? UInt64(shape.masters)
-            if currentEpoch.value < largest {
+            let highestConfigEpoch = initialState.configEpochs?.max() ?? UInt64(shape.masters)
+            if currentEpoch.value < highestConfigEpoch {
                 log.error(
                     at: currentEpoch.location, "a currentEpoch of \(currentEpoch.value)",
-                    "a config epoch is \(largest), and no config epoch can exceed currentEpoch",
-                    instead: "write \(largest) or more")
+                    "a config epoch is \(highestConfigEpoch), and no config epoch can exceed currentEpoch",
+                    instead: "write \(highestConfigEpoch) or more")
             }
             initialState.currentEpoch = currentEpoch.value
         }
         return initialState
     }
 
-    private func readAddresses(_ shape: ClusterShape, _ nodes: [String]?, into initialState: inout InitialClusterState)
-    {
-        guard let nodes else {
+    private func readAddresses(
+        _ shape: ClusterShape, _ workerNames: [String]?, into initialState: inout InitialClusterState
+    ) {
+        guard let workerNames else {
             if let location = lastAddresses.first?.keyLocation {
                 log.error(
                     at: location, "pod addresses in a model without Kubernetes", "only pods get new addresses",
@@ -89,15 +92,16 @@ package struct InitialClusterStateReader {
         }
         initialState.addresses = values(addresses, "addresses", shape.nodes, "pods", address)
         for entry in lastAddresses {
-            guard nodes.contains(entry.key) else {
+            guard workerNames.contains(entry.key) else {
                 log.error(
                     at: entry.keyLocation, "no node \(YAMLNode.shortened(entry.key))",
-                    "the model has \(nodes.joined(separator: ", "))",
-                    instead: Suggestion.sentence(for: entry.key, among: nodes, noun: "node"))
+                    "the model has \(workerNames.joined(separator: ", "))",
+                    instead: Suggestion.sentence(for: entry.key, among: workerNames, noun: "node"))
                 continue
             }
-            guard let last = address(entry.value) else { continue }
-            initialState.lastAddresses.append(InitialClusterState.WorkerAddress(worker: entry.key, address: last))
+            guard let lastAddress = address(entry.value) else { continue }
+            initialState.lastAddresses.append(
+                InitialClusterState.WorkerAddress(worker: entry.key, address: lastAddress))
         }
     }
 
@@ -108,7 +112,8 @@ package struct InitialClusterStateReader {
         }
     }
 
-    /// The values of a list that must have `count` of them, all different except for `repeatable`.
+    /// Reads a list that must have `count` elements; nil if it is omitted, has another length or has an invalid
+    /// element. If `areUnique` is set, a repeated value other than `repeatable` is logged as an error.
     private func values<Value: Equatable>(
         _ list: List?, _ key: String, _ count: Int, _ noun: String, repeatable: Value? = nil, areUnique: Bool = true,
         _ read: (YAMLNode) -> Value?
@@ -143,8 +148,8 @@ package struct InitialClusterStateReader {
     }
 
     private func address(_ node: YAMLNode) -> String? {
-        let bytes = (node.text ?? "").split(separator: ".", omittingEmptySubsequences: false)
-        if let text = node.text, bytes.count == 4, bytes.allSatisfy({ UInt8($0) != nil && !$0.hasPrefix("+") }) {
+        let octets = (node.text ?? "").split(separator: ".", omittingEmptySubsequences: false)
+        if let text = node.text, octets.count == 4, octets.allSatisfy({ UInt8($0) != nil && !$0.hasPrefix("+") }) {
             return text
         }
         log.error(
@@ -184,21 +189,22 @@ package struct InitialClusterStateReader {
     }
 
     private func checkCoverage(_ ranges: [ClosedRange<Int>], _ location: InputLocation) {
-        var next = 0
+        var nextSlot = 0
         for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
-            guard range.lowerBound == next else {
+            guard range.lowerBound == nextSlot else {
                 log.error(
                     at: location,
-                    "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
+                    "slot \(min(range.lowerBound, nextSlot)) \(range.lowerBound < nextSlot ? "twice" : "missing")",
                     "each of the 16384 slots must have exactly one master",
                     instead: "start each range right after the previous one")
                 return
             }
-            next = range.upperBound + 1
+            nextSlot = range.upperBound + 1
         }
-        if next < SlotLayout.slotCount {
+        if nextSlot < SlotLayout.slotCount {
             log.error(
-                at: location, "slots \(next) to 16383 missing", "each of the 16384 slots must have exactly one master",
+                at: location, "slots \(nextSlot) to 16383 missing",
+                "each of the 16384 slots must have exactly one master",
                 instead: "end the last range at 16383")
         }
     }
@@ -208,7 +214,7 @@ extension EnvironmentFile {
     /// The initial state of the cluster. Lists are ignored if `--set cluster.…` changes the size that they were written
     /// for.
     ///
-    /// - Parameter observed: the state from CLUSTER NODES, used for values that the file omits.
+    /// - Parameter observed: the state from CLUSTER NODES, used if the file has no `cluster.created`.
     package func initialState(_ shape: ClusterShape, nodes: [String]?, observed: InitialClusterState?)
         -> InitialClusterState
     {

@@ -10,6 +10,8 @@ struct OperationsReader {
 
     /// One event an hour, in events per year. A higher rate leaves a worker no time to recover in between.
     private static let highestRate = 8766.0
+    /// Two hours, in nanoseconds. The steps of an upgrade are simulated second by second, so they can't be longer.
+    private static let maxStepDuration: Int64 = 7_200_000_000_000
     private static let periodsPerYear: [String: Double] = [
         "year": 1, "yr": 1, "y": 1, "quarter": 4, "month": 12, "mo": 12, "week": 365.25 / 7, "day": 365.25,
         "d": 365.25, "hour": 8766, "h": 8766,
@@ -52,8 +54,10 @@ struct OperationsReader {
         }
     }
 
-    /// The steps of an upgrade are simulated second by second, so they are limited to two hours.
-    private mutating func duration(_ fields: Fields, _ key: String, upTo limit: Int64 = 7_200_000_000_000) -> Int64? {
+    /// Reads a duration in nanoseconds, and records that the file states it. Nil if it is omitted or invalid.
+    private mutating func duration(
+        _ fields: Fields, _ key: String, upTo limit: Int64 = OperationsReader.maxStepDuration
+    ) -> Int64? {
         guard let node = fields.take(key), let time = Scalars.duration(node, "operations.\(key)", log) else {
             return nil
         }
@@ -83,7 +87,7 @@ struct OperationsReader {
         let source = fields.text("source")
         fields.finish()
         guard let value else { return nil }
-        guard low ?? value <= value, value <= high ?? value else {
+        guard (low ?? value) <= value, value <= (high ?? value) else {
             log.error(
                 at: node.location, "\(path) is outside its range", "the value must lie between low and high",
                 instead: "change one of the three")
@@ -114,14 +118,15 @@ struct OperationsReader {
         let normalized = text.lowercased().replacing(" per ", with: "/")
         let parts = normalized.split(separator: "/", omittingEmptySubsequences: false).map { $0.trimmed }
         if parts == ["never"] { return 0 }
-        guard let count = try? NumberText.value(parts[0]), count >= 0 else { return nil }
-        guard parts.count == 2 else { return parts.count == 1 && count == 0 ? 0 : nil }
-        let digits = parts[1].prefix { !$0.isLetter }.trimmed
+        guard let eventCount = try? NumberText.value(parts[0]), eventCount >= 0 else { return nil }
+        if parts.count == 1, eventCount == 0 { return 0 }
+        guard parts.count == 2 else { return nil }
+        let periodLengthText = parts[1].prefix { !$0.isLetter }.trimmed
         let unit = String(parts[1].drop { !$0.isLetter })
         let singular = unit.hasSuffix("s") ? String(unit.dropLast()) : unit
-        guard let periods = periodsPerYear[unit] ?? periodsPerYear[singular],
-            let length = digits.isEmpty ? 1 : try? NumberText.value(digits), length > 0
+        guard let unitsPerYear = periodsPerYear[unit] ?? periodsPerYear[singular],
+            let periodLength = periodLengthText.isEmpty ? 1 : try? NumberText.value(periodLengthText), periodLength > 0
         else { return nil }
-        return count * periods / length
+        return eventCount * unitsPerYear / periodLength
     }
 }

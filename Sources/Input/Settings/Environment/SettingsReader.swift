@@ -4,6 +4,9 @@ import SavedText
 package import SystemModel
 
 /// Reads the sections of an environment into its settings, and records the source of each number.
+///
+/// There is one method for each section, and one helper for each type of value. A helper stores the value at a key path
+/// of `environment`, keeps the default if the key is omitted, and appends to `environment.provenance`.
 package struct SettingsReader {
     private(set) var environment = Environment()
     private let log: DiagnosticLog
@@ -23,7 +26,7 @@ package struct SettingsReader {
         readNFS(spec)
         readKubernetes(spec)
         readDisturbances(spec)
-        number(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
+        readNumber(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
         rejectNegligibleLoad(spec)
     }
 
@@ -37,33 +40,33 @@ package struct SettingsReader {
 
     private mutating func readNetwork(_ spec: Fields) {
         let fields = spec.section("network", "the network section")
-        durations(
+        readDurations(
             fields, "network",
             [
                 ("withinHost", \.network.withinHost), ("betweenHosts", \.network.betweenHosts),
                 ("staleNeighbour", \.network.staleNeighbour), ("unreachableAfter", \.network.unreachableAfter),
             ])
-        flag(fields, "network", "delayedAcknowledgements", \.network.delayedAcknowledgements)
-        count(fields, "network", "linearSynTimeouts", in: 0...127, \.network.linearSynTimeouts)
-        choice(fields, "network", "backend", \.network.backend)
+        readFlag(fields, "network", "delayedAcknowledgements", \.network.delayedAcknowledgements)
+        readCount(fields, "network", "linearSynTimeouts", in: 0...127, \.network.linearSynTimeouts)
+        readChoice(fields, "network", "backend", \.network.backend)
         fields?.finish()
     }
 
     private mutating func readProcess(_ spec: Fields) {
         let fields = spec.section("process", "the process section")
-        durations(
+        readDurations(
             fields, "process",
             [
                 ("wakeUp", \.process.wakeUp), ("tickCost", \.process.tickCost), ("packetCost", \.process.packetCost),
                 ("connectCost", \.process.connectCost), ("startUp", \.process.startUp),
             ])
-        durations(
+        readDurations(
             fields, "process",
             [
                 ("loading", \.process.loading), ("fullCopy", \.process.fullCopy), ("emptying", \.process.emptying),
             ],
             byDefault: SettingsReader.noDataset)
-        number(
+        readNumber(
             fields, "busyNeighbours", SettingPath.busyNeighbours, in: 0...1, "a fraction of a worker's CPUs",
             \.process.busyNeighbours)
         // If it is omitted, it is reported only if it matters (`withBusyNeighbours`).
@@ -75,29 +78,29 @@ package struct SettingsReader {
 
     private mutating func readDisk(_ spec: Fields) {
         let fields = spec.section("disk", "the disk section")
-        durations(fields, "disk", [("save", \.disk.save), ("sync", \.disk.sync)])
+        readDurations(fields, "disk", [("save", \.disk.save), ("sync", \.disk.sync)])
         fields?.finish()
     }
 
     private mutating func readNFS(_ spec: Fields) {
         let fields = spec.section("nfs", "the nfs section")
-        durations(
+        readDurations(
             fields, "nfs",
             [
                 ("rtt", \.nfs.rtt), ("commit", \.nfs.commit), ("service", \.nfs.service), ("grace", \.nfs.grace),
                 ("lease", \.nfs.lease), ("thaw", \.nfs.thaw), ("fullGrace", \.nfs.fullGrace),
                 ("recall", \.nfs.recall), ("notification", \.nfs.notification), ("reclaim", \.nfs.reclaim),
             ])
-        choice(fields, "nfs", "export", \.nfs.export)
-        choice(fields, "nfs", "version", \.nfs.version)
-        choice(fields, "nfs", "server", \.nfs.server)
+        readChoice(fields, "nfs", "export", \.nfs.export)
+        readChoice(fields, "nfs", "version", \.nfs.version)
+        readChoice(fields, "nfs", "server", \.nfs.server)
         fields?.finish()
     }
 
     private mutating func readKubernetes(_ spec: Fields) {
         let section = "kubernetesTimings"
         let fields = spec.section(section, "the kubernetesTimings section")
-        durations(
+        readDurations(
             fields, section,
             [
                 ("schedule", \.kubernetes.schedule), ("bindToKubelet", \.kubernetes.bindToKubelet),
@@ -112,7 +115,7 @@ package struct SettingsReader {
                 ("dnsCache", \.kubernetes.dnsCache), ("reboot", \.kubernetes.reboot),
             ])
         readMonitorGrace(fields, section)
-        number(
+        readNumber(
             fields, "startRetryProbability", "\(section).startRetryProbability", in: 0...1, "a probability",
             \.kubernetes.startRetryProbability, byDefault: SettingsReader.builtIn)
         fields?.finish()
@@ -121,7 +124,7 @@ package struct SettingsReader {
     private mutating func readDisturbances(_ spec: Fields) {
         let section = "disturbances"
         let fields = spec.section(section, "the disturbances section")
-        durations(
+        readDurations(
             fields, section,
             [
                 ("forkPause", \.disturbances.forkPause), ("copyOnWritePause", \.disturbances.copyOnWritePause),
@@ -134,7 +137,7 @@ package struct SettingsReader {
             ("networkLossesPerMonth", \.disturbances.networkLossesPerMonth),
         ]
         for (key, setting) in rates {
-            number(fields, key, "\(section).\(key)", in: 0...100_000_000, "a number of times a month", setting)
+            readNumber(fields, key, "\(section).\(key)", in: 0...100_000_000, "a number of times a month", setting)
         }
         fields?.finish()
     }
@@ -146,10 +149,10 @@ package struct SettingsReader {
         }
         guard let reading = DistributionReader(noun: path, log: log).read(node) else { return }
         environment.kubernetes.nodeMonitorGrace = reading.distribution
-        recordSource(path, reading.distribution.description, source(reading.source, node))
+        recordSource(path, reading.distribution.description, sourceOfDistribution(reading.source, node))
     }
 
-    private mutating func durations(
+    private mutating func readDurations(
         _ fields: Fields?, _ section: String, _ settings: [(String, WritableKeyPath<Environment, Distribution>)],
         byDefault origin: String = SettingsReader.builtIn
     ) {
@@ -161,25 +164,26 @@ package struct SettingsReader {
             }
             guard let reading = DistributionReader(noun: path, log: log).read(node) else { continue }
             environment[keyPath: setting] = reading.distribution
-            recordSource(path, reading.distribution.description, source(reading.source, node))
+            recordSource(path, reading.distribution.description, sourceOfDistribution(reading.source, node))
         }
     }
 
-    private mutating func flag(
+    private mutating func readFlag(
         _ fields: Fields?, _ section: String, _ key: String, _ setting: WritableKeyPath<Environment, Bool>
     ) {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
             return recordSource(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = valueAndSource(node, path), let flag = Scalars.boolean(value, path, log) else {
+        guard let (value, statedSource) = valueAndSource(node, path), let flag = Scalars.boolean(value, path, log)
+        else {
             return
         }
         environment[keyPath: setting] = flag
-        recordSource(path, "\(flag)", sourceOfChoice(stated, node))
+        recordSource(path, "\(flag)", sourceOfScalar(statedSource, node))
     }
 
-    private mutating func count(
+    private mutating func readCount(
         _ fields: Fields?, _ section: String, _ key: String, in range: ClosedRange<Int>,
         _ setting: WritableKeyPath<Environment, Int>
     ) {
@@ -187,42 +191,43 @@ package struct SettingsReader {
         guard let node = fields?.take(key) else {
             return recordSource(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = valueAndSource(node, path), let count = Scalars.count(value, path, in: range, log)
+        guard let (value, statedSource) = valueAndSource(node, path),
+            let count = Scalars.count(value, path, in: range, log)
         else {
             return
         }
         environment[keyPath: setting] = count
-        recordSource(path, "\(count)", sourceOfChoice(stated, node))
+        recordSource(path, "\(count)", sourceOfScalar(statedSource, node))
     }
 
-    private mutating func choice<Value: RawRepresentable & CaseIterable>(
+    private mutating func readChoice<Value: RawRepresentable & CaseIterable>(
         _ fields: Fields?, _ section: String, _ key: String, _ setting: WritableKeyPath<Environment, Value>
     ) where Value.RawValue == String {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
             return recordSource(path, environment[keyPath: setting].rawValue, Environment.Provenance.defaultSource)
         }
-        guard let (value, stated) = valueAndSource(node, path),
+        guard let (value, statedSource) = valueAndSource(node, path),
             let choice = Scalars.choice(value, path, Value.self, log)
         else {
             return
         }
         environment[keyPath: setting] = choice
-        recordSource(path, choice.rawValue, sourceOfChoice(stated, node))
+        recordSource(path, choice.rawValue, sourceOfScalar(statedSource, node))
     }
 
-    private mutating func number(
+    private mutating func readNumber(
         _ fields: Fields?, _ key: String, _ path: String, in range: ClosedRange<Double>, _ noun: String,
         _ setting: WritableKeyPath<Environment, Double>, byDefault source: String = Environment.Provenance.defaultSource
     ) {
         guard let node = fields?.take(key) else {
             return recordSource(path, "\(environment[keyPath: setting])", source)
         }
-        guard let (value, stated) = valueAndSource(node, path) else { return }
+        guard let (value, statedSource) = valueAndSource(node, path) else { return }
         let text = value.text ?? ""
         // Only the load may have a unit, as in 500/s.
         let isRate = path == "load"
-        let parsed = isRate ? UnitText.rate(text) : self.number(text, in: range)
+        let parsed = isRate ? UnitText.rate(text) : parseNumber(text, in: range)
         guard let number = parsed, range.contains(number) else {
             let unit = isRate ? "" : ", without a unit"
             log.error(
@@ -232,11 +237,11 @@ package struct SettingsReader {
             return
         }
         environment[keyPath: setting] = number
-        recordSource(path, "\(number)", sourceOfChoice(stated, node))
+        recordSource(path, "\(number)", sourceOfScalar(statedSource, node))
     }
 
     /// A fraction may also be written as a percentage.
-    private func number(_ text: String, in range: ClosedRange<Double>) -> Double? {
+    private func parseNumber(_ text: String, in range: ClosedRange<Double>) -> Double? {
         let number = range.upperBound == 1 ? UnitText.share(text) : try? NumberText.value(text)
         return number.flatMap { range.contains($0) ? $0 : nil }
     }
@@ -251,16 +256,16 @@ package struct SettingsReader {
         return value.map { ($0, source) }
     }
 
-    /// A number without a source is treated as an estimate.
-    private func source(_ stated: String?, _ node: YAMLNode) -> String {
+    /// A distribution without a stated source is treated as an estimate.
+    private func sourceOfDistribution(_ statedSource: String?, _ node: YAMLNode) -> String {
         if case .option = node.location { return "--set" }
-        return stated ?? QuantityReader.missingSource
+        return statedSource ?? QuantityReader.missingSource
     }
 
-    /// A switch is a decision, not a measurement, so its default source is the file itself.
-    private func sourceOfChoice(_ stated: String?, _ node: YAMLNode) -> String {
+    /// A flag, choice or plain number is the user's decision, so its default source is its line in the file.
+    private func sourceOfScalar(_ statedSource: String?, _ node: YAMLNode) -> String {
         if case .option = node.location { return "--set" }
-        return stated ?? node.location.fileAndLine
+        return statedSource ?? node.location.fileAndLine
     }
 
     private mutating func recordSource(_ path: String, _ value: String, _ source: String) {
