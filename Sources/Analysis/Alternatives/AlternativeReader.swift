@@ -5,11 +5,14 @@ import RedisCluster
 package import SavedText
 import Settings
 
-/// Reads a model whose `--set` options need translating before `ModelReader` (the "readers") takes them: words such
-/// as `workers=4` (see `Word`), inexact names, and relative amounts such as `maxmemory=2x`. These depend on the
-/// cluster without them, so that is read first. A key is a name that the readers know, such as `cluster.masters`.
+/// Translates `--set` options that `ModelReader` does not accept, and then reads the model.
+///
+/// `ModelReader` accepts keys, which are exact names such as `cluster.masters`. Users can also write words such as
+/// `workers=4` (see `Word`), inexact names, and relative amounts such as `maxmemory=2x`. Their meaning depends on the
+/// current cluster. So `draft(for:)` first reads the cluster without those options, and turns them into an `InputDraft`
+/// of keys and edited Kubernetes objects. `read(_:with:)` then applies the draft.
 package enum AlternativeReader {
-    /// A `--set` option that the readers don't take as it is.
+    /// A `--set` option that needs translation.
     private struct Option {
         let text: String
         let name: SettingName
@@ -17,7 +20,7 @@ package enum AlternativeReader {
 
         var isWord: Bool { if case .word = name { true } else { false } }
 
-        /// Nil if the readers take the option, or if they must report it as unknown.
+        /// Nil if `ModelReader` gets the option unchanged, because it is valid or its name is unknown or ambiguous.
         init?(_ text: String) {
             guard let equals = text.firstIndex(of: "=") else { return nil }
             let key = text[..<equals].trimmed
@@ -46,26 +49,27 @@ package enum AlternativeReader {
         return try ModelReader.read(edited)
     }
 
-    /// Nil if the readers take all options as they are.
+    /// Translates the input's options; nil if none needs translation.
     package static func draft(for input: ModelInput) throws(ModelError) -> InputDraft? {
-        let all = input.overrides.compactMap(Option.init)
-        // Words refer to the cluster with all keys, so keys that need a translation get it first.
-        let options = all.contains(where: \.isWord) ? all.filter(\.isWord) : all
-        guard let last = options.last else { return nil }
-        var plain = input
-        plain.overrides.removeAll(where: options.map(\.text).contains)
-        plain.patch = nil
-        let keysDraft = try draft(for: plain)
+        let translatable = input.overrides.compactMap(Option.init)
+        // Words apply on top of all keys. If there are words, the recursive call below translates the keys first.
+        let options = translatable.contains(where: \.isWord) ? translatable.filter(\.isWord) : translatable
+        guard let lastOption = options.last else { return nil }
+        var baseInput = input
+        baseInput.overrides.removeAll(where: options.map(\.text).contains)
+        baseInput.patch = nil
+        let keysDraft = try draft(for: baseInput)
         // A directive may exist only in the version that a word chooses.
         if options.contains(where: { $0.name.key == "engine" }) {
-            plain.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
+            baseInput.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
         }
-        let today = try read(plain, with: keysDraft).withDataset
+        let today = try read(baseInput, with: keysDraft).withDataset
         // A key that comes after these options wins, so that commands can add their own.
-        let laterOptions = input.overrides.reversed().prefix { $0 != last.text }
+        let laterOptions = input.overrides.reversed().prefix { $0 != lastOption.text }
         let laterKeys = Set(laterOptions.map { Option($0)?.name.text ?? key(of: $0) })
         var settings: [Setting] = []
-        for option in options where option.name.key.map(laterKeys.contains) != true {
+        for option in options {
+            if let optionKey = option.name.key, laterKeys.contains(optionKey) { continue }
             do { settings.append(try Setting(option.name, option.value, for: today)) } catch {
                 throw error.located(at: option.text)
             }
@@ -77,11 +81,12 @@ package enum AlternativeReader {
             return draft
         } catch {
             let problem = error as? SettingError ?? SettingError("\(error)")
-            throw problem.located(at: (options.last { $0.name.text == problem.word } ?? last).text)
+            let faultyOption = options.last { $0.name.text == problem.word } ?? lastOption
+            throw problem.located(at: faultyOption.text)
         }
     }
 
-    /// The options as the readers get them. They lack the edits of objects.
+    /// The user's options, with the draft's keys in place of the translated ones. Edits of objects are not included.
     package static func overrides(_ typed: [String], with draft: InputDraft?) -> [String] {
         merging(typed.filter { Option($0) == nil }, with: draft?.overrides ?? [])
     }

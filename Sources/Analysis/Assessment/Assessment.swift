@@ -7,27 +7,29 @@ package import Survival
 import Synchronization
 package import SystemModel
 
-/// The verdict and the durations of each fault of one cluster, computed when they are first asked for. The overview,
-/// gates, `advise`, `maintenance`, `diff` and `watch` are all views of it.
+/// The verdict and the durations of each fault of one cluster, simulated on first use and cached. The overview,
+/// `advise`, `maintenance`, `diff`, `watch` and gates (pass-or-fail requirements for CI; see `judge`) all use it.
 ///
-/// Several threads may ask at once. No answer depends on the order of the questions, except that a kind of fault is
-/// shown with at least the runs of a gate that has judged it before.
+/// A result is made in three steps. `ClusterState` groups faults with the same expected result into a `FaultClass`.
+/// `sample` gets enough runs of the class from a `RunStore`. `separate` combines the runs with "the rules", the checks
+/// of `ClusterState` that need no simulation, into results with a verdict.
 ///
-/// A gate is a pass-or-fail requirement, as used in CI; see `judge`. Faults with the same expected result form a
-/// `FaultClass`, and share their runs. "The rules" are those of `ClusterState`, which need no simulation.
+/// The class is thread-safe. The order of calls matters in one way only: after a gate has judged a kind of fault, later
+/// results of that kind include at least the gate's runs.
 package final class Assessment: Sendable {
     package let state: ClusterState
     package let effort: Effort
     private let ownStore: RunStore
-    /// The stores of other models, for the faults on which the difference has no effect.
+    /// Stores borrowed from other models, for the kinds of fault that behave the same in both models.
     private let sharedStores: [FaultKind: RunStore]
-    private let knownClasses = Memo<FaultKind, [FaultClass]>()
-    private let knownOverload = Once<Overload?>()
+    private let cachedClasses = Memo<FaultKind, [FaultClass]>()
+    private let cachedOverload = Once<Overload?>()
     let knownCeiling = Once<WorkloadCeiling?>()
-    /// The most runs that a gate has used, by the event and the faults of their class.
+    /// The largest run count that a gate has used, by kind of fault and then by `FaultClass.simulated`.
     let judgedRuns = Mutex<[FaultKind: [[Fault]: Int]]>([:])
 
-    /// - Parameter others: for some kinds of fault, a model with the same servers in which they take the same course.
+    /// - Parameter others: assessments whose runs are reused, by kind of fault. Each must have the same servers, and
+    ///   behave the same under that kind of fault.
     package init(_ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:]) {
         self.state = state
         self.effort = effort
@@ -38,11 +40,12 @@ package final class Assessment: Sendable {
     package var model: SystemModel { state.model }
 
     /// Nil if the workload is within all hard limits.
-    package var overload: Overload? { knownOverload.value { Overload(model) } }
+    package var overload: Overload? { cachedOverload.value { Overload(model) } }
 
     /// The assessment of a changed model, with the same random numbers.
     package func assessing(_ changed: SystemModel, sharingRunsWith others: [FaultKind: Assessment] = [:]) -> Assessment
     {
+        // The facts that the user has vouched for also apply to the changed model.
         let declared = changed.vouching(for: model.evidence.vouched, acceptingLostKeys: model.evidence.acceptsLostKeys)
         let state = ClusterState(declared, isStrict: state.isStrict)
         return Assessment(state, effort, sharingRunsWith: others)
@@ -57,7 +60,7 @@ package final class Assessment: Sendable {
     /// The downtime that an event may take unless a gate sets another limit, ns.
     package func defaultLimit(of kind: FaultKind) -> Double { kind.defaultLimit(in: model) }
 
-    func classes(of kind: FaultKind) -> [FaultClass] { knownClasses.value(for: kind) { state.classes(of: kind) } }
+    func classes(of kind: FaultKind) -> [FaultClass] { cachedClasses.value(for: kind) { state.classes(of: kind) } }
 
     func faultRuns(of faults: FaultClass, count: Int) throws(Interrupted) -> [FaultRun] {
         try store(of: faults.simulated[0].kind).runs(of: faults.simulated, count: count)
@@ -77,8 +80,8 @@ package final class Assessment: Sendable {
 
     /// The result of one fault, sampled like those of its kind.
     package func result(of fault: Fault) throws(Interrupted) -> FaultResult {
-        let alone = FaultClass(members: [fault], simulated: [fault])
-        return separate(alone, try sample(alone, of: fault.kind))[0]
+        let singleFaultClass = FaultClass(members: [fault], simulated: [fault])
+        return separate(singleFaultClass, try sample(singleFaultClass, of: fault.kind))[0]
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.
@@ -117,38 +120,40 @@ package final class Assessment: Sendable {
     // MARK: Sampling
 
     /// Runs that simulate each member once, except in huge clusters.
-    private func runsToCover(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
+    private func runsToCover(of faultClass: FaultClass) -> Int {
+        SampleSize(model).isHuge ? 1 : faultClass.simulated.count
+    }
 
-    private func maxRuns(of faults: FaultClass, wanted: Int) -> Int {
-        switch faults.members[0].kind {
+    private func maxRuns(of faultClass: FaultClass, wanted: Int) -> Int {
+        switch faultClass.members[0].kind {
         case .rollingRestart where !effort.isFixed: min(wanted, SampleSize(model).rollingRestarts)
         case .upgradeWorkers where !effort.isFixed: min(wanted, SampleSize(model).upgrades)
-        default: max(wanted, runsToCover(of: faults))
+        default: max(wanted, runsToCover(of: faultClass))
         }
     }
 
     /// Adds runs in up to three stages, and stops after the first stage whose result is clear.
-    private func sample(_ faults: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
+    private func sample(_ faultClass: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         let size = SampleSize(model)
-        let maxCount = maxRuns(of: faults, wanted: effort.runCount)
+        let maxCount = maxRuns(of: faultClass, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
-        let gateCount = judgedRuns.withLock { $0[kind]?[faults.simulated] } ?? 0
-        let minCount = max(gateCount, effort.isFixed ? maxCount : runsToCover(of: faults))
-        var runs = try faultRuns(of: faults, count: max(minCount, min(maxCount, 2 * size.pilotRuns)))
-        if isCertainFailure(faults, runs) { return runs }
-        runs = try faultRuns(of: faults, count: max(minCount, min(maxCount, size.minRuns)))
-        if isPreciseEnough(runs, faults.members[0].kind) { return runs }
-        return try faultRuns(of: faults, count: max(minCount, maxCount))
+        let gateCount = judgedRuns.withLock { $0[kind]?[faultClass.simulated] } ?? 0
+        let minCount = max(gateCount, effort.isFixed ? maxCount : runsToCover(of: faultClass))
+        var runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, 2 * size.pilotRuns)))
+        if isCertainFailure(faultClass, runs) { return runs }
+        runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, size.minRuns)))
+        if isPreciseEnough(runs, faultClass.members[0].kind) { return runs }
+        return try faultRuns(of: faultClass, count: max(minCount, maxCount))
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
-    private func isCertainFailure(_ faults: FaultClass, _ runs: [FaultRun]) -> Bool {
+    private func isCertainFailure(_ faultClass: FaultClass, _ runs: [FaultRun]) -> Bool {
         state.situations.isKnown && state.situations.all.count == 1 && runs.allSatisfy { !$0.downtime.isFinite }
-            && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
+            && faultClass.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
-    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Of
-    /// work with several handovers, only the downtime of the worst shard counts.
+    /// Whether the runs agree on the harm, the downtime is not near the limit, and its median is known to 0.5 s or 5 %.
+    /// For maintenance with several failovers, only the downtime of the worst shard counts.
     private func isPreciseEnough(_ runs: [FaultRun], _ kind: FaultKind) -> Bool {
         let downtimes = runs.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
         guard Set(runs.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
@@ -164,6 +169,7 @@ package final class Assessment: Sendable {
 
     /// The worst verdict of some faults, given their runs.
     func verdict(of faults: [Fault], _ simulated: SimulatedResult) -> Verdict {
+        // A certain overload overrides any result of the runs. A possible overload overrides all but a failure.
         var simulated = simulated
         switch (simulated, overload) {
         case (_, nil): break
@@ -177,12 +183,13 @@ package final class Assessment: Sendable {
 
     /// Like `separate`. If the size of the dataset is unknown, each harmless result is also simulated with the largest
     /// dataset that fits, and becomes undecided if it fails then.
-    private func separateWithFullest(_ faults: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult] {
-        var results = separate(faults, runs)
+    private func separateWithFullest(_ faultClass: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult]
+    {
+        var results = separate(faultClass, runs)
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
             let test = LoadTest(result.runs, defaultLimit: defaultLimit(of: result.kind))
-            guard let failure = try failureIfFull(faults, test, runs: SampleSize(model).pilotRuns),
+            guard let failure = try failureIfFull(faultClass, test, runs: SampleSize(model).pilotRuns),
                 let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.runs)
             else { continue }
             results[index] = undecided
@@ -200,11 +207,13 @@ package final class Assessment: Sendable {
 
     /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
     /// else and workers whose pods do.
-    func separate(_ faults: FaultClass, _ runs: [FaultRun]) -> [FaultResult] {
+    func separate(_ faultClass: FaultClass, _ runs: [FaultRun]) -> [FaultResult] {
         var groups: [(symptoms: Symptoms, members: [Fault], runs: [FaultRun])] = []
-        if faults.simulated.count == faults.members.count, runs.count >= faults.members.count {
+        let memberCount = faultClass.members.count
+        let hasRunForEachMember = faultClass.simulated.count == memberCount && runs.count >= memberCount
+        if hasRunForEachMember {
             let byFault = Dictionary(grouping: runs, by: \.fault)
-            for (member, simulated) in zip(faults.members, faults.simulated) {
+            for (member, simulated) in zip(faultClass.members, faultClass.simulated) {
                 let memberRuns = byFault[simulated] ?? []
                 let symptoms = Symptoms(
                     hangs: memberRuns.allSatisfy { !$0.isDone },
@@ -216,7 +225,7 @@ package final class Assessment: Sendable {
                 groups[index].runs += memberRuns
             }
         }
-        if groups.count < 2 { groups = [(Symptoms(), faults.members, runs)] }
+        if groups.count < 2 { groups = [(Symptoms(), faultClass.members, runs)] }
         return groups.compactMap { group in
             let simulated = group.runs.harm.map(SimulatedResult.failed) ?? .passed
             return FaultResult(group.members, verdict(of: group.members, simulated), group.runs)

@@ -37,16 +37,16 @@ extension Assessment {
             if result.runs.harm != nil { return true }
             return result.verdict.harm != nil && result.verdict.harm != .doesNotFit
         }
-        let subject = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
-        guard !failsAnyway, let subject, let scale = WorkloadModel(model) else { return nil }
+        let criticalResult = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
+        guard !failsAnyway, let criticalResult, let scale = WorkloadModel(model) else { return nil }
         let test =
-            subject.resyncFailure == nil
-            ? LoadTest(subject.runs, defaultLimit: defaultLimit(of: subject.kind))
-            : LoadTest(resyncsOf: subject.runs)
+            criticalResult.resyncFailure == nil
+            ? LoadTest(criticalResult.runs, defaultLimit: defaultLimit(of: criticalResult.kind))
+            : LoadTest(resyncsOf: criticalResult.runs)
         return try BreakingPointSearch(
             scale: scale, ceiling: scale.workload.isSizeKnown ? ceiling : nil, test: test, size: SampleSize(model),
             effort: effort
-        ).run(subject)
+        ).run(criticalResult)
     }
 }
 
@@ -56,8 +56,11 @@ extension Assessment {
 /// The search follows a path: a function from a positive number, the position, to a workload that grows with it. The
 /// position is a multiple of some workload, or represents a date.
 private struct BreakingPointSearch {
+    /// Builds the cluster's model for any other workload.
     let scale: WorkloadModel
+    /// The first hard capacity limit; nil if there is none or the dataset's size is unknown.
     let ceiling: WorkloadCeiling?
+    /// The faults to simulate, and the rule that decides whether a run fails.
     let test: LoadTest
     let size: SampleSize
     let effort: Effort
@@ -80,8 +83,8 @@ private struct BreakingPointSearch {
         if let failure = result.failureIfFull, let fullest = scale.fullest {
             // The size of the dataset is unknown, so the position is a fraction of the largest one that fits.
             path = { fullest.holding(keys: fullest.keys.value * $0) }
-            let found = try simulate(path, in: Self.minFactor...1, within: Self.coarsePrecision)
-            point = found ?? (position: 1, cause: BreakingPoint.Cause(failure))
+            let simulatedPoint = try simulate(path, in: Self.minFactor...1, within: Self.coarsePrecision)
+            point = simulatedPoint ?? (position: 1, cause: BreakingPoint.Cause(failure))
         } else {
             guard scale.workload.isSizeKnown, today.keys.value > 0 else { return nil }
             path = today.scaled
@@ -107,25 +110,28 @@ private struct BreakingPointSearch {
         guard factor > 1 else { return 0 }
         guard today.grows else { return nil }
         // The search needs positive numbers, so today is 1 and each year adds 1.
-        let years = 1.0...11
+        let nextTenYears = 1.0...11
         let months = { (position: Double) in 12 * (position - 1) }
-        let growsAlike = [today.newKeys, today.reads, today.writes].allSatisfy {
+        let growsAtOneRate = [today.newKeys, today.reads, today.writes].allSatisfy {
             $0.value == 0 || $0.growth == today.keys.growth
         }
-        guard growsAlike, case .compound = today.keys.growth else {
+        guard growsAtOneRate, case .compound = today.keys.growth else {
             // The future workload is not just a multiple of today's, so it needs a search of its own.
             let path = { (position: Double) in today.after(months: months(position)) }
             let ceilingPosition = ceiling?.months.map { 1 + $0 / 12 }
-            let point = try search(path, in: years, ceilingAt: ceilingPosition, passesAtStart: true)
+            let point = try search(path, in: nextTenYears, ceilingAt: ceilingPosition, passesAtStart: true)
             return point.map { months($0.position) }
         }
-        return Bisection.first(in: years, within: 1.0001) {
+        return Bisection.first(in: nextTenYears, within: 1.0001) {
             today.keys.after(months: months($0)) >= factor * today.keys.value
         }
         .map(months)
     }
 
-    /// The last position on a path of growing workloads at which the event is survived.
+    /// The last position on a path at which the event is survived; nil if no failure or hard limit is found.
+    ///
+    /// - Parameter limit: the position of `ceiling` on this path.
+    /// - Parameter passesAtStart: the lower bound is known to pass, so it is not simulated.
     private func search(
         _ path: (Double) -> Demand, in range: ClosedRange<Double>, ceilingAt limit: Double?, passesAtStart: Bool
     ) throws(Interrupted) -> Point? {
@@ -166,6 +172,7 @@ private struct BreakingPointSearch {
         var cause: BreakingPoint.Cause? = nil
         let precision = size.isLarge ? Self.coarsePrecision : ratio
         let runCount = size.isLarge ? 1 : 2
+        // The closure returns whether a position fails, and records the bounds as the bisection narrows them.
         _ = try Bisection.first(in: range, within: precision) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
             let store = RunStore(model(at: path(position)), effort, endsAtResyncLoop: true)

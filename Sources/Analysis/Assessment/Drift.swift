@@ -3,7 +3,8 @@ package import Statistics
 package import Survival
 package import SystemModel
 
-/// A worker or zone that a cluster could lose before an event, but not afterwards, because roles or pods have moved.
+/// A loss of fault tolerance that an event leaves behind. Roles or pods have moved, so that a worker or zone has become
+/// "fatal": the cluster would have survived its loss before the event, but no longer does.
 package struct Drift: Sendable {
     /// Why the loss of a worker or zone is fatal.
     package enum Reason: Sendable, Hashable {
@@ -31,10 +32,11 @@ package struct Drift: Sendable {
     /// A drift that the job always repairs is still reported if this fraction of the runs has it.
     private static let notableFraction = 0.2
 
-    /// Nil if few runs leave a new fatal worker or zone, and a job repairs all of them.
+    /// The worse of the drifts for workers and for zones. Nil if there is none, or if it affects under 20 % of the runs
+    /// and the failback job always repairs it.
     package init?(_ runs: [(first: Situation, last: Situation?)], in state: ClusterState) {
-        let found = [FaultKind.loseWorker, .loseZone].compactMap { Drift(runs, of: $0, in: state) }
-        guard let worst = found.max(by: { ($0.lasting.count, $0.share.count) < ($1.lasting.count, $1.share.count) }),
+        let drifts = [FaultKind.loseWorker, .loseZone].compactMap { Drift(runs, of: $0, in: state) }
+        guard let worst = drifts.max(by: { ($0.lasting.count, $0.share.count) < ($1.lasting.count, $1.share.count) }),
             worst.isLasting || worst.share.value >= Self.notableFraction
         else { return nil }
         self = worst
@@ -47,21 +49,21 @@ package struct Drift: Sendable {
         let losses = kind == .loseWorker ? state.workers.map(Fault.loseWorker) : state.domains.map(Fault.loseDomain)
         var cache: [(situation: Situation, fatal: Fault?)] = []
         func fatalLoss(in situation: Situation) -> Fault? {
-            if let same = cache.first(where: { $0.situation == situation }) { return same.fatal }
+            if let cached = cache.first(where: { $0.situation == situation }) { return cached.fatal }
             cache.append((situation, losses.first { state.harm(of: $0, in: situation) != nil }))
             return cache.last?.fatal
         }
         var drifted: [(loss: Fault, reason: Reason)] = []
-        var lasting = 0
+        var lastingRuns = 0
         for (first, last) in runs {
             guard let last, fatalLoss(in: first) == nil, let loss = fatalLoss(in: last) else { continue }
             drifted.append((loss, Reason(loss, in: last)))
-            if fatalLoss(in: state.afterFailback(last)) != nil { lasting += 1 }
+            if fatalLoss(in: state.afterFailback(last)) != nil { lastingRuns += 1 }
         }
         let reasons = drifted.map(\.reason)
         let commonest = reasons.max { one, other in reasons.count { $0 == one } < reasons.count { $0 == other } }
         guard let commonest, let share = Share(drifted.count, of: runs.count),
-            let lastingFraction = Share(lasting, of: runs.count)
+            let lastingFraction = Share(lastingRuns, of: runs.count)
         else { return nil }
         self.kind = kind
         reason = commonest

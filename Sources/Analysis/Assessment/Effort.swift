@@ -53,41 +53,41 @@ package struct Effort: Sendable {
     /// Kubernetes may still restart a server. The scenario must not restart servers outside Kubernetes.
     package func settledOutcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         let lastStep = scenario.timeline.last?.at ?? 0
-        let watch = SettlingObserver(scenario, stallTimeout: scenario.horizon - lastStep, waitsForKubernetes: true)
-        var longer = scenario
-        longer.horizon = max(scenario.horizon, lastStep + model.standardHorizon)
-        return map(model, longer, count: count) { simulation, run in
-            var watch = watch
-            return simulation.replicate(run, observedBy: &watch, from: 0)
+        let observer = SettlingObserver(scenario, stallTimeout: scenario.horizon - lastStep, waitsForKubernetes: true)
+        var extendedScenario = scenario
+        extendedScenario.horizon = max(scenario.horizon, lastStep + model.standardHorizon)
+        return map(model, extendedScenario, count: count) { simulation, run in
+            var observer = observer
+            return simulation.replicate(run, observedBy: &observer, from: 0)
         }
     }
 
-    /// Like `outcomes`, but if some runs recover just after the horizon, all unfinished ones are run again with a
-    /// scenario's usual horizon. A longer horizon does not change the earlier course of a run.
+    /// Like `outcomes`, but tells slow recoveries from permanent failures. Runs that have not recovered by the horizon
+    /// (the scenario's simulated duration) are repeated with the model's standard horizon, if that is longer.
     package func lasting(_ model: SystemModel, _ scenario: Scenario) -> [Outcome]? {
         guard var outcomes = outcomes(model, scenario) else { return nil }
-        var longer = scenario
-        longer.horizon = model.standardHorizon + (scenario.timeline.last?.at ?? 0)
+        var extendedScenario = scenario
+        extendedScenario.horizon = model.standardHorizon + (scenario.timeline.last?.at ?? 0)
         let unrecovered = outcomes.indices.filter { !outcomes[$0].recovered }
-        guard !unrecovered.isEmpty, longer.horizon > scenario.horizon else { return outcomes }
+        guard !unrecovered.isEmpty, extendedScenario.horizon > scenario.horizon else { return outcomes }
         func rerun(_ numbers: [Int]) -> [Outcome]? {
-            map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
+            map(model, extendedScenario, numbers: numbers) { simulation, index in simulation.replicate(index) }
         }
         // A few runs show whether waiting changes anything: most permanent losses stay permanent.
         let pilotRuns = SampleSize(model).pilotRuns
-        guard let first = rerun(Array(unrecovered.prefix(pilotRuns))) else { return nil }
-        guard first.contains(where: \.recovered) else { return outcomes }
-        guard let rest = rerun(Array(unrecovered.dropFirst(pilotRuns))) else { return nil }
-        for (index, outcome) in zip(unrecovered, first + rest) { outcomes[index] = outcome }
+        guard let pilotOutcomes = rerun(Array(unrecovered.prefix(pilotRuns))) else { return nil }
+        guard pilotOutcomes.contains(where: \.recovered) else { return outcomes }
+        guard let otherOutcomes = rerun(Array(unrecovered.dropFirst(pilotRuns))) else { return nil }
+        for (index, outcome) in zip(unrecovered, pilotOutcomes + otherOutcomes) { outcomes[index] = outcome }
         return outcomes
     }
 
     /// A copy with at most this many runs per scenario.
-    package func limited(to most: Int) -> Effort { with(runCount: min(runCount, most)) }
+    package func limited(to maxRuns: Int) -> Effort { with(runCount: min(runCount, maxRuns)) }
 
     /// A copy that stops sampling once a result is precise enough.
-    package func adaptive(upTo most: Int) -> Effort {
-        var effort = with(runCount: most)
+    package func adaptive(upTo maxRuns: Int) -> Effort {
+        var effort = with(runCount: maxRuns)
         effort.isFixed = false
         return effort
     }
@@ -155,13 +155,13 @@ package struct Effort: Sendable {
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
     ) -> [Result]? {
         // Jobs of one scenario run together, so that a thread reuses its simulation.
-        let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
+        let jobOrder = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
         let results = pool.threads.map(
             0..<jobs.count, shouldStop: shouldStop, onProgress: { _ in onProgress(pool.work.runs) },
             context: { LastSimulation() },
-            body: { [seed, pool, shouldStop] last, index -> Result? in
-                let job = jobs[order[index]]
-                let simulation = last.simulation(of: job.scenario) {
+            body: { [seed, pool, shouldStop] threadCache, index -> Result? in
+                let job = jobs[jobOrder[index]]
+                let simulation = threadCache.simulation(of: job.scenario) {
                     ClusterSimulation(
                         model: model, scenario: scenarios[job.scenario], seed: seed, warmUps: pool.warmUps)
                 }
@@ -176,7 +176,8 @@ package struct Effort: Sendable {
         ).compactMap(\.self)
         onProgress(pool.work.runs)
         guard results.count == jobs.count else { return nil }
-        return zip(order, results).sorted { $0.0 < $1.0 }.map(\.1)
+        let resultsWithJobs = zip(jobOrder, results).map { (jobIndex: $0, result: $1) }
+        return resultsWithJobs.sorted { $0.jobIndex < $1.jobIndex }.map(\.result)
     }
 }
 

@@ -3,7 +3,7 @@ package import Survival
 import SystemModel
 
 /// Faults that are expected to have the same result, such as the losses of workers that each hold one master and one
-/// replica. They share one series of runs, which takes them in turn.
+/// replica. To save time, they share one series of runs: run `n` simulates `simulated[n % simulated.count]`.
 package struct FaultClass: Sendable {
     /// The faults in this class.
     package let members: [Fault]
@@ -43,7 +43,7 @@ extension ClusterState {
         return groups
     }
 
-    /// A zone with one worker is lost when that worker is.
+    /// Replaces the loss of a zone with one worker by the loss of that worker, so that the two can share runs.
     private func equivalent(_ fault: Fault) -> Fault {
         guard fault.kind == .loseZone, let workers = fault.workers, workers.count == 1 else { return fault }
         return .loseWorker(workers[0])
@@ -60,7 +60,7 @@ extension ClusterState {
 
         var masters: Int { servers.filter(\.key.isMaster).values.reduce(0, +) }
 
-        /// Only the kinds of servers and workers.
+        /// A coarser signature, which records the kinds of servers and workers but not how many there are.
         var withoutCounts: DomainSignature {
             DomainSignature(harm: harm, servers: servers.mapValues { _ in 1 }, workers: workers.mapValues { _ in 1 })
         }
@@ -81,13 +81,13 @@ extension ClusterState {
 
     private func signature(_ fault: Fault) -> DomainSignature {
         var signature = DomainSignature(harm: likeliestHarm(of: fault))
-        let hit = Set(fault.workers ?? [])
-        for node in kubernetes?.objects.nodes ?? [] where hit.contains(node.name) {
+        let hitWorkers = Set(fault.workers ?? [])
+        for node in kubernetes?.objects.nodes ?? [] where hitWorkers.contains(node.name) {
             let hostsSharedService = node.isControlPlane || node.name == kubernetes?.nfsServerNode
             let worker = WorkerSignature(hostsSharedService: hostsSharedService, isCloudInstance: node.isCloudInstance)
             signature.workers[worker, default: 0] += 1
         }
-        func isHit(_ server: Int) -> Bool { servers[server].worker.value.map(hit.contains) ?? false }
+        func isHit(_ server: Int) -> Bool { servers[server].worker.value.map(hitWorkers.contains) ?? false }
         for shard in situations.likeliest.shards {
             for server in shard where isHit(server) {
                 let serverSignature = ServerSignature(
@@ -110,7 +110,8 @@ extension ClusterState {
         return "\(record.health.value) \(record.writeRefusal.value as Any) \(directives) \(revision)"
     }
 
-    /// Each run draws its own placement, so simulating one fault covers all of them.
+    /// The single class of a cluster whose placement is unknown. Each run draws its own placement, so a fault on one
+    /// worker represents the same fault on any worker.
     private func classesOfUnplaced(_ faults: [Fault]) -> [FaultClass] {
         guard let first = faults.first else { return [] }
         guard first.workers != nil else { return [FaultClass(members: faults, simulated: faults)] }
@@ -142,10 +143,12 @@ extension ClusterState {
     private func classesOfMasters(_ masterFault: Fault.MasterFault) -> [FaultClass] {
         let migrationSources = Set(servers.flatMap(\.blockingImports.value))
         // A shard lists its master first.
-        let running = situations.likeliest.shards.enumerated().filter { _, shard in
+        let runningShards = situations.likeliest.shards.enumerated().filter { _, shard in
             model.servers[shard[0]].health.value != .down
         }
-        let groups = grouped(running) { number, shard in shard.map(state) + ["\(migrationSources.contains(number))"] }
+        let groups = grouped(runningShards) { shardIndex, shard in
+            shard.map(state) + ["\(migrationSources.contains(shardIndex))"]
+        }
         guard groups.count > 1 else {
             let anyMaster = Fault.master(masterFault, nil)
             return [FaultClass(members: [anyMaster], simulated: [anyMaster])]

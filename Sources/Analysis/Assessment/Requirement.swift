@@ -6,7 +6,7 @@ import Synchronization
 /// downtime limit.
 package struct RequirementResult: Sendable {
     package let kind: FaultKind
-    /// In ns.
+    /// The longest acceptable downtime, in ns.
     package let limit: Double
     package let verdict: Verdict
     /// The result that decides the verdict; nil if the cluster has no such fault.
@@ -51,18 +51,19 @@ extension Assessment {
     private func judge(
         _ faults: FaultClass, of kind: FaultKind, limit: Double, isThorough: Bool, maxRuns: Int
     ) throws(Interrupted) -> FaultResult? {
-        let (runs, sampled) = try sample(faults, limit: limit, isThorough: isThorough, maxRuns: maxRuns)
+        let (runs, sampledResult) = try sample(faults, limit: limit, isThorough: isThorough, maxRuns: maxRuns)
         judgedRuns.withLock { $0[kind, default: [:]].merge([faults.simulated: runs.count], uniquingKeysWith: max) }
         var reportedFaults = faults.members
-        var failure: FaultRun?
-        if sampled != .passed {
+        var failureWithFullDataset: FaultRun?
+        if sampledResult != .passed {
             reportedFaults = separate(faults, runs).worst?.faults ?? faults.members
         } else if overload == nil {
-            failure = try failureIfFull(faults, LoadTest(runs, gateLimit: limit), runs: SampleSize(model).runsWithFix)
+            failureWithFullDataset = try failureIfFull(
+                faults, LoadTest(runs, gateLimit: limit), runs: SampleSize(model).runsWithFix)
         }
-        let simulated = failure == nil ? sampled : .failsIfFull
+        let simulated = failureWithFullDataset == nil ? sampledResult : .failsIfFull
         var result = FaultResult(reportedFaults, verdict(of: faults.members, simulated), runs)
-        result?.failureIfFull = failure
+        result?.failureIfFull = failureWithFullDataset
         return result
     }
 
@@ -75,30 +76,33 @@ extension Assessment {
     ) throws(Interrupted) -> ([FaultRun], SimulatedResult) {
         let size = SampleSize(model)
         let minRuns = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
-        let allSteps =
+        let allRunCounts =
             size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
-        let steps = allSteps.filter { $0 <= max(maxRuns, Self.runsForDecision) }
+        let runCounts = allRunCounts.filter { $0 <= max(maxRuns, Self.runsForDecision) }
         var runs: [FaultRun] = []
-        for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
+        for count in isThorough ? runCounts : [min(runCounts[0], effort.runCount)] {
             runs = try faultRuns(of: faults, count: max(count, isThorough ? minRuns : 1))
             if let harm = runs.harm { return (runs, .failed(harm)) }
             let late = runs.count { $0.downtime > limit }
             if Self.fails(late: late, of: runs.count) { return (runs, .failed(.tooSlow)) }
             if Self.passes(late: late, of: runs.count) { return (runs, .passed) }
-            // Runs of a large cluster are slow, so it gets the benefit of a wide margin.
+            // Runs of a large cluster are slow, so 100 of them suffice if all stay 10 % below the limit.
             if size.isLarge, runs.count >= 100, runs.allSatisfy({ $0.downtime < 0.9 * limit }) {
                 return (runs, .passed)
             }
-            if Self.staysUndecided(late: late, of: runs.count, upTo: steps[steps.count - 1]) { break }
+            if Self.staysUndecided(late: late, of: runs.count, upTo: runCounts[runCounts.count - 1]) { break }
         }
         return (runs, isThorough ? .tooClose : .passed)
     }
 
-    /// The test is repeated as runs are added, so a failure needs more confidence than a single test would.
+    /// Whether more than `allowedExcess` of all runs would be late. The test is repeated as runs are added, so it
+    /// demands more confidence than a single test would.
     private static func fails(late: Int, of runs: Int) -> Bool {
         Proportion(late, of: runs).map { $0.clopperPearson(confidence: 0.99).low > allowedExcess } ?? false
     }
 
+    /// Whether at most `allowedExcess` of all runs would be late. The upper end of a two-sided 90 % interval is a
+    /// one-sided 95 % bound.
     private static func passes(late: Int, of runs: Int) -> Bool {
         Proportion(late, of: runs).map { $0.clopperPearson(confidence: 0.9).high <= allowedExcess } ?? false
     }

@@ -14,6 +14,7 @@ final class RunStore: Sendable {
     private let effort: Effort
     /// Maintenance is not followed beyond the first resync that will never finish.
     private let endsAtResyncLoop: Bool
+    /// The runs so far, by the simulated faults of a class.
     private let series = Memo<[Fault], Guarded<[FaultRun]>>()
     private let knownFullest = Once<RunStore?>()
 
@@ -31,13 +32,15 @@ final class RunStore: Sendable {
 
     /// The first `count` runs of a class, which take its faults in turn.
     func runs(of faults: [Fault], count: Int) throws(Interrupted) -> [FaultRun] {
-        try series(of: faults).use { known throws(Interrupted) in
-            // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
+        try series(of: faults).use { cachedRuns throws(Interrupted) in
+            // The pilot runs go on for as long as Kubernetes may restart a server. That is slow, so later runs only
+            // wait if waiting changed the result of a pilot run.
             let pilotRuns = SampleSize(model).pilotRuns
-            known += try simulate(faults, runs: (0..<min(count, pilotRuns)).dropFirst(known.count), waits: true)
-            let waits = known.prefix(pilotRuns).contains(where: \.changedLate)
-            known += try simulate(faults, runs: (0..<count).dropFirst(known.count), waits: waits)
-            return Array(known.prefix(count))
+            cachedRuns += try simulate(
+                faults, runs: (0..<min(count, pilotRuns)).dropFirst(cachedRuns.count), waits: true)
+            let waits = cachedRuns.prefix(pilotRuns).contains(where: \.changedLate)
+            cachedRuns += try simulate(faults, runs: (0..<count).dropFirst(cachedRuns.count), waits: waits)
+            return Array(cachedRuns.prefix(count))
         }
     }
 
@@ -53,10 +56,10 @@ final class RunStore: Sendable {
 
     /// A simulation that repeats a run, so that it can be shown step by step.
     func simulation(repeating run: FaultRun) -> ClusterSimulation {
-        let standard = StandardFaults(model)
+        let standardFaults = StandardFaults(model)
         // A cluster that stays down repeats the same failed elections until the end.
         let staysDown = !run.downtime.isFinite && !run.fault.kind.isPlanned
-        var scenario = standard.scenario(of: run.fault, horizon: standard.horizon)
+        var scenario = standardFaults.scenario(of: run.fault, horizon: standardFaults.horizon)
         if !staysDown { scenario.horizon = run.length }
         let simulation = ClusterSimulation(model: model(for: run.fault), scenario: scenario, seed: effort.seed)
         simulation.skipsIdleUpgradeTime = true
@@ -65,45 +68,49 @@ final class RunStore: Sendable {
 
     private func model(for fault: Fault) -> SystemModel { fault.kind.needsWrites ? model.underLoad : model }
 
+    /// - Parameter waits: whether a run continues after the cluster has settled, while Kubernetes may restart a server.
     private func simulate(_ faults: [Fault], runs: Range<Int>, waits: Bool) throws(Interrupted) -> [FaultRun] {
         guard !runs.isEmpty else { return [] }
-        let standard = StandardFaults(model)
+        let standardFaults = StandardFaults(model)
         let model = model(for: faults[0])
+        // By fault: the state in which its maintenance is complete; nil unless it is maintenance on Kubernetes.
         let goals = faults.map { fault in
             fault.maintenance.flatMap { work in
-                standard.model.kubernetes.map { MaintenanceGoal(work: work, deployment: $0) }
+                standardFaults.model.kubernetes.map { MaintenanceGoal(work: work, deployment: $0) }
             }
         }
-        let stallTimeout = 2 * standard.horizon + (faults[0] == .restartAll ? model.addressRepairTime : 0)
-        let horizon =
-            goals[0].map {
-                Maintenance.longestHorizon(model) + $0.work.waitingTime(model) + model.longestRecoveryOfData
-            } ?? stallTimeout
-            + Self.replacementTime + model.longestRecoveryOfData
-        let scenarios = faults.map { standard.scenario(of: $0, horizon: horizon) }
-        let workWatches = goals.map {
+        let stallTimeout = 2 * standardFaults.horizon + (faults[0] == .restartAll ? model.addressRepairTime : 0)
+        let horizon: Int64
+        if let goal = goals[0] {
+            horizon = Maintenance.longestHorizon(model) + goal.work.waitingTime(model) + model.longestRecoveryOfData
+        } else {
+            horizon = stallTimeout + Self.replacementTime + model.longestRecoveryOfData
+        }
+        let scenarios = faults.map { standardFaults.scenario(of: $0, horizon: horizon) }
+        let maintenanceObservers = goals.map {
             $0.map { MaintenanceObserver($0, settling: model, endsAtResyncLoop: endsAtResyncLoop) }
         }
         let jobs = runs.map { Effort.Job(scenario: $0 % faults.count, run: $0) }
         let faultRuns = effort.map(model, scenarios, jobs: jobs) { simulation, run in
-            let member = run % faults.count
+            let faultIndex = run % faults.count
             simulation.skipsIdleUpgradeTime = true
-            simulation.recorder.keepsServing = goals[member] != nil
-            if var watch = workWatches[member], let goal = goals[member] {
-                let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
-                var result = FaultRun(faults[member], outcome, simulation, model, length: watch.lastPoll)
+            simulation.recorder.keepsServing = goals[faultIndex] != nil
+            if var observer = maintenanceObservers[faultIndex], let goal = goals[faultIndex] {
+                let outcome = simulation.replicate(run, observedBy: &observer, from: -1)
+                var result = FaultRun(faults[faultIndex], outcome, simulation, model, length: observer.lastPoll)
                 result.isDone = goal.replacesNoPod || goal.isReached(outcome, simulation)
                 result.work = FaultRun.Work(
-                    duration: watch.doneAt.map { Double($0 + simulation.skippedUpgradeTime) } ?? .infinity,
-                    hasEnded: watch.canStop, servingChanges: simulation.recorder.servingChanges)
+                    duration: observer.doneAt.map { Double($0 + simulation.skippedUpgradeTime) } ?? .infinity,
+                    hasEnded: observer.canStop, servingChanges: simulation.recorder.servingChanges)
                 return result
             }
-            var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
-            let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
-            var result = FaultRun(faults[member], outcome, simulation, model, length: watch.lastPoll)
+            var observer = SettlingObserver(
+                scenarios[faultIndex], stallTimeout: stallTimeout, waitsForKubernetes: waits)
+            let outcome = simulation.replicate(run, observedBy: &observer, from: 0)
+            var result = FaultRun(faults[faultIndex], outcome, simulation, model, length: observer.lastPoll)
             result.isFinal = waits || !simulation.mayRestartServers
-            result.restoredAt = watch.restoredAt
-            result.changedLate = watch.hasChangedLate(outcome)
+            result.restoredAt = observer.restoredAt
+            result.changedLate = observer.hasChangedLate(outcome)
             return result
         }
         guard let faultRuns else { throw Interrupted() }
@@ -138,12 +145,12 @@ extension SystemModel {
             shardLoad.saveSeconds * 1e9 + 4 * process.loading.quantile(0.99) + 12 * process.fullCopy.quantile(0.99))
     }
 
-    /// A server that is still away at the end needs a full resync when it returns.
+    /// The resync failure that a run had, or that a server which is still down would have on its return.
     func resyncFailure(after outcome: Outcome) -> ResyncFailure? {
         // A master that has too few replicas refuses writes, so nothing accumulates.
         let takesWrites = conf.minReplicasToWrite < max(1, shape.replicasPerMaster)
-        let isAway = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites
-        return outcome.obstacle.resyncFailure ?? (isAway ? shardLoad.resyncFailure : nil)
+        let missesWrites = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites
+        return outcome.obstacle.resyncFailure ?? (missesWrites ? shardLoad.resyncFailure : nil)
     }
 
     /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so
@@ -152,7 +159,7 @@ extension SystemModel {
         guard case .kubernetes(let pods) = deployment else { return 0 }
         let announcesNames = pods.announced.contains { if case .podName = $0 { true } else { false } }
         let isRepaired = pods.hasRejoinHook || announcesNames || pods.clusterOperator?.repairsAddresses == true
-        let cache = pods.peerLookup != nil || isRepaired ? environment.kubernetes.dnsLifetime : 0
-        return max(isRepaired ? 300_000_000_000 : 0, 3 * cache)
+        let dnsCacheTime = pods.peerLookup != nil || isRepaired ? environment.kubernetes.dnsLifetime : 0
+        return max(isRepaired ? 300_000_000_000 : 0, 3 * dnsCacheTime)
     }
 }

@@ -1,12 +1,11 @@
 package import Survival
 package import SystemModel
 
-/// How much to simulate. The cost of a simulated second grows faster than the square of the server count, and the
-/// servers of a large cluster are much alike.
+/// The number of runs for each purpose, by cluster size. Larger clusters get fewer: the cost of a simulated second
+/// grows faster than the square of the server count, and their servers are much alike.
 ///
-/// A fault stops early if its runs agree and its median is precise enough, and sooner still if the rules call it fatal.
-/// With more than 120 servers, some workers of a class get no run, but the rules still judge each of them. An upgrade
-/// of all workers is then simulated only for a gate.
+/// With more than 120 servers, the loss of some workers is judged only by `ClusterState`, without simulation, and an
+/// upgrade of all workers is simulated only for a CI gate.
 package struct SampleSize: Sendable {
     private let servers: Int
 
@@ -14,9 +13,9 @@ package struct SampleSize: Sendable {
 
     /// Runs per fault.
     package static let usual = 100
-    private static let large = 25
+    private static let minServersOfLargeCluster: Int = 25
 
-    package var isLarge: Bool { servers >= Self.large }
+    package var isLarge: Bool { servers >= Self.minServersOfLargeCluster }
     package var isHuge: Bool { servers > 120 }
 
     private enum Tier { case small, medium, large, huge }
@@ -27,10 +26,13 @@ package struct SampleSize: Sendable {
         return servers <= 12 ? .small : .medium
     }
 
-    /// The default number of runs per fault, at most. A median needs six to have an interval.
+    /// The default maximum of runs per fault. A median has a confidence interval only with six runs or more.
     package var runCount: Int {
         if isHuge { return 3 }
-        return isLarge ? max(12, Self.usual * Self.large * Self.large / (2 * servers * servers)) : Self.usual
+        guard isLarge else { return Self.usual }
+        // Half the usual count at the threshold, and falling with the square of the server count from there.
+        let threshold = Self.minServersOfLargeCluster
+        return max(12, Self.usual * threshold * threshold / (2 * servers * servers))
     }
 
     /// Runs per fault before sampling may stop early.
@@ -86,7 +88,7 @@ package struct SampleSize: Sendable {
         return isLarge && (kind == .restartAll || kind == .rollingRestart) ? 1 : comparisons
     }
 
-    /// Runs per fault behind a figure that says what a change achieves.
+    /// Runs per fault for the reported effect of a fix.
     package var runsWithFix: Int { isHuge ? comparisons : 2 * comparisons }
 
     /// Servers whose loss `advise` lists one by one, spread evenly over all.

@@ -6,7 +6,8 @@ import Statistics
 package import Survival
 package import SystemModel
 
-/// A year of a cluster at its expected rates, and at the low and high ends of their ranges.
+/// Forecasts a cluster's downtime per year three times: at the expected rates of failures and maintenance, and at the
+/// low and the high ends of their ranges. `verdict(for:)` compares the forecasts with an availability target.
 package struct AvailabilityStudy: Sendable {
     package let state: ClusterState
     private let isOverloaded: Bool
@@ -18,9 +19,9 @@ package struct AvailabilityStudy: Sendable {
     package let units: [EventRate.Cause: Int]
     /// Some drains would hang, and are assumed to be forced.
     package let hangs: Bool
-    /// The runs of each event behind its cost.
+    /// The number of detailed runs from which each event's downtime is estimated.
     package let runs: Int
-    private let fullest: FullestYear
+    private let fullestYear: FullestYear
 
     /// - Parameter years: nil simulates up to 5,000, and fewer for a large cluster.
     package init(_ assessment: Assessment, years: Int?) throws(Interrupted) {
@@ -30,7 +31,7 @@ package struct AvailabilityStudy: Sendable {
         runs = Self.runs(assessment).today
         self.state = state
         isOverloaded = assessment.overload != nil
-        fullest = FullestYear(assessment)
+        fullestYear = FullestYear(assessment)
         expected = try forecaster.forecast(extent)
         typicalYear = try forecaster.story(of: expected)
         let hasRanges = EventRate.Cause.allCases.map(state.model.rate).contains { $0.low < $0.high }
@@ -51,6 +52,7 @@ package struct AvailabilityStudy: Sendable {
         return YearForecaster(assessment.state, costs: costs, assessment.effort)
     }
 
+    /// The runs per event with today's placement, and per kind of drain.
     private static func runs(_ assessment: Assessment) -> (today: Int, drains: Int) {
         let size = SampleSize(assessment.model)
         let effort = assessment.effort
@@ -82,12 +84,13 @@ package enum AvailabilityVerdict: Sendable, Equatable {
 extension AvailabilityStudy {
     /// - Parameter target: a fraction below 1.
     package func verdict(for target: Double) -> AvailabilityVerdict {
-        let budget = (1 - target) * YearForecast.secondsPerYear
-        let ofUnknownZones = expected.zoneExposure == nil ? expected.downtime(of: .zoneFailure) : 0
-        if expected.downtime.interval.low - ofUnknownZones > budget { return .missed }
+        let allowedDowntime = (1 - target) * YearForecast.secondsPerYear
+        // Workers without a known zone are assumed to share one. That assumption alone must not miss the target.
+        let downtimeOfAssumedZone = expected.zoneExposure == nil ? expected.downtime(of: .zoneFailure) : 0
+        if expected.downtime.interval.low - downtimeOfAssumedZone > allowedDowntime { return .missed }
         guard missingEvidence.isEmpty else { return .lacksEvidence(missingEvidence) }
-        if expected.downtime.interval.low > budget { return .dependsOnZones }
-        if high.downtime.interval.high > budget {
+        if expected.downtime.interval.low > allowedDowntime { return .dependsOnZones }
+        if high.downtime.interval.high > allowedDowntime {
             func increase(_ cause: EventRate.Cause) -> Double {
                 high.downtime(of: cause) - expected.downtime(of: cause)
             }
@@ -95,9 +98,9 @@ extension AvailabilityStudy {
             return worst.map { .dependsOnRates($0) } ?? .tooClose
         }
         let highest = max(expected.downtime.interval.high, high.downtime.interval.high)
-        guard highest + downtimeOfUnsampledFailures <= budget else { return .tooClose }
+        guard highest + downtimeOfUnsampledFailures <= allowedDowntime else { return .tooClose }
         if leavesDamage { return .needsRepairs }
-        return fullest.downtime > budget ? .lacksEvidence([.dataset]) : .met
+        return fullestYear.downtime > allowedDowntime ? .lacksEvidence([.dataset]) : .met
     }
 
     package var leavesDamage: Bool { expected.leavesDamage }
@@ -118,10 +121,10 @@ extension AvailabilityStudy {
 
     /// The unknown facts that could make the year worse than it was simulated.
     package var missingEvidence: [MissingEvidence] {
-        let ofWorkers = state.verdict(of: .loseWorker)
-        var needs = Set(ofWorkers.needs)
+        let workerLossVerdict = state.verdict(of: .loseWorker)
+        var needs = Set(workerLossVerdict.needs)
         // A loss that is fatal whatever the roles are says nothing about the other losses.
-        if !ofWorkers.isSurvival {
+        if !workerLossVerdict.isSurvival {
             if !state.knowsRoles { needs.insert(.roles) }
             if !state.knowsPlacement { needs.insert(.placement) }
             if state.isStrict { needs.formUnion(state.assumptions) }
@@ -137,9 +140,9 @@ extension AvailabilityStudy {
             if !state.knowsRoles { needs.insert(.roles) }
             if !state.knowsPlacement { needs.insert(.placement) }
         }
-        let ofRestarts = state.verdict(of: .rollingRestart).needs
-        if occurs(.rollingRestart), ofRestarts.contains(.restartProcedure) { needs.insert(.restartProcedure) }
-        if occurs(.rollingRestart) || occurs(.workerUpgrade), ofRestarts.contains(.manifests) {
+        let restartNeeds = state.verdict(of: .rollingRestart).needs
+        if occurs(.rollingRestart), restartNeeds.contains(.restartProcedure) { needs.insert(.restartProcedure) }
+        if occurs(.rollingRestart) || occurs(.workerUpgrade), restartNeeds.contains(.manifests) {
             needs.insert(.manifests)
         }
         return MissingEvidence.allCases.filter(needs.contains)
@@ -149,12 +152,12 @@ extension AvailabilityStudy {
 /// The year of a cluster of unknown size, with as much data as fits. It is only simulated if a target depends on it.
 private final class FullestYear: Sendable {
     private let assessment: Assessment
-    private let known = Once<Double>()
+    private let cachedDowntime = Once<Double>()
 
     init(_ assessment: Assessment) { self.assessment = assessment }
 
     /// Seconds at the high rates. It is infinite if the year needs repairs, and 0 if there is no such dataset.
-    var downtime: Double { known.value(simulate) }
+    var downtime: Double { cachedDowntime.value(simulate) }
 
     private func simulate() -> Double {
         guard let full = assessment.model.fullest.map({ assessment.assessing($0) }) else { return 0 }
@@ -186,17 +189,16 @@ extension ClusterState {
     /// anything.
     package var hasYear: Bool { !isDownAlready && model.defect == nil }
 
-    /// The fewest workers or zones, and the most servers on each, with which no assignment of roles makes one fatal,
-    /// given that no two servers of a shard share one. Nil if no layout is that safe, because there are fewer than
-    /// three masters or some master has no replica.
+    /// The smallest layout that survives the loss of any one domain (worker or zone), whichever servers are masters. No
+    /// two servers of a shard may share a domain. Nil with fewer than three masters, or a master without a replica.
     ///
-    /// Each place must hold fewer than half of the shards. With one replica, that takes six places for three shards,
-    /// and never fewer than five.
+    /// Each domain must hold servers of fewer than half of the shards. With one replica per master, that takes six
+    /// domains for three shards, and never fewer than five.
     package var layoutSafeUnderAllRoles: (domains: Int, serversEach: Int)? {
         let shards = situations.likeliest.shards
-        let tolerated = Quorum(of: shards.count).tolerated
-        let count = shards.reduce(0) { $0 + $1.count }
-        guard tolerated > 0, shards.allSatisfy({ $0.count > 1 }) else { return nil }
-        return ((count + tolerated - 1) / tolerated, tolerated)
+        let toleratedMasters = Quorum(of: shards.count).tolerated
+        let serverCount = shards.reduce(0) { $0 + $1.count }
+        guard toleratedMasters > 0, shards.allSatisfy({ $0.count > 1 }) else { return nil }
+        return ((serverCount + toleratedMasters - 1) / toleratedMasters, toleratedMasters)
     }
 }

@@ -4,13 +4,15 @@ import RedisCluster
 import Survival
 import SystemModel
 
-/// The parts of a cluster that stay the same all year. Workers are indices into `workerNames`.
+/// The facts about a cluster that stay the same throughout a `YearSimulation`; `Layout` has those that change. Workers
+/// are indices into `workerNames`, and servers are indices into `state.servers`.
 final class FixedTopology {
     let state: ClusterState
     /// All nodes of Kubernetes in the objects' order, or all hosts.
     let workerNames: [String]
     /// The workers that have servers or could get some.
     let workers: [Int]
+    /// The spot instances among the workers.
     let interruptibleWorkers: [Int]
     /// Groups of workers that fail together. Workers without a known zone are assumed to share one.
     let zones: [[Int]]
@@ -26,7 +28,7 @@ final class FixedTopology {
     let isElectable: [Bool]
     /// By server: it has its master's data, so an operator or a hook can promote it.
     let isInSync: [Bool]
-    /// Every server stops without this worker, because it is their NFS server.
+    /// The worker that is also the NFS server, without which every server stops; nil if there is none.
     let storageWorker: Int?
     /// Only the quorum and the copies of each shard decide whether a loss is fatal.
     let hasPlainRules: Bool
@@ -41,7 +43,9 @@ final class FixedTopology {
 
     let operations: Operations
     let isKubernetes: Bool
+    /// Whether the failback job, which periodically spreads the masters again, can act on this cluster.
     let allowsFailback: Bool
+    /// Whether that job also moves replicas to other masters.
     let reassignsReplicas: Bool
 
     var knowsZones: Bool { state.workersWithoutZone.isEmpty }
@@ -61,11 +65,11 @@ final class FixedTopology {
         self.workers = workers
         interruptibleWorkers = indices(state.interruptibleWorkers)
 
-        let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.workers) } : []
-        let unlabelled = Set(workers).subtracting(labelled.joined()).sorted()
-        zones = unlabelled.isEmpty ? labelled : labelled + [unlabelled]
+        let labelledZones = model.evidence.workers.isKnown ? state.zones.map { indices($0.workers) } : []
+        let workersWithoutZone = Set(workers).subtracting(labelledZones.joined()).sorted()
+        zones = workersWithoutZone.isEmpty ? labelledZones : labelledZones + [workersWithoutZone]
         zoneOfWorker = Self.groupOfMember(zones, count: names.count)
-        labelledZoneOfWorker = Self.groupOfMember(labelled, count: names.count)
+        labelledZoneOfWorker = Self.groupOfMember(labelledZones, count: names.count)
 
         shards = state.situations.likeliest.shards.map { $0.sorted() }
         reassignsReplicas = model.reassignsReplicas
@@ -85,9 +89,10 @@ final class FixedTopology {
         let persistsData = servers.allSatisfy { $0.conf.value.appendOnly || $0.conf.value.savePoints }
         let filesOutlivePods = state.kubernetes?.files.allSatisfy { $0.dataset >= .worker } ?? true
         survivesPowerLoss = persistsData && filesOutlivePods
-        simulatesUpgrades =
-            state.kubernetes != nil && !(SampleSize(model).isHuge && model.environment.process.loadsNothing)
+        let isHugeWithoutData = SampleSize(model).isHuge && model.environment.process.loadsNothing
+        simulatesUpgrades = state.kubernetes != nil && !isHugeWithoutData
         let seats = state.kubernetes?.roster.seats ?? []
+        // A StatefulSet replaces its pods from the highest ordinal down.
         restartOrder = seats.indices.sorted { (seats[$0].ordinal, $0) > (seats[$1].ordinal, $1) }
     }
 

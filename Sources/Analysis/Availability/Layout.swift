@@ -1,11 +1,12 @@
 import Survival
 import SystemModel
 
-/// The placement and roles at one moment of a year, and the protocol's rules about them.
+/// The placement and roles at one moment of a `YearSimulation`, and whether Redis Cluster accepts writes with them.
+/// Workers and servers have the same indices as in `FixedTopology`.
 struct Layout {
     /// By server; -1 for a pod that no worker takes.
     var workerOfServer: [Int]
-    /// By shard.
+    /// By shard: the server that is its master.
     var masters: [Int]
     /// By worker: it has no power, or reboots.
     var isAway: [Bool]
@@ -30,15 +31,16 @@ struct Layout {
         shardOfServer = FixedTopology.groupOfMember(shards, count: workerOfServer.count)
     }
 
-    /// Exchanges replicas as the failback job does, and returns whether any has moved. Every server must have a worker.
+    /// If all servers of a shard share a zone (or a worker, without zones), exchanges replicas between shards as the
+    /// failback job does. Returns whether any replica has moved. Every server must have a worker.
     mutating func separateShards(_ topology: FixedTopology) -> Bool {
         let workers = workerOfServer
         let hasZones = topology.state.zones.count > 1
         func location(_ server: Int) -> Int { hasZones ? topology.zoneOfWorker[workers[server]] : workers[server] }
         guard shards.contains(where: { shard in shard.allSatisfy { location($0) == location(shard[0]) } }),
-            let apart = Rearrangement(separating: situation(topology), domains: topology.state.zones)
+            let rearrangement = Rearrangement(separating: situation(topology), domains: topology.state.zones)
         else { return false }
-        assign(apart.result.shards)
+        assign(rearrangement.result.shards)
         return true
     }
 
@@ -55,9 +57,8 @@ struct Layout {
 
     /// Some slots refuse writes.
     func isDown(_ topology: borrowing FixedTopology) -> Bool {
-        if runningMasters(topology) < masters.count || topology.storageWorker.map({ isAway[$0] }) == true {
-            return true
-        }
+        if runningMasters(topology) < masters.count { return true }
+        if let storageWorker = topology.storageWorker, isAway[storageWorker] { return true }
         return !topology.hasPlainRules
             && topology.state.harm(in: situation(topology)) { !isRunning($0, topology) } != nil
     }
@@ -71,8 +72,8 @@ struct Layout {
         guard topology.hasPlainRules else {
             let situation = situation(topology)
             let running = workerOfServer.indices.filter { isRunning($0, topology) }
-            return Set(running.map(group)).contains { lost in
-                topology.state.harm(in: situation) { !isRunning($0, topology) || group(of: $0) == lost } != nil
+            return Set(running.map(group)).contains { lostGroup in
+                topology.state.harm(in: situation) { !isRunning($0, topology) || group(of: $0) == lostGroup } != nil
             }
         }
         // Only the quorum and the copies matter. This runs after every event, so it avoids the heap.
@@ -96,7 +97,9 @@ struct Layout {
             let canServe = topology.state.servers[server].health.value == .ready || isMaster(server)
             return canServe && workerOfServer[server] >= 0 ? topology.workerNames[workerOfServer[server]] : nil
         }
-        let ordered = zip(masters, shards).map { master, servers in [master] + servers.filter { $0 != master } }
-        return Situation(workers: workers, shards: ordered)
+        let shardsWithMasterFirst = zip(masters, shards).map { master, servers in
+            [master] + servers.filter { $0 != master }
+        }
+        return Situation(workers: workers, shards: shardsWithMasterFirst)
     }
 }

@@ -4,8 +4,8 @@ import Kubernetes
 package import Survival
 package import SystemModel
 
-/// The downtime of each event in a year, from an assessment's detailed runs. Drains are simulated for each kind of
-/// placement that a year reaches, and the other events for today's placement.
+/// Supplies `YearSimulation` with the cost (downtime and side effects) of each event, from an assessment's detailed
+/// runs. Drains are simulated for each kind of placement that a year reaches, and other events for today's placement.
 package final class SimulatedCosts: EventCosts {
     /// Runs of each event with today's placement, and of each kind of drain.
     package typealias Runs = (today: @Sendable (FaultKind) -> Int, drains: Int)
@@ -32,7 +32,7 @@ package final class SimulatedCosts: EventCosts {
 
     private var model: SystemModel { assessment.model }
 
-    /// The costs so far.
+    /// The drain costs computed so far, for reuse with a changed cluster.
     package var inheritance: Inheritance {
         let drains = cachedCosts.filter { if case .evacuation = $0.key { true } else { false } }
         return Inheritance(drains: drains, assessment: workerLossAssessment)
@@ -51,6 +51,7 @@ package final class SimulatedCosts: EventCosts {
         return cost
     }
 
+    /// The median seconds until the pods of a lost worker are replaced; nil if no run replaces them.
     package func replacementTime() throws(Interrupted) -> Double? {
         if replacementTimes == nil {
             let losses = try workerLossAssessment.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(
@@ -89,7 +90,7 @@ package final class SimulatedCosts: EventCosts {
         }
     }
 
-    /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
+    /// Runs that show how long a failover takes: worker losses, or frozen masters if too few losses end in a failover.
     private func survivedLosses() throws(Interrupted) -> [FaultRun] {
         let losses = failovers(try faultRuns(of: .loseWorker))
         return losses.count >= runs.today(.loseWorker) ? losses : survivable(try faultRuns(of: .freeze))
@@ -102,7 +103,7 @@ package final class SimulatedCosts: EventCosts {
         runs.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
     }
 
-    /// Each server is down for three seconds.
+    /// The cost of a rolling restart without Kubernetes, in which each server is down for three seconds.
     private func restartOfProcesses() throws(Interrupted) -> EventCost {
         let handsOver = model.environment.operations.failoverFirst && model.shape.isReplicated
         let action = Action.restartServers(atOnce: 1, downtime: 3_000_000_000, handsOver: handsOver)
@@ -127,10 +128,11 @@ package final class SimulatedCosts: EventCosts {
         if hangs { faultRuns = try assessment.assessing(placed.withPDBs([])).runs(of: fault, count: runs.drains) }
         var cost = EventCost(faultRuns)
         cost.hangs = hangs
+        // The fraction of runs in which writes resume, but a replica stays disconnected.
         cost.stranding =
             Double(faultRuns.count { $0.isRecovered && $0.outcome.missing == .replica }) / Double(faultRuns.count)
-        let isReplaced = evacuation.isSpot || model.upgradeStrategy == .surge
-        if isReplaced, assessment.state.kubernetes?.keepsFilesOnWorkers == true { cost.damage = 1 }
+        let isWorkerReplaced = evacuation.isSpot || model.upgradeStrategy == .surge
+        if isWorkerReplaced, assessment.state.kubernetes?.keepsFilesOnWorkers == true { cost.damage = 1 }
         cost.promotion = Self.promotions(in: faultRuns, from: worker, alongside: false)
         cost.promotionAlongside = Self.promotions(in: faultRuns, from: worker, alongside: true)
         return cost
@@ -140,22 +142,22 @@ package final class SimulatedCosts: EventCosts {
     ///
     /// - Parameter alongside: true counts only the masters whose replicas are all on that worker too, false the others.
     private static func promotions(in runs: [FaultRun], from worker: String, alongside: Bool) -> Double {
-        var stopped = 0
-        var replaced = 0
+        var stoppedMasters = 0
+        var replacedMasters = 0
         for (first, last) in runs.map(\.situations) {
-            for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
+            for (shard, shardAtEnd) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
                 let isWholeShard = shard.allSatisfy { first.workers[$0] == nil || first.workers[$0] == worker }
                 guard isWholeShard == alongside else { continue }
-                stopped += 1
-                if after[0] != shard[0] { replaced += 1 }
+                stoppedMasters += 1
+                if shardAtEnd[0] != shard[0] { replacedMasters += 1 }
             }
         }
-        return stopped == 0 ? 0 : Double(replaced) / Double(stopped)
+        return stoppedMasters == 0 ? 0 : Double(replacedMasters) / Double(stoppedMasters)
     }
 }
 
 extension SystemModel {
-    /// The workers that have pods today still have their image when these have moved away.
+    /// A copy in which today's occupied workers have the image cached, so that a pod which returns needs no pull.
     fileprivate var keepingImages: SystemModel {
         guard case .kubernetes(var kubernetes) = deployment, upgradeStrategy == .inPlace else { return self }
         let occupied = Set(Situations(self).likeliest.workers.compactMap(\.self))

@@ -20,15 +20,17 @@ extension YearSimulation {
             return
         }
         let blame = isDegraded ? DowntimeCause.secondFault : .lasting(cause)
-        let replacement = topology.isKubernetes ? try costs.replacementTime() : nil
+        let podReplacementTime = topology.isKubernetes ? try costs.replacementTime() : nil
         for worker in workers {
             takeOffline(worker, for: seconds)
-            if let replacement, replacement < seconds { schedule(.podsAreReplaced(worker), after: replacement) }
+            if let podReplacementTime, podReplacementTime < seconds {
+                schedule(.podsAreReplaced(worker), after: podReplacementTime)
+            }
         }
         try elect(cause == .zoneFailure ? .zoneFailover : .failover, cause, blame: blame)
     }
 
-    /// No failover helps, because the replicas wait for the same server.
+    /// The NFS server fails. No failover helps, because the replicas depend on the same NFS server.
     func failNFS(for seconds: Double) {
         guard !waitsForNFS, topology.state.likeliestHarm(of: .loseNFS) != nil else { return }
         waitsForNFS = true
@@ -46,10 +48,14 @@ extension YearSimulation {
     /// Replaces the masters that have just stopped, if a majority is left to vote.
     ///
     /// No election follows when a quorum returns later, because the replicas' data is too old by then.
+    ///
+    /// - Parameter event: supplies the downtime of a successful failover, which is counted under `cause`.
+    /// - Parameter blame: the cause under which the downtime is counted if writes do not resume.
     func elect(_ event: CostedEvent, _ cause: EventRate.Cause, blame: DowntimeCause) throws(Interrupted) {
         if !topology.survivesPowerLoss,
             layout.shards.contains(where: { $0.allSatisfy { !layout.isRunning($0, topology) } })
         {
+            // A whole shard is down without persistence, so its keys are lost with probability 1.
             noteDamage(1)
         }
         var hasElected = false
@@ -80,6 +86,7 @@ extension YearSimulation {
         addDowntime(cost, to: .brief(.serverCrash))
     }
 
+    /// Ends a worker's downtime, unless a later failure has extended it.
     func bringOnline(_ worker: Int) {
         guard layout.isAway[worker], awayUntil[worker] <= now else { return }
         layout.isAway[worker] = false

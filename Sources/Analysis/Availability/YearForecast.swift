@@ -25,16 +25,16 @@ package struct YearForecast: Sendable {
     package let causes: [Cause]
     /// Interruptions of a second or more, per year.
     package let outages: Double
-    /// Outages that last until an operator acts or a worker returns.
+    /// Outages per year that last until an operator acts or a worker returns.
     package let lastingOutages: Double
     /// The probability that a year has such an outage.
     package let yearsWithLastingOutage: Double
     /// Events per year that lose keys or servers. The time to repair that is not in the downtime.
     package let damagingEvents: Double
-    /// The year whose downtime is closest to the mean.
+    /// The index of the simulated year whose downtime is closest to the mean.
     let typicalYear: Int
-    private let byYear: [Double]
-    private let byMonth: [Double]
+    private let downtimeByYear: [Double]
+    private let downtimeByMonth: [Double]
 
     /// - Parameter records: at least one.
     init(_ records: [YearRecord], knowsZones: Bool) {
@@ -49,18 +49,18 @@ package struct YearForecast: Sendable {
         let year = Self.secondsPerYear
         let totals = records.map(\.totalDowntime)
         years = records.count
-        byYear = totals
-        byMonth = records.flatMap(\.downtimeByMonth)
+        downtimeByYear = totals
+        downtimeByMonth = records.flatMap(\.downtimeByMonth)
         workerExposure = estimate(records.map { $0.workerExposure / year }, atMost: 1)
         zoneExposure = knowsZones ? estimate(records.map { $0.zoneExposure / year }, atMost: 1) : nil
         let downtime = estimate(totals, atMost: year)
         self.downtime = downtime
-        let found = DowntimeCause.all.map { cause in
+        let allCauses = DowntimeCause.all.map { cause in
             Cause(
                 cause: cause, count: mean { Double($0.interruptions[cause.index]) },
                 downtime: mean { $0.downtime[cause.index] })
         }
-        causes = found.filter { $0.count > 0 }.sorted { one, other in
+        causes = allCauses.filter { $0.count > 0 }.sorted { one, other in
             one.downtime == other.downtime ? one.cause.index < other.cause.index : one.downtime > other.downtime
         }
         outages = mean { Double($0.outages) }
@@ -74,10 +74,10 @@ package struct YearForecast: Sendable {
 
     /// The probability that a year, and a month, has at least this availability.
     package func probability(ofMeeting target: Double) -> (year: Double, month: Double) {
-        let budget = (1 - target) * Self.secondsPerYear
+        let allowedDowntime = (1 - target) * Self.secondsPerYear
         return (
-            Double(byYear.count { $0 <= budget }) / Double(byYear.count),
-            Double(byMonth.count { $0 <= budget / 12 }) / Double(byMonth.count)
+            Double(downtimeByYear.count { $0 <= allowedDowntime }) / Double(downtimeByYear.count),
+            Double(downtimeByMonth.count { $0 <= allowedDowntime / 12 }) / Double(downtimeByMonth.count)
         )
     }
 }
@@ -114,11 +114,12 @@ package final class YearForecaster {
         self.effort = effort
     }
 
-    package func forecast(at rates: Rates = .expected, _ extent: YearLimit) throws(Interrupted) -> YearForecast {
+    package func forecast(at rates: Rates = .expected, _ limit: YearLimit) throws(Interrupted) -> YearForecast {
         let arrivals = arrivals(at: rates)
         let workBefore = work
         var records: [YearRecord] = []
-        while records.count < max(1, extent.years), records.count < Self.minYears || work - workBefore < extent.work {
+        while records.count < max(1, limit.years) {
+            if records.count >= Self.minYears, work - workBefore >= limit.work { break }
             if effort.isInterrupted { throw Interrupted() }
             records.append(try simulation.simulate(year: records.count, arrivals))
         }
@@ -156,8 +157,8 @@ package final class YearForecaster {
         let servers = topology.isAlive.count
         let workers = topology.workerNames.count
         let perStep = topology.hasPlainRules ? 1 + (servers + workers) / 20 : servers * topology.workers.count / 2
-        let ofPlacements = simulation.placer.placements * (20 + servers + workers) / 100
-        let ofCacheMisses = simulation.placer.evaluations * 10 * (servers + workers)
-        return simulation.steps * perStep + ofPlacements + ofCacheMisses
+        let placementWork = simulation.placer.placements * (20 + servers + workers) / 100
+        let cacheMissWork = simulation.placer.evaluations * 10 * (servers + workers)
+        return simulation.steps * perStep + placementWork + cacheMissWork
     }
 }

@@ -4,22 +4,25 @@ import SystemModel
 
 /// Maintenance that is due, and the upgrade that is under way.
 struct MaintenanceQueue {
+    /// The numbers of worker upgrades and rolling restarts that are due but have not started.
     var upgrades = 0
     var restarts = 0
     /// The workers that the current upgrade has not reached yet.
     var waitingWorkers: ArraySlice<Int> = []
     /// A worker is being upgraded, or the pause after it has not ended.
     var isBusy = false
-    /// The cost of the current upgrade as a whole, and the downtime of the upgrades before it.
+    /// The cost of the current upgrade as a whole, and this year's upgrade downtime before it began, in seconds. Nil if
+    /// no upgrade is under way, or if its drains are added up one by one.
     var upgrade: (total: EventCost, earlier: (brief: Double, lasting: Double))?
 
     var hasWork: Bool { restarts + upgrades + waitingWorkers.count > 0 || upgrade != nil }
 }
 
-/// Planned events of a year.
+/// Planned events of a year: worker upgrades, rolling restarts and spot interruptions.
 ///
-/// An upgrade takes the workers in random order. It costs as much as the event `upgrade-workers`, or more if it drains
-/// a worker that has become fatal. If that event hangs or is not simulated, its drains are added up instead.
+/// An upgrade drains the workers in random order. Its downtime comes from detailed runs of a whole upgrade
+/// (`upgrade-workers`), and is higher if a drain takes down a quorum or a whole shard. If those runs hang or are not
+/// simulated, the downtimes of the single drains are added up instead.
 extension YearSimulation {
     /// Starts the next step. Maintenance waits while something is broken, but failures don't wait for maintenance.
     func continueMaintenance() throws(Interrupted) {
@@ -49,9 +52,10 @@ extension YearSimulation {
         }
     }
 
+    /// Seconds to upgrade one worker.
     private var upgradeTime: Double { Double(placer.upgrade.time) / 1e9 }
-    /// Until a worker that was not started in advance is Ready.
-    private var startTime: Double { Double(topology.operations.upgradeTime) / 1e9 }
+    /// Seconds until a worker that was not started in advance is Ready.
+    private var workerStartTime: Double { Double(topology.operations.upgradeTime) / 1e9 }
 
     private func upgrade(_ worker: Int) throws(Interrupted) {
         maintenance.isBusy = true
@@ -72,15 +76,15 @@ extension YearSimulation {
         schedule(.upgradeContinues, after: Double(placer.upgrade.pause) / 1e9)
     }
 
-    /// A spot worker is taken away, and its replacement is ready after `startTime`. Nothing postpones that, so in a
-    /// cluster that is degraded already it counts as a failure.
+    /// A spot worker is taken away, and its replacement is ready after `workerStartTime`. Nothing postpones that, so in
+    /// a cluster that is degraded already it counts as a failure.
     func interrupt(_ worker: Int) throws(Interrupted) {
         guard layout.workerOfServer.contains(worker) else { return }
         guard topology.isKubernetes, !isDegraded, !isDown else {
-            return try fail([worker], for: startTime, .spotInterruption)
+            return try fail([worker], for: workerStartTime, .spotInterruption)
         }
         try evacuate(worker, isReplaced: false, .spotInterruption)
-        takeOffline(worker, for: startTime)
+        takeOffline(worker, for: workerStartTime)
     }
 
     /// A host without Kubernetes stops its servers, and starts them again after the upgrade.
@@ -98,27 +102,30 @@ extension YearSimulation {
     private func evacuate(_ worker: Int, isReplaced: Bool, _ cause: EventRate.Cause) throws(Interrupted) {
         let before = layout
         let strandsPod = placer.drain(worker, isReplaced: isReplaced, in: &layout, random: &random)
-        func isElsewhere(_ server: Int) -> Bool {
+        func canTakeOverElsewhere(_ server: Int) -> Bool {
             before.workerOfServer[server] != worker && before.isRunning(server, topology) && topology.isInSync[server]
         }
-        let stopped = layout.masters.indices.filter { before.workerOfServer[layout.masters[$0]] == worker }
+        let shardsLosingMaster = layout.masters.indices.filter { before.workerOfServer[layout.masters[$0]] == worker }
         // Replicas alone can go without any downtime, unless masters need them to accept writes.
-        guard !stopped.isEmpty || !topology.hasPlainRules else { return layoutChanged(blaming: .lasting(cause)) }
+        guard !shardsLosingMaster.isEmpty || !topology.hasPlainRules else {
+            return layoutChanged(blaming: .lasting(cause))
+        }
+        // Drains with equal properties share one simulated cost.
         let evacuation = CostedEvent.Evacuation(
-            isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
-            losesQuorum: layout.masters.count - stopped.count < topology.quorum,
-            losesWholeShard: stopped.contains { !layout.shards[$0].contains(where: isElsewhere) },
+            isSpot: cause == .spotInterruption, masters: min(shardsLosingMaster.count, 3),
+            losesQuorum: layout.masters.count - shardsLosingMaster.count < topology.quorum,
+            losesWholeShard: shardsLosingMaster.contains { !layout.shards[$0].contains(where: canTakeOverElsewhere) },
             losesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
         let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
-        for shard in stopped {
-            if layout.shards[shard].contains(where: isElsewhere) {
-                if random.chance(cost.promotion) { promoteReplica(of: shard, where: isElsewhere) }
+        for shard in shardsLosingMaster {
+            if layout.shards[shard].contains(where: canTakeOverElsewhere) {
+                if random.chance(cost.promotion) { promoteReplica(of: shard, where: canTakeOverElsewhere) }
             } else if random.chance(cost.promotionAlongside) {
                 promoteReplica(of: shard) { topology.isInSync[$0] }
             }
         }
         // If a whole shard has moved at once, its replicas may keep looking for their master's old address.
-        let wholeShard = stopped.first { !layout.shards[$0].contains(where: isElsewhere) }
+        let wholeShard = shardsLosingMaster.first { !layout.shards[$0].contains(where: canTakeOverElsewhere) }
         if let wholeShard, !strandsPod, random.chance(cost.stranding) {
             for server in layout.shards[wholeShard] where server != layout.masters[wholeShard] {
                 layout.isStopped[server] = true

@@ -64,16 +64,19 @@ struct YearRecord {
 
     var totalDowntime: Double { downtimeByMonth.reduce(0, +) }
 
+    /// Records one interruption, cut off at the end of the year and divided among the months that it overlaps.
     mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
         let end = min(start + length, Arrivals.secondsPerYear)
-        let month = Arrivals.secondsPerYear / 12
+        let monthLength = Arrivals.secondsPerYear / 12
         guard end > start else { return }
         downtime[cause.index] += end - start
         interruptions[cause.index] += 1
         if length >= 1 { outages += 1 }
         if cause.isLasting { lastingOutages += 1 }
-        for index in min(11, Int(start / month))...min(11, Int(end / month)) {
-            downtimeByMonth[index] += max(0, min(end, Double(index + 1) * month) - max(start, Double(index) * month))
+        for month in min(11, Int(start / monthLength))...min(11, Int(end / monthLength)) {
+            let overlapStart = max(start, Double(month) * monthLength)
+            let overlapEnd = min(end, Double(month + 1) * monthLength)
+            downtimeByMonth[month] += max(0, overlapEnd - overlapStart)
         }
     }
 }
@@ -96,6 +99,7 @@ package struct YearHistory: Sendable {
     /// The periods in which the loss of some worker would be fatal.
     package internal(set) var exposed: [Range<Double>] = []
 
+    /// Appends a period to `exposed`, and merges it with the previous one if they touch.
     mutating func expose(_ period: Range<Double>) {
         if let last = exposed.last, last.upperBound == period.lowerBound {
             exposed[exposed.count - 1] = last.lowerBound..<period.upperBound

@@ -26,6 +26,7 @@ final class YearSimulation {
 
     var layout: Layout
     var random = RandomStream(key: 0)
+    /// Seconds since the start of the year. All times in this class are seconds.
     private(set) var now = 0.0
     /// By worker: when it is back.
     var awayUntil: [Double] = []
@@ -34,13 +35,16 @@ final class YearSimulation {
     var maintenance = MaintenanceQueue()
 
     private var timers: [(time: Double, timer: Timer)] = []
+    /// The current downtime; nil while all slots accept writes.
     private var outage: (since: Double, cause: DowntimeCause, operatorActsAt: Double)?
     /// Writes did not resume for a reason that only the detailed simulation shows, and an operator has to act.
     private var isStuck = false
+    /// When the failback job next spreads the masters; infinite if it is not due.
     private var failbackAt = Double.infinity
     /// Whether the loss of some worker, or of some zone, would be fatal now. It is a cache, and nil after a change.
     private var exposure: (worker: Bool, zone: Bool)?
     private var record = YearRecord()
+    /// The year's timeline; nil unless `keepsStory` was set.
     private(set) var story: YearHistory?
 
     /// The costs that some year has used.
@@ -90,15 +94,16 @@ final class YearSimulation {
     /// Handles the timers, the operator's response and the failback job in the order of their times.
     private func run(until end: Double) throws(Interrupted) {
         while true {
-            let next = timers.indices.min { timers[$0].time < timers[$1].time }
-            let timerAt = next.map { timers[$0].time } ?? .infinity
+            let nextTimer = timers.indices.min { timers[$0].time < timers[$1].time }
+            let timerAt = nextTimer.map { timers[$0].time } ?? .infinity
             let operatorAt = outage?.operatorActsAt ?? .infinity
             let time = min(timerAt, operatorAt > now ? operatorAt : .infinity, failbackAt)
             guard time <= end else { return advance(to: end) }
             advance(to: time)
-            if let next, time == timerAt {
-                try handle(timers.remove(at: next).timer)
+            if let nextTimer, time == timerAt {
+                try handle(timers.remove(at: nextTimer).timer)
             } else if time == operatorAt {
+                // The operator is due, so this call runs `rescue()`.
                 layoutChanged(blaming: .secondFault)
             } else {
                 failbackAt = .infinity
@@ -110,18 +115,19 @@ final class YearSimulation {
 
     private func advance(to time: Double) {
         guard time > now else { return }
-        let found =
+        let currentExposure =
             exposure ?? (layout.hasFatalGroup(nil, topology), layout.hasFatalGroup(topology.zoneOfWorker, topology))
-        exposure = found
-        if found.worker {
+        exposure = currentExposure
+        if currentExposure.worker {
             record.workerExposure += time - now
             story?.expose(now..<time)
         }
-        if found.zone { record.zoneExposure += time - now }
+        if currentExposure.zone { record.zoneExposure += time - now }
         now = time
     }
 
     private func handle(_ arrival: Arrivals.Arrival) throws(Interrupted) {
+        // `arrival.target` and `arrival.length` are uniform random numbers in 0..<1.
         func pick<Element>(_ elements: [Element]) -> Element { elements[Int(arrival.target * Double(elements.count))] }
         func length(_ distribution: Distribution) -> Double { distribution.quantile(arrival.length) / 1e9 }
         switch arrival.cause {
@@ -173,6 +179,7 @@ final class YearSimulation {
         failbackAt = now + (Double(job.quietTime) + random.uniform() * Double(job.interval)) / 1e9
     }
 
+    /// Draws the time that a human operator takes to respond.
     func responseTime() -> Double { topology.operations.responseTime.quantile(random.uniform()) / 1e9 }
 
     private func endOutage() {
@@ -186,9 +193,10 @@ final class YearSimulation {
         if length >= 1 { story?.outages.append(YearHistory.Outage(time: start, length: length, cause: cause)) }
     }
 
-    /// Adds the downtime of an event that the cluster gets through by the protocol's rules.
+    /// Draws and records the downtime of an event from which the cluster should recover by itself.
     ///
-    /// - Parameter counted: the seconds of the cost that the year already has. Nil skips the cost during downtime.
+    /// - Parameter counted: the seconds of this cost that are accounted for elsewhere. If it is nil and the cluster is
+    ///   down already, nothing is added.
     func addDowntime(_ cost: EventCost, to cause: DowntimeCause, counted: Double? = nil) {
         if counted == nil, isDown { return }
         let counted = counted ?? 0
@@ -241,14 +249,14 @@ final class YearSimulation {
     func promoteReplica(of shard: Int, where isEligible: (Int) -> Bool) -> Bool {
         // Reservoir sampling, which needs no array of the candidates.
         var chosen = -1
-        var found = 0
+        var candidateCount = 0
         for server in layout.shards[shard]
         where server != layout.masters[shard] && layout.isRunning(server, topology) && isEligible(server) {
-            found += 1
-            if found == 1 || random.below(found) == 0 { chosen = server }
+            candidateCount += 1
+            if candidateCount == 1 || random.below(candidateCount) == 0 { chosen = server }
         }
-        if found > 0 { layout.masters[shard] = chosen }
-        return found > 0
+        if candidateCount > 0 { layout.masters[shard] = chosen }
+        return candidateCount > 0
     }
 
     /// The job's rule is `FailbackPlan`. It only acts on a cluster in which everything runs.

@@ -1,9 +1,10 @@
 package import Survival
 import Wording
 
-/// The events that a design must survive, as far as rules decide that without a simulation.
+/// The events that a new cluster must survive. It rules out designs and node timeouts that can't meet the goal, so that
+/// only the others need to be simulated.
 package struct Goal: Sendable {
-    /// Limits are in ns; nil is the event's default limit.
+    /// Each event with its downtime limit in ns; nil means the event's default limit.
     private let events: [(kind: FaultKind, limit: Int64?)]
 
     package init(events: [(kind: FaultKind, limit: Int64?)]) { self.events = events }
@@ -22,6 +23,7 @@ package struct Goal: Sendable {
         }
     }
 
+    /// Why the design can't survive a required loss of a zone or worker; nil if it can.
     package func rejection(of design: ClusterDesign) -> Rejection? {
         let layout = design.layout
         for (kind, domain, safety) in losses(of: design) where !safety.isSurvived {
@@ -72,9 +74,9 @@ package struct Rejection: Sendable, Equatable {
     package let reason: String
     /// The ID of the goal's condition that it misses; nil if it can't hold the workload.
     package let condition: String?
-    /// The gate could neither pass nor fail it.
+    /// The simulation could show neither that the choice meets the condition nor that it misses it.
     package let isUndecided: Bool
-    /// The other layouts with as many replicas that miss the same condition.
+    /// The number of other layouts with as many replicas that miss the same condition.
     package internal(set) var similar = 0
 
     package init(_ subject: String, _ reason: String, condition: String? = nil, isUndecided: Bool = false) {
@@ -93,7 +95,7 @@ package struct Rejection: Sendable, Equatable {
     }
 }
 
-/// The first condition of the gate that a simulated cluster does not pass.
+/// The first condition of the goal that a simulated cluster does not pass.
 package struct Shortfall: Sendable {
     package enum Cause: Sendable {
         /// An event's downtime is over its limit, or too close to it. A shorter node timeout may help.

@@ -7,12 +7,14 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// The classes of changed directives. `DirectiveClass` says what a directive does to a cluster that has always had it.
-/// These rules add what happens if running servers and their clients have another value.
+/// Classifies each changed redis.conf directive as harmless, simulated, harmful or not understood. `DirectiveClass`
+/// describes a directive's effect on its own. These rules add the risks of changing it while servers and clients run.
 extension VersionPair {
+    /// Directives that decide how servers and clients connect to each other.
     private static let connectionDirectives: Set<String> = [
         "port", "cluster-port", "primaryuser", "aclfile", "replicaof", "cluster-enabled",
     ]
+    /// Commands that applications are assumed not to need, so they can be renamed.
     private static let adminCommands: Set<String> = [
         "flushall", "flushdb", "keys", "debug", "config", "shutdown", "monitor", "save", "bgsave", "bgrewriteaof",
         "module",
@@ -31,14 +33,15 @@ extension VersionPair {
     }
 
     func classify(directive name: String) -> FieldClass {
-        let before: [String] = old.configuration?.lines[name] ?? []
-        let after: [String] = new.configuration?.lines[name] ?? []
+        let oldLines: [String] = old.configuration?.lines[name] ?? []
+        let newLines: [String] = new.configuration?.lines[name] ?? []
         if new.configuration?.refused.contains(name) == true, old.configuration?.refused.contains(name) == false {
             return .harmful(
                 .refusedDirective, "the servers refuse this value of \(name): no restarted server starts",
                 advice: "correct it, and give each directive a line or an --option of its own")
         }
-        if let byDefault = Self.defaults[name], (old.directive(name) ?? byDefault) == (new.directive(name) ?? byDefault)
+        if let defaultValue = Self.defaults[name],
+            (old.directive(name) ?? defaultValue) == (new.directive(name) ?? defaultValue)
         {
             return .harmless("it is the default")
         }
@@ -47,35 +50,35 @@ extension VersionPair {
         switch name {
         case "requirepass", "primaryauth": return keepsLogins ? .harmless("the password stays") : .passwordChange
         case _ where name.hasPrefix("user:"):
-            if before.isEmpty, name != "user:default" { return .harmless("it adds a user") }
+            if oldLines.isEmpty, name != "user:default" { return .harmless("it adds a user") }
             return keepsLogins ? .notUnderstood("clients may need the user's old rights") : .passwordChange
         case _ where name.hasPrefix("tls-") && !name.hasPrefix("tls-session"): return .tlsChange
         case _ where Self.connectionDirectives.contains(name):
             return .notUnderstood("new servers or clients may not reach the old servers")
         case "dbfilename" where !hasAOF, "appendfilename" where hasAOF, "appenddirname" where hasAOF:
             return .notUnderstood("a restarted server does not find its data under the new name")
-        case "loadmodule" where !Set(before).isSubset(of: after):
+        case "loadmodule" where !Set(oldLines).isSubset(of: newLines):
             return .notUnderstood("a server can't load keys of a module that it lacks")
         case "proto-max-bulk-len", "client-query-buffer-limit":
             let defaultSize: String = name == "proto-max-bulk-len" ? "512mb" : "1gb"
             func bytes(_ lines: [String]) -> Double { UnitText.bytes(lines.last ?? defaultSize) ?? 0 }
-            return bytes(after) < bytes(before)
+            return bytes(newLines) < bytes(oldLines)
                 ? .notUnderstood("clients may send larger requests") : .harmless("it refuses no more requests")
         case "cluster-databases":
             func databases(_ lines: [String]) -> Int { Int(lines.last ?? "1") ?? 0 }
-            return databases(after) > databases(before)
+            return databases(newLines) > databases(oldLines)
                 ? .harmless("it adds databases")
                 : .notUnderstood("a server can't load keys of a database that it lacks")
         case "rename-command":
-            let commands = Set(after).subtracting(before).map { $0.prefix { $0 != " " }.lowercased() }
-            return Self.adminCommands.isSuperset(of: commands)
+            let renamedCommands = Set(newLines).subtracting(oldLines).map { $0.prefix { $0 != " " }.lowercased() }
+            return Self.adminCommands.isSuperset(of: renamedCommands)
                 ? .simulated : .notUnderstood("clients may need that command")
         case "notify-keyspace-events":
             // Each letter is a class of events, and A is an alias for most of them.
             func events(_ lines: [String]) -> Set<Character> {
                 Set((lines.last ?? "").replacing("A", with: "g$lshzxetd"))
             }
-            return events(before).isSubset(of: events(after))
+            return events(oldLines).isSubset(of: events(newLines))
                 ? .harmless("it adds events") : .notUnderstood("clients may wait for the events that it turns off")
         case "cluster-preferred-endpoint-type", "cluster-announce-hostname": return endpointClass
         case _ where name.hasPrefix("cluster-announce-client"):
@@ -87,13 +90,16 @@ extension VersionPair {
         }
     }
 
+    /// Classifies a change of the address or host name to which servers redirect clients.
     private var endpointClass: FieldClass {
         switch new.directive("cluster-preferred-endpoint-type")?.lowercased() ?? "ip" {
         case "ip": return .harmless("clients are redirected to addresses")
         case "hostname":
             if let name = new.directive("cluster-announce-hostname") {
                 let services = new.deployment.roster.sets.map(\.serviceName)
-                return name.contains("$") && services.contains { name.contains(".\($0)") }
+                // A name such as $POD_NAME.redis-headless has a variable for the pod, and the set's Service.
+                let isPodDNSName = name.contains("$") && services.contains { name.contains(".\($0)") }
+                return isPodDNSName
                     ? .harmless("each pod announces its DNS name")
                     : .notUnderstood("the announced name may not lead clients to each pod")
             }

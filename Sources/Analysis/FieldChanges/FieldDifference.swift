@@ -2,7 +2,8 @@ import Kubernetes
 import Manifests
 import SavedText
 
-/// The path of a field. An item of a list is written as its name in brackets.
+/// The path of a field in a Kubernetes object, such as `spec`, `containers`, `[redis]`, `image`. An item of a list is
+/// written as its name in brackets.
 struct FieldPath: Hashable {
     var parts: [String] = []
 
@@ -15,8 +16,9 @@ struct FieldPath: Hashable {
 
     /// The name of the item of that list, if the path leads through one.
     func item(of list: String) -> String? {
-        let next = parts.drop { $0 != list }.dropFirst().first
-        return next.flatMap { $0.hasPrefix("[") ? String($0.dropFirst().dropLast()) : nil }
+        let partAfterList = parts.drop { $0 != list }.dropFirst().first
+        guard let partAfterList, partAfterList.hasPrefix("[") else { return nil }
+        return String(partAfterList.dropFirst().dropLast())
     }
 
     /// The path up to its first `count` keys. A list item stays with its key: `containers[redis]` counts as one.
@@ -32,7 +34,8 @@ struct ObjectPair {
     let old: YAMLNode?
     let new: YAMLNode?
 
-    /// Only the old version is from a cluster, so it has defaults and other people's fields that an apply keeps.
+    /// A manifest is compared with a dump of the live object. The dump has defaults and fields set by others, which
+    /// `kubectl apply` keeps although the manifest lacks them.
     var isOverDump: Bool { old?.isFromCluster == true && new?.isFromCluster == false }
 }
 
@@ -64,18 +67,19 @@ extension ObjectPair {
         return Set(oldValues.keys).union(newValues.keys).sorted().flatMap { key -> [FieldDifference] in
             let before = oldValues[key]?.unlessNull
             let after = newValues[key]?.unlessNull
-            let inner = path.appending(key)
-            if isOverDump, after == nil, !Self.isAlwaysWritten(inner) { return [] }
-            var found = differences(from: before, to: after, at: inner)
+            let fieldPath = path.appending(key)
+            if isOverDump, after == nil, !Self.isAlwaysWritten(fieldPath) { return [] }
+            var changes = differences(from: before, to: after, at: fieldPath)
             // The API server applies no defaults to the contents of a ConfigMap or Secret.
-            let isContent = ["data", "stringData", "binaryData"].contains(inner.parts[0])
-            guard !found.isEmpty, !isContent, AppliedForm.isSame(key, in: old, new) else { return found }
-            for index in found.indices { found[index].isEquivalent = true }
-            return isOverDump ? [] : found
+            let isContent = ["data", "stringData", "binaryData"].contains(fieldPath.parts[0])
+            guard !changes.isEmpty, !isContent, AppliedForm.isSame(key, in: old, new) else { return changes }
+            for index in changes.indices { changes[index].isEquivalent = true }
+            return isOverDump ? [] : changes
         }
     }
 
-    /// The parts of an object to which a cluster adds only defaults.
+    /// Whether a value at this path must come from a manifest or be a default. If the new manifest lacks it, it is
+    /// removed.
     private static func isAlwaysWritten(_ path: FieldPath) -> Bool {
         let fields = ["template", "ingress", "egress"] + AppliedForm.immutableFields
         return path.parts[0] == "data" || fields.contains { path.parts.starts(with: ["spec", $0]) }
@@ -84,12 +88,15 @@ extension ObjectPair {
     /// Mappings are compared by key, lists of named items by name, and all other values as a whole.
     private func differences(from old: YAMLNode?, to new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
         let present = [old, new].compactMap(\.self)
-        if present.isEmpty || present.count == 2 && present[0].hasSameContent(as: present[1]) { return [] }
+        if present.isEmpty { return [] }
+        if let old, let new, old.hasSameContent(as: new) { return [] }
         if present.allSatisfy({ $0.entries != nil }), present.contains(where: { $0.entries?.isEmpty == false }) {
             return differences(ofEntries: old, new, at: path)
         }
-        let whole = FieldDifference(object: self, path: path, old: old, new: new)
-        guard var before = Self.namedItems(of: old), let after = Self.namedItems(of: new) else { return [whole] }
+        let wholeValueChange = FieldDifference(object: self, path: path, old: old, new: new)
+        guard var before = Self.namedItems(of: old), let after = Self.namedItems(of: new) else {
+            return [wholeValueChange]
+        }
         let oldNames = Set(before.map(\.name))
         let newNames = Set(after.map(\.name))
         let isReordered = before.map(\.name).filter(newNames.contains) != after.map(\.name).filter(oldNames.contains)
@@ -101,10 +108,10 @@ extension ObjectPair {
         }
         let oldItems = Dictionary(uniqueKeysWithValues: before.map { ($0.name, $0.node) })
         let newItems = Dictionary(uniqueKeysWithValues: after.map { ($0.name, $0.node) })
-        let inItems = newNames.union(oldItems.keys).sorted().flatMap { name in
+        let itemChanges = newNames.union(oldItems.keys).sorted().flatMap { name in
             differences(from: oldItems[name], to: newItems[name], at: path.appending(item: name))
         }
-        return isReordered ? [whole] + inItems : inItems
+        return isReordered ? [wholeValueChange] + itemChanges : itemChanges
     }
 
     /// Nil unless the value is absent, or a list whose items have distinct names.
@@ -119,6 +126,7 @@ extension ObjectPair {
 extension YAMLNode {
     var unlessNull: YAMLNode? { isNull ? nil : self }
     var isFromCluster: Bool { self["metadata"]?["resourceVersion"] != nil }
+    /// The name that identifies this node in a list. Mounts use their path, because a volume can be mounted twice.
     var itemName: String? { (self["mountPath"] ?? self["name"] ?? self["metadata"]?["name"])?.text }
 
     /// The value at a path of keys with dots between them.

@@ -5,10 +5,12 @@ import PodAnalysis
 import SavedText
 import SystemModel
 
-/// Classifies the changed fields whose effect depends on their values. The table in `FieldRule` says which of these
-/// functions judges which field.
+/// Classifies the changed fields whose effect depends on their values. The table in `FieldRule` says which function
+/// judges which field. `old` and `new` are the two versions of the cluster; `field.new` is nil for a removed field.
+///
+/// `.simulated` means that the model covers the change. The text of any other class is the reason shown to the user.
 extension VersionPair {
-    /// Parts of the labels and annotations on which a controller or a webhook acts.
+    /// Substrings that mark a label or annotation on which a controller or a webhook acts.
     private static let activeLabels: [String] = [
         "istio", "linkerd", "hashicorp.com", "kuma.io", "dapr.io", "cni.", "cilium.io", "-bandwidth", "apparmor",
         "inject", "reloader.", "helm.sh/hook", "sync-options", "fluxcd.io/force", "load-balancer", "loadbalancer",
@@ -17,8 +19,8 @@ extension VersionPair {
 
     func judgeLabel(_ field: FieldDifference) -> FieldClass {
         let name = field.path.parts.last?.lowercased() ?? ""
-        let isOff = [field.old, field.new].allSatisfy { ["false", "disabled", nil].contains($0?.text) }
-        return Self.activeLabels.contains(where: name.contains) && !isOff
+        let isOffInBothVersions = [field.old, field.new].allSatisfy { ["false", "disabled", nil].contains($0?.text) }
+        return Self.activeLabels.contains(where: name.contains) && !isOffInBothVersions
             ? .notUnderstood("a controller or a webhook acts on it")
             : .harmless("it matters only to selectors, which are checked")
     }
@@ -44,24 +46,26 @@ extension VersionPair {
         let name =
             field.object.new?.at("spec.storageClassName")?.text
             ?? new.deployment.objects.storageClasses.first(where: \.isDefault)?.name
-        let storage = new.all[ObjectKey("StorageClass", nil, name ?? "")]?.node
-        return storage?["allowVolumeExpansion"]?.text == "true"
+        let storageClass = new.all[ObjectKey("StorageClass", nil, name ?? "")]?.node
+        return storageClass?["allowVolumeExpansion"]?.text == "true"
             ? .harmless("its storage class can expand it")
             : .notUnderstood("the input does not show that its storage class can expand it")
     }
 
     func judgeVolume(_ field: FieldDifference) -> FieldClass {
+        // The keys below `volumes`, of which the first is the volume's type or `name`.
         let keys = field.path.keys.dropFirst(WorkloadPath.podSpec.count + 1)
-        let modelled = [
+        let modelledKeys = [
             "name", "configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath", "persistentVolumeClaim",
         ]
-        if keys.last == "sizeLimit", let limit = field.new?.amount, limit < field.old?.amount ?? .infinity {
+        if keys.last == "sizeLimit", let limit = field.new?.amount, limit < (field.old?.amount ?? .infinity) {
             return .notUnderstood("the kubelet evicts a pod whose files exceed it")
         }
-        return modelled.contains(keys.first ?? "name") || field.new == nil
+        return modelledKeys.contains(keys.first ?? "name") || field.new == nil
             ? .simulated : .notUnderstood("the volume may be missing, or have other files")
     }
 
+    /// Judges a change of the service account or service links, which matters only if a script may use them.
     func judgeAPIAccess() -> FieldClass {
         let sources = new.pods + new.loaded.editable.configMaps.compactMap { $0["data"] }
         let usesAPI = ["kubectl ", "/serviceaccount", "_SERVICE_HOST"].contains { word in
@@ -82,11 +86,12 @@ extension VersionPair {
             : .harmless("the images are assumed to be available")
     }
 
-    /// The kubelet gives the files on a disk to `fsGroup`, but not those on NFS or in a hostPath.
+    /// Judges a change of `runAsUser`, which matters if the new user is not root and the files outlive the pod. The
+    /// kubelet makes files on a disk writable for `fsGroup`, but not those on NFS or in a hostPath.
     func judgeFileOwner() -> FieldClass {
-        func setting(_ name: String, _ side: ServerObjects) -> [String?] {
-            if let resource = side.resource { return [resource.at("spec.podSecurityContext.\(name)")?.text] }
-            return zip(side.workloads, side.pods).map { workload, pod in
+        func setting(_ name: String, _ version: ServerObjects) -> [String?] {
+            if let resource = version.resource { return [resource.at("spec.podSecurityContext.\(name)")?.text] }
+            return zip(version.workloads, version.pods).map { workload, pod in
                 (workload.server?.at("securityContext.\(name)") ?? pod.at("securityContext.\(name)"))?.text
             }
         }
@@ -168,12 +173,13 @@ extension VersionPair {
         guard !new.deployment.containers.allSatisfy(\.hasOfficialImage) else { return .simulated }
         // The image's own scripts may read it.
         if name.contains("PASS"), new.configuration?.logins.hasPassword != true {
+            // An added variable differs in both its `name` and its `value` field, and each is judged separately.
             let allowsNoPassword = name == "ALLOW_EMPTY_PASSWORD" && ["yes", name].contains(field.new?.text)
             return allowsNoPassword ? .simulated : .passwordChange
         }
         guard name.hasPrefix("REDIS_") || name.hasPrefix("VALKEY_") else { return .simulated }
-        let rest = String(name.drop { $0 != "_" }.dropFirst())
-        return Self.imageVariables.contains(where: rest.hasPrefix)
+        let nameWithoutPrefix = String(name.drop { $0 != "_" }.dropFirst())
+        return Self.imageVariables.contains(where: nameWithoutPrefix.hasPrefix)
             ? .simulated : .notUnderstood("the image's scripts may read it")
     }
 
@@ -184,6 +190,7 @@ extension VersionPair {
         guard field.path.parts.count == 2, let key = field.path.parts.last else { return .simulated }
         if key.hasSuffix(".conf") || key.hasSuffix(".acl") { return .simulated }
         if [field.old, field.new].allSatisfy({ $0?.mentions("-----BEGIN") == true }) { return .tlsChange }
+        // An upper-case key is taken to be an environment variable, and any other a script.
         return key == key.uppercased() ? judgeVariable(field) : judgeScript(field)
     }
 

@@ -3,8 +3,9 @@ import ModelFile
 import PodAnalysis
 import SavedText
 
-/// The class of each field. The first matching rule applies, and a field without one is not understood.
-/// A `Consequence` can make a field's class worse, but never better.
+/// One row of the table that classifies a changed manifest field as harmless, simulated, harmful or not understood.
+/// `classify` applies the first matching row, and a field without one is not understood. `FieldAccount` may then
+/// replace the class with that of a worse `Consequence`.
 struct FieldRule: Sendable {
     typealias Judge = @Sendable (VersionPair, FieldDifference) -> FieldClass
 
@@ -12,9 +13,13 @@ struct FieldRule: Sendable {
     private let patterns: [[String]]
     private let judge: Judge
 
-    /// - Parameters:
-    ///   - scopes: kinds of object, or the parts of a workload `pod`, `server` and `sidecar`. `*` is any kind.
-    ///   - fields: the starts of paths, without the items of lists. `*` is any key, and `-` the whole object.
+    /// Both lists are separated by whitespace.
+    ///
+    /// - Parameter scopes: kinds of object, or `*` for any kind. `pod` is a workload's pod spec, `server` its Redis
+    ///   container, and `sidecar` any other container.
+    /// - Parameter fields: path prefixes within the scope, without list items. `*` is any key, and `-` matches the
+    ///   addition or deletion of the whole object.
+    /// - Parameter judge: gets the two versions (`$0` in the table) and the changed field (`$1`).
     private init(_ scopes: String, _ fields: String, judge: @escaping Judge) {
         self.scopes = scopes.split(separator: " ").map(String.init)
         patterns = fields.split(whereSeparator: \.isWhitespace).map { $0.split(separator: ".").map(String.init) }
@@ -26,7 +31,7 @@ struct FieldRule: Sendable {
     }
 
     private static let workloads: String = "StatefulSet Deployment"
-    private static let resources: String = "RedisCluster ValkeyCluster"
+    private static let operatorResources: String = "RedisCluster ValkeyCluster"
     private static let containers: String = "server sidecar"
 
     private static let table: [FieldRule] = [
@@ -100,22 +105,24 @@ struct FieldRule: Sendable {
             "StorageClass PriorityClass", "allowVolumeExpansion description",
             .harmless("it changes no pod and no volume")),
 
-        FieldRule(resources, "spec.TLS spec.tls spec.networking.tls", .tlsChange),
-        FieldRule(resources, "spec.acl spec.users spec.kubernetesConfig.redisSecret", .passwordChange),
-        FieldRule(resources, "spec.imagePullSecrets spec.*.imagePullSecrets") { $0.judgePullSecret($1) },
-        FieldRule(resources, "spec.*.imagePullPolicy") { $0.judgePullPolicy($1) },
-        FieldRule(resources, "spec.podSecurityContext.runAsUser spec.podSecurityContext.fsGroup") { versions, _ in
+        FieldRule(operatorResources, "spec.TLS spec.tls spec.networking.tls", .tlsChange),
+        FieldRule(operatorResources, "spec.acl spec.users spec.kubernetesConfig.redisSecret", .passwordChange),
+        FieldRule(operatorResources, "spec.imagePullSecrets spec.*.imagePullSecrets") { $0.judgePullSecret($1) },
+        FieldRule(operatorResources, "spec.*.imagePullPolicy") { $0.judgePullPolicy($1) },
+        FieldRule(operatorResources, "spec.podSecurityContext.runAsUser spec.podSecurityContext.fsGroup") {
+            versions, _ in
             versions.judgeFileOwner()
         },
-        FieldRule(resources, "spec.*.reclaimPolicy spec.*.keepAfterDelete spec.*.persistentVolumeClaimRetentionPolicy")
-        { $0.judgeRetention($1) },
         FieldRule(
-            resources, "spec.redisExporter spec.exporter spec.serviceAccountName",
+            operatorResources, "spec.*.reclaimPolicy spec.*.keepAfterDelete spec.*.persistentVolumeClaimRetentionPolicy"
+        ) { $0.judgeRetention($1) },
+        FieldRule(
+            operatorResources, "spec.redisExporter spec.exporter spec.serviceAccountName",
             .harmless("the servers don't depend on it")),
-        FieldRule(resources, "spec.resources spec.*.resources") { $0.judgeResource($1) },
-        FieldRule(resources, "spec.env") { $0.judgeVariable($1) },
+        FieldRule(operatorResources, "spec.resources spec.*.resources") { $0.judgeResource($1) },
+        FieldRule(operatorResources, "spec.env") { $0.judgeVariable($1) },
         FieldRule(
-            resources,
+            operatorResources,
             """
             spec.clusterSize spec.shards spec.replicas spec.image spec.config spec.redisConfig
             spec.storage spec.persistence spec.persistenceEnabled spec.podDisruptionBudget spec.scheduling
@@ -156,9 +163,11 @@ struct FieldRule: Sendable {
 
     /// The scope of a field's rule, and the number of keys that lead to it.
     private static func scope(of field: FieldDifference, in versions: VersionPair) -> (name: String, depth: Int) {
-        let pod = WorkloadPath.podSpec
-        guard field.object.key.isWorkload, field.path.parts.starts(with: pod) else { return (field.object.key.kind, 0) }
-        guard field.container != nil else { return ("pod", pod.count) }
-        return (versions.isOfServer(field) ? "server" : "sidecar", pod.count + 1)
+        let podSpecPath = WorkloadPath.podSpec
+        guard field.object.key.isWorkload, field.path.parts.starts(with: podSpecPath) else {
+            return (field.object.key.kind, 0)
+        }
+        guard field.container != nil else { return ("pod", podSpecPath.count) }
+        return (versions.isOfServer(field) ? "server" : "sidecar", podSpecPath.count + 1)
     }
 }

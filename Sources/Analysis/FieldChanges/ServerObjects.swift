@@ -6,7 +6,8 @@ import PodAnalysis
 import SavedText
 import SystemModel
 
-/// One version of a cluster: the servers' objects, and those that they use or that select them.
+/// The Kubernetes objects of one version of a cluster: the servers' workloads, the objects that they use, and those
+/// that select them. `VersionPair` compares two of these.
 final class ServerObjects {
     /// An object, or one of its keys, that the pods name.
     struct Reference: Hashable {
@@ -19,14 +20,18 @@ final class ServerObjects {
 
     let loaded: LoadedModel
     let deployment: KubernetesDeployment
+    /// The labels of the servers' pods.
     let labels: [Labels]
-    /// The objects of the servers' namespace and of the whole cluster, by keys without a namespace.
+    /// The objects in the servers' namespace and the cluster-scoped ones. The dictionary's keys have a nil namespace.
     private(set) var all: [ObjectKey: ListedObject] = [:]
     /// The servers' workloads, or the custom resource that they are created from. It is never empty.
     let owners: [ObjectKey]
     private(set) var references: [Reference] = []
 
-    /// - Parameter written: objects that replace those of the dump.
+    /// Nil without Kubernetes.
+    ///
+    /// - Parameter written: objects from manifests, which replace the loaded ones of the same name.
+    /// - Parameter deleted: loaded objects to leave out.
     init?(_ loaded: LoadedModel, written: [ListedObject], without deleted: [ObjectKey] = []) {
         guard let deployment = loaded.model.kubernetes else { return nil }
         self.loaded = loaded
@@ -44,12 +49,14 @@ final class ServerObjects {
         for object in kept + written where object.key.namespace == nil || object.key.namespace == namespace {
             all[ObjectKey(object.key.kind, nil, object.key.name)] = object
         }
-        references = (resource?["spec"].map { [$0] } ?? pods).flatMap(Self.references)
+        let specs: [YAMLNode] = resource?["spec"].map { [$0] } ?? pods
+        references = specs.flatMap(Self.references)
     }
 
     /// The custom resource of an operator.
     var resource: YAMLNode? { owners[0].isWorkload ? nil : all[owners[0]]?.node }
     var workloads: [EditableObjects.Workload] { loaded.editable.workloads }
+    /// The pod spec of each workload.
     var pods: [YAMLNode] { workloads.compactMap { $0.node.at("spec.template.spec") } }
     var isFromDump: Bool { all[owners[0]]?.node.isFromCluster == true }
     var configuration: WrittenConfiguration? { loaded.writtenConfiguration }
@@ -68,19 +75,19 @@ final class ServerObjects {
             used.contains(ObjectKey("PersistentVolumeClaim", nil, $0.name))
         }
         let claimNames = Set(claims.map(\.name))
-        let classes = Set(
+        let storageClassNames = Set(
             claims.map { VolumeBinder.storageClass(of: $0, in: deployment.objects)?.name ?? $0.storageClass ?? "" })
-        let found = all.filter { key, object in
+        let relatedObjects = all.filter { key, object in
             if used.contains(key) || Self.secret(providedBy: object).map(used.contains) == true { return true }
             switch key.kind {
             case "Node", "LimitRange", "ResourceQuota": return true
             case "Pod": return deployment.roster.number(ofPod: key.name) != nil
             case "Namespace": return key.name == deployment.roster.namespace
-            case "StorageClass": return classes.contains(key.name)
+            case "StorageClass": return storageClassNames.contains(key.name)
             case "PersistentVolumeClaim": return claimNames.contains(key.name)
             case "PersistentVolume":
                 return object.node.at("spec.claimRef.name")?.text.map(claimNames.contains)
-                    ?? classes.contains(object.node.at("spec.storageClassName")?.text ?? "")
+                    ?? storageClassNames.contains(object.node.at("spec.storageClassName")?.text ?? "")
             case "Service":
                 return isSelected(byService: object.node)
                     || deployment.roster.sets.contains { $0.serviceName == key.name }
@@ -89,7 +96,7 @@ final class ServerObjects {
             default: return object.selectsServers(of: deployment, labels: labels)
             }
         }
-        return Set(found.keys)
+        return Set(relatedObjects.keys)
     }
 
     func isSelected(byService service: YAMLNode) -> Bool {
@@ -125,19 +132,21 @@ final class ServerObjects {
         "priorityClassName": "PriorityClass",
     ]
 
+    /// Searches a spec recursively for the fields in `referringFields`.
     private static func references(in node: YAMLNode) -> [Reference] {
         guard let entries = node.entries else { return (node.elements ?? []).flatMap(references) }
         return entries.flatMap { entry -> [Reference] in
             let value = entry.value
-            let source: YAMLNode = ["secretName", "claimName", "name"].compactMap(value.at).first ?? value
-            guard let kind = referringFields[entry.key], let name = source.text, !name.isEmpty else {
+            let nameNode: YAMLNode = ["secretName", "claimName", "name"].compactMap(value.at).first ?? value
+            guard let kind = referringFields[entry.key], let name = nameNode.text, !name.isEmpty else {
                 return references(in: value)
             }
             let isBuiltIn =
-                kind == "ServiceAccount" && name == "default" || kind == "PriorityClass" && name.hasPrefix("system-")
+                (kind == "ServiceAccount" && name == "default")
+                || (kind == "PriorityClass" && name.hasPrefix("system-"))
             let isOptional = isBuiltIn || name == "kube-root-ca.crt" || value["optional"]?.text == "true"
-            let named: [String] = ([value] + value.list("items")).compactMap { $0["key"]?.text }
-            let keys: [String?] = named.isEmpty ? [nil] : named
+            let namedKeys: [String] = ([value] + value.list("items")).compactMap { $0["key"]?.text }
+            let keys: [String?] = namedKeys.isEmpty ? [nil] : namedKeys
             return keys.map { Reference(object: ObjectKey(kind, nil, name), key: $0, isOptional: isOptional) }
         }
     }

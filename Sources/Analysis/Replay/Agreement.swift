@@ -7,6 +7,7 @@ package import Statistics
 ///
 /// The unit of evidence is a recording, because its observations of one fault are correlated. Stages have one value per
 /// recording and are tested directly. Proportions over transitions get intervals that account for the grouping.
+/// A `Stage` is a milestone of a failover, such as the first PFAIL.
 package struct Agreement: Sendable {
     package let recordings: Int
     package let bands: [Band]
@@ -20,6 +21,7 @@ package struct Agreement: Sendable {
 
     /// How many observed transitions fall into the middle part of their prediction.
     package struct Band: Sendable, Equatable {
+        // The fraction of transitions that the band should cover, and the fraction that it does.
         package let nominal: Double
         package let covered: ClusteredProportion
     }
@@ -60,22 +62,22 @@ package struct Agreement: Sendable {
     package init(_ replays: [RecordingReplay]) {
         recordings = replays.count
         bands = Agreement.bands(replays) { _ in true }
-        kinds = ViewChange.Kind.allCases.compactMap { Agreement.kind($0, replays) }
-        stages = Stage.allCases.compactMap { Agreement.stage($0, replays) }
+        kinds = ViewChange.Kind.allCases.compactMap { Agreement.kindAgreement($0, replays) }
+        stages = Stage.allCases.compactMap { Agreement.stageAgreement($0, replays) }
     }
 
-    private static func bands(_ replays: [RecordingReplay], of wanted: (ViewChange.Kind) -> Bool) -> [Band] {
+    private static func bands(_ replays: [RecordingReplay], of isIncluded: (ViewChange.Kind) -> Bool) -> [Band] {
         bandCoverages.compactMap { nominal in
-            let edge = (1 - nominal) / 2
+            let tail = (1 - nominal) / 2
             let groups = replays.map { replay in
-                let ranks = replay.findings.filter { wanted($0.seen.viewChange.kind) }.compactMap(\.rank)
-                return (successes: ranks.count { $0 >= edge && $0 <= 1 - edge }, trials: ranks.count)
+                let ranks = replay.findings.filter { isIncluded($0.seen.viewChange.kind) }.compactMap(\.rank)
+                return (successes: ranks.count { $0 >= tail && $0 <= 1 - tail }, trials: ranks.count)
             }
             return ClusteredProportion(groups).map { Band(nominal: nominal, covered: $0) }
         }
     }
 
-    private static func kind(_ kind: ViewChange.Kind, _ replays: [RecordingReplay]) -> KindAgreement? {
+    private static func kindAgreement(_ kind: ViewChange.Kind, _ replays: [RecordingReplay]) -> KindAgreement? {
         let groups = replays.map { $0.findings.filter { $0.seen.viewChange.kind == kind && $0.rank != nil } }
         let ranks = groups.flatMap { $0.compactMap(\.rank) }
         guard let distance = KolmogorovSmirnov(ranks, against: { $0 })?.distance else { return nil }
@@ -94,7 +96,7 @@ package struct Agreement: Sendable {
             limit: criticalValue / max(effectiveCount, 1).squareRoot(), error: Summary(errors)?.quantileEstimate(0.5))
     }
 
-    private static func stage(_ stage: Stage, _ replays: [RecordingReplay]) -> StageAgreement? {
+    private static func stageAgreement(_ stage: Stage, _ replays: [RecordingReplay]) -> StageAgreement? {
         let findings = replays.map { $0.stages[stage.rawValue] }
         let reached = findings.count(where: \.wasReached)
         let expected = findings.reduce(0) { $0 + $1.share }
@@ -103,17 +105,18 @@ package struct Agreement: Sendable {
         let ranks = findings.compactMap(\.rank)
         let test = KolmogorovSmirnov(ranks) { $0 }
         // Laplace's rule of succession, so that no probability is exactly 0 or 1.
-        let shares = findings.map { finding in
+        let probabilities = findings.map { finding in
             (finding.share * Double(finding.prediction.runCount) + 1) / Double(finding.prediction.runCount + 2)
         }
         let observed = findings.compactMap { finding -> Double? in
+            // A time is known only as an interval between two polls, so its middle is used.
             guard let after = finding.after, let before = finding.before else { return nil }
             return Double(after + (before - after) / 2)
         }
         let predicted = findings.compactMap { $0.prediction.quantile(0.5) }.map(Double.init)
         return StageAgreement(
             stage: stage, reached: reached, expected: expected,
-            occurrence: occurrenceProbability(reached, shares), compared: ranks.count, distance: test?.distance,
+            occurrence: occurrenceProbability(reached, probabilities), compared: ranks.count, distance: test?.distance,
             limit: ranks.isEmpty ? nil : criticalValue / Double(ranks.count).squareRoot(), pValue: test?.pValue,
             error: Summary(findings.compactMap(\.error).map(Double.init))?.quantileEstimate(0.5),
             observedMedian: Summary(observed)?.quantile(0.5),
@@ -121,18 +124,18 @@ package struct Agreement: Sendable {
     }
 
     /// The two-sided probability of a count this extreme, if each recording has its own probability (Poisson binomial).
-    private static func occurrenceProbability(_ count: Int, _ shares: [Double]) -> Double {
-        var chances = [1.0]
-        for share in shares {
-            var next = [Double](repeating: 0, count: chances.count + 1)
-            for (k, chance) in chances.enumerated() {
-                next[k] += chance * (1 - share)
-                next[k + 1] += chance * share
+    private static func occurrenceProbability(_ count: Int, _ probabilities: [Double]) -> Double {
+        var probabilityOfCount = [1.0]
+        for probability in probabilities {
+            var next = [Double](repeating: 0, count: probabilityOfCount.count + 1)
+            for (successes, chance) in probabilityOfCount.enumerated() {
+                next[successes] += chance * (1 - probability)
+                next[successes + 1] += chance * probability
             }
-            chances = next
+            probabilityOfCount = next
         }
-        let atMost = chances[...count].reduce(0, +)
-        let atLeast = chances[count...].reduce(0, +)
+        let atMost = probabilityOfCount[...count].reduce(0, +)
+        let atLeast = probabilityOfCount[count...].reduce(0, +)
         return min(1, 2 * min(atMost, atLeast))
     }
 }

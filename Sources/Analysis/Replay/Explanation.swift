@@ -23,34 +23,36 @@ package struct Explanation: Sendable {
     package static func best(
         for replays: [RecordingReplay], jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> Explanation? {
-        let tried = Array(replays.filter(\.scenario.obstacles.isEmpty).prefix(maxRecordings))
-        let before = tried.reduce(0) { $0 + $1.misfit }
-        guard before > 0, let first = tried.first else { return nil }
+        let usableReplays = Array(replays.filter(\.scenario.obstacles.isEmpty).prefix(maxRecordings))
+        let originalMisfit = usableReplays.reduce(0) { $0 + $1.misfit }
+        guard originalMisfit > 0, let firstReplay = usableReplays.first else { return nil }
         func misfit(_ replay: RecordingReplay, _ change: Change) -> Double {
             replay.misfit(with: change, runCount: runCount, jobs: jobs, shouldStop: shouldStop)
         }
-        let screened = changes(first, tried).enumerated().map { order, change in
-            (order: order, change: change, misfit: misfit(first, change))
+        let screened = changes(firstReplay, usableReplays).enumerated().map { order, change in
+            (order: order, change: change, misfit: misfit(firstReplay, change))
         }
         let promising = screened.sorted { ($0.misfit, $0.order) < ($1.misfit, $1.order) }.prefix(finalists)
         var best: Explanation?
-        for (_, change, start) in promising {
-            let others = tried.dropFirst()
-            let after = others.reduce(start) { sum, replay in sum + misfit(replay, change) }
-            let gain = 1 - after / before
-            if gain >= minGain, gain > best?.gain ?? 0 { best = Explanation(clause: change.clause, gain: gain) }
+        for (_, change, misfitOfFirst) in promising {
+            let others = usableReplays.dropFirst()
+            let changedMisfit = others.reduce(misfitOfFirst) { sum, replay in sum + misfit(replay, change) }
+            let gain = 1 - changedMisfit / originalMisfit
+            if gain >= minGain, gain > (best?.gain ?? 0) { best = Explanation(clause: change.clause, gain: gain) }
         }
         // After a stop, a fit from few or no runs would be chance.
         return shouldStop() ? nil : best
     }
 
+    /// One hypothesis to test: an edit of the simulation, and the clause that describes it.
     struct Change {
         let clause: String
         let apply: (inout ReplaySimulation) -> Void
     }
 
-    private static func changes(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
-        timeouts(first, replays) + storages(first) + otherFaults(first) + engines(first)
+    private static func changes(_ firstReplay: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
+        timeoutChanges(firstReplay, replays) + storageChanges(firstReplay) + otherFaults(firstReplay)
+            + engineChanges(firstReplay)
             + [
                 Change(clause: "the servers waited 10 times as long for the CPU") { simulation in
                     let process = simulation.model.environment.process
@@ -72,9 +74,10 @@ package struct Explanation: Sendable {
     }
 
     /// Candidate timeouts: half, double, and the one that the first PFAIL implies.
-    private static func timeouts(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
-        let timeout = first.reconstruction.model.conf.nodeTimeout
+    private static func timeoutChanges(_ firstReplay: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
+        let timeout = firstReplay.reconstruction.model.conf.nodeTimeout
         var candidates = [timeout / 2, timeout * 2]
+        // For each recording, the observed time to the first PFAIL divided by the predicted one.
         let ratios = replays.compactMap { replay -> Double? in
             let stage = replay.stages[Stage.firstSuspected.rawValue]
             guard let after = stage.after, let before = stage.before, let median = stage.prediction.quantile(0.5),
@@ -96,8 +99,8 @@ package struct Explanation: Sendable {
         }
     }
 
-    private static func storages(_ first: RecordingReplay) -> [Change] {
-        let environment = first.reconstruction.model.environment
+    private static func storageChanges(_ firstReplay: RecordingReplay) -> [Change] {
+        let environment = firstReplay.reconstruction.model.environment
         let factors = [
             (20.0, "20 times slower"), (5, "5 times slower"), (0.2, "5 times faster"), (0.05, "20 times faster"),
         ]
@@ -113,8 +116,8 @@ package struct Explanation: Sendable {
     }
 
     /// Other faults on the same nodes at the same time.
-    private static func otherFaults(_ first: RecordingReplay) -> [Change] {
-        let actions = first.scenario.steps.map(\.action)
+    private static func otherFaults(_ firstReplay: RecordingReplay) -> [Change] {
+        let actions = firstReplay.scenario.steps.map(\.action)
         var changes: [Change] = []
         if actions.contains(where: \.endsProcess) {
             changes.append(
@@ -145,8 +148,8 @@ package struct Explanation: Sendable {
         return changes
     }
 
-    private static func engines(_ first: RecordingReplay) -> [Change] {
-        Engine.allCases.filter { $0 != first.reconstruction.model.engine }.map { engine in
+    private static func engineChanges(_ firstReplay: RecordingReplay) -> [Change] {
+        Engine.allCases.filter { $0 != firstReplay.reconstruction.model.engine }.map { engine in
             Change(clause: "the servers followed the rules of \(engine.rawValue)") { $0.model.engine = engine }
         }
     }
@@ -168,7 +171,7 @@ extension Distribution {
 }
 
 extension RecordingReplay {
-    /// Infinite if it was stopped before the first run.
+    /// The misfit of this recording if it is simulated again with a change; infinite if stopped before the first run.
     fileprivate func misfit(
         with change: Explanation.Change, runCount: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
     ) -> Double {

@@ -2,7 +2,8 @@ package import Recording
 package import RedisCluster
 package import SystemModel
 
-/// The faults that a recording shows: from its action notes, or else inferred from the servers' behavior.
+/// The faults to simulate when a recording is replayed. They come from the recording's action notes, such as "killed
+/// this server", or else are inferred from the servers' behavior. Recordings use µs, and the simulation ns.
 package struct ImpliedScenario: Sendable {
     package let steps: [Step]
     /// True if the steps were inferred rather than noted.
@@ -64,13 +65,16 @@ package struct ImpliedScenario: Sendable {
     func allowingForUnseenCommands(_ seen: Seen) -> Seen {
         guard isInferred, let origin = steps.first?.middle else { return seen }
         // Gossip spreads the promotion to every node within this time, ns.
-        let spreading: Int64 = 1_000_000_000
+        let gossipTime: Int64 = 1_000_000_000
         var margin: Int64 = 0
         for step in steps.dropFirst() {
             guard case .failover = step.action else { continue }
-            let from = step.interval.after.microsecondsLater(than: origin) * 1000
-            let to = step.interval.before.microsecondsLater(than: origin) * 1000
-            if seen.before >= from, seen.after <= to + spreading { margin = max(margin, (to - from) / 2) }
+            let earliestCommandTime = step.interval.after.microsecondsLater(than: origin) * 1000
+            let latestCommandTime = step.interval.before.microsecondsLater(than: origin) * 1000
+            // The change happened between `seen.after` and `seen.before`.
+            let mayResultFromCommand =
+                seen.before >= earliestCommandTime && seen.after <= latestCommandTime + gossipTime
+            if mayResultFromCommand { margin = max(margin, (latestCommandTime - earliestCommandTime) / 2) }
         }
         var widened = seen
         widened.after = seen.after - margin

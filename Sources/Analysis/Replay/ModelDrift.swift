@@ -29,17 +29,18 @@ package struct ModelDrift: Sendable {
         let confs = model.activeShards.joined().map { model.conf(of: $0) }
         for directive in RedisConf.directives where !directive.isHostSpecific {
             let reported = servers.compactMap { server in server.configuration.first { $0.name == directive.name } }
-            let isComplete = reported.count == members.count
-            if !isComplete, !directive.names(knownTo: recorded.model.engine.version).isEmpty {
+            let isReportedByAll = reported.count == members.count
+            if !isReportedByAll, !directive.names(knownTo: recorded.model.engine.version).isEmpty {
                 unknown.append(directive.name)
             }
             compare(
                 directive.name, model: confs.map { directive.comparableText($0) },
-                cluster: reported.map { directive.comparableText(ofReply: $0.value) }, isComplete: isComplete)
+                cluster: reported.map { directive.comparableText(ofReply: $0.value) }, isComplete: isReportedByAll)
         }
         let timeout = recorded.model.conf.nodeTimeout
         if recorded.nodeTimeoutSource == .reckoned, abs(timeout - model.conf.nodeTimeout) > Self.inferenceError {
-            add("cluster-node-timeout", "\(model.conf.nodeTimeout)", "\(timeout) (inferred)", value: "\(timeout)")
+            addDifference(
+                "cluster-node-timeout", "\(model.conf.nodeTimeout)", "\(timeout) (inferred)", value: "\(timeout)")
         }
     }
 
@@ -53,7 +54,7 @@ package struct ModelDrift: Sendable {
         }
     }
 
-    private mutating func add(_ setting: String, _ model: String, _ cluster: String, value: String?) {
+    private mutating func addDifference(_ setting: String, _ model: String, _ cluster: String, value: String?) {
         differences.append(
             Difference(setting: setting, model: model, cluster: cluster, override: value.map { "\(setting)=\($0)" }))
     }
@@ -63,7 +64,7 @@ package struct ModelDrift: Sendable {
         let engines = servers.compactMap { ServerVersion(product: $0.product, version: $0.version) }
             .map { Engine.nearest(to: $0).rawValue }
         if !engines.isEmpty, !engines.contains(engine.rawValue) {
-            add("engine", engine.rawValue, Self.summary(engines, "server"), value: Self.onlyValue(engines))
+            addDifference("engine", engine.rawValue, Self.summary(engines, "server"), value: Self.onlyValue(engines))
         } else if engines.count < count || Self.onlyValue(engines) == nil {
             unknown.append("engine")
         }
@@ -76,7 +77,10 @@ package struct ModelDrift: Sendable {
             isComplete: true, each: "master")
     }
 
-    /// Servers change their roles and addresses, so their values are compared without regard to who has which.
+    /// Records a difference between the values, one per server, of the model and the cluster. Servers change their
+    /// roles and addresses, so it does not matter which server has which value.
+    ///
+    /// - Parameter isComplete: false if `cluster` lacks the values of some servers.
     private mutating func compare(
         _ setting: String, model: [String], cluster: [String], isComplete: Bool, each noun: String = "server"
     ) {
@@ -89,7 +93,8 @@ package struct ModelDrift: Sendable {
                 Set(model) == Set(cluster)
             }
         if !isEqual {
-            add(setting, Self.summary(model, noun), Self.summary(cluster, noun), value: Self.onlyValue(cluster))
+            addDifference(
+                setting, Self.summary(model, noun), Self.summary(cluster, noun), value: Self.onlyValue(cluster))
         }
     }
 
@@ -128,5 +133,6 @@ extension SystemModel {
         }
     }
 
+    /// The number of replicas in each of `activeShards`.
     var replicaCounts: [Int] { activeShards.map { $0.count - 1 } }
 }

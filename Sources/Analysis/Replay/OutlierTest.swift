@@ -8,10 +8,12 @@ import Glibc
 /// That needs no assumption about their number or correlation. Many small deviations, as from a wrong node timeout, are
 /// detected the same way, by counting the transitions that lie outside all runs.
 struct OutlierTest {
-    /// The fraction of runs at least as extreme as the recording: in timing, in the number of transitions outside all
-    /// others, and in which events occurred. None is below 1 / (runs + 1).
+    /// The p-value of the most extreme time: the fraction of runs that are at least as extreme as the recording. Like
+    /// the next two, it is never below 1 / (runs + 1).
     let timing: Double
+    /// The p-value of the number of transitions that are earlier or later than in all runs.
     let outlierSurprise: Double
+    /// The p-value of the least likely transition that occurred, or that failed to occur.
     let occurrence: Double
     /// The largest outlier of the recording; nil if nothing can be compared.
     let farthest: Outlier?
@@ -42,36 +44,39 @@ struct OutlierTest {
     private static func rarest(_ seen: [Seen], _ predictions: Predictions, isOneOfRuns: Bool) -> Double {
         let present = Set(seen.map(\.viewChange))
         let excludedRuns = isOneOfRuns ? 1 : 0
-        let all = Double(predictions.runCount - excludedRuns + 1)
+        let sampleCount = Double(predictions.runCount - excludedRuns + 1)
         var rarest = 0.0
         for viewChange in present {
-            rarest = max(rarest, -log(Double(predictions[viewChange].times.count - excludedRuns + 1) / all))
+            rarest = max(rarest, -log(Double(predictions[viewChange].times.count - excludedRuns + 1) / sampleCount))
         }
         for viewChange in predictions.viewChanges where !present.contains(viewChange) {
-            let others = predictions.runCount - predictions[viewChange].times.count - excludedRuns
-            rarest = max(rarest, -log(Double(others + 1) / all))
+            let runsWithoutChange = predictions.runCount - predictions[viewChange].times.count - excludedRuns
+            rarest = max(rarest, -log(Double(runsWithoutChange + 1) / sampleCount))
         }
         return rarest
     }
 }
 
 extension Prediction {
-    /// Whether a view change of the recording is earlier or later than all of enough runs.
+    /// Whether a recorded view change is earlier or later than in all runs; false if too few runs had it.
     func isBeyond(_ seen: Seen) -> Bool {
         times.count >= OutlierTest.enough && isBeyond(after: seen.after, before: seen.before)
     }
 
     /// The same test for one run against all the others.
     fileprivate func isBeyondOtherRuns(_ seen: Seen) -> Bool {
-        times.count > OutlierTest.enough
-            && (count(atMost: seen.before) == 1 || count(atMost: seen.before - 1) == times.count - 1)
+        guard times.count > OutlierTest.enough else { return false }
+        let isEarliest = count(atMost: seen.before) == 1
+        if isEarliest { return true }
+        let earlierRuns = count(atMost: seen.before - 1)
+        return earlierRuns == times.count - 1
     }
 }
 
 /// A time or a duration, with its prediction.
 package struct Outlier: Sendable {
     package let what: ObservedValue
-    /// ns; after the fault for a view change.
+    /// The lower and the upper bound of the observed value, in ns. The time of a view change counts from the fault.
     package let after: Int64
     package let before: Int64
     package let prediction: Prediction
@@ -91,24 +96,25 @@ package struct Outlier: Sendable {
 
 /// Measures how extreme observations are, in the same way for a recording and for a run.
 private struct OutlierScorer {
+    /// The median of a prediction, and its distances to the 5th and the 95th percentile, in ns.
     private struct Scale {
         let median: Int64
-        let earlier: Double
-        let later: Double
+        let lowerHalfWidth: Double
+        let upperHalfWidth: Double
 
         init?(_ prediction: Prediction, resolution: Int64) {
             guard prediction.times.count >= OutlierTest.enough, let low = prediction.quantile(0.05),
                 let median = prediction.quantile(0.5), let high = prediction.quantile(0.95)
             else { return nil }
-            let floor = Double(max(resolution, 1))
+            let minHalfWidth = Double(max(resolution, 1))
             self.median = median
-            earlier = max(Double(median - low), floor)
-            later = max(Double(high - median), floor)
+            lowerHalfWidth = max(Double(median - low), minHalfWidth)
+            upperHalfWidth = max(Double(high - median), minHalfWidth)
         }
 
         func distance(after: Int64, before: Int64) -> Double {
-            if before < median { return Double(median - before) / earlier }
-            return after > median ? Double(after - median) / later : 0
+            if before < median { return Double(median - before) / lowerHalfWidth }
+            return after > median ? Double(after - median) / upperHalfWidth : 0
         }
     }
 
@@ -130,7 +136,7 @@ private struct OutlierScorer {
     /// The largest distance of a view change, or of a span between stages, from its median.
     func farthest(in seen: [Seen], faultWidth: Int64 = 0) -> Outlier? {
         var farthest: Outlier?
-        func take(
+        func consider(
             _ what: Outlier.ObservedValue, _ after: Int64, _ before: Int64, _ scale: Scale, _ prediction: Prediction
         ) {
             let distance = scale.distance(after: after, before: before)
@@ -139,13 +145,13 @@ private struct OutlierScorer {
         }
         for change in seen {
             guard let scale = viewChanges[change.viewChange] else { continue }
-            take(.viewChange(change.viewChange), change.after, change.before, scale, predictions[change.viewChange])
+            consider(.viewChange(change.viewChange), change.after, change.before, scale, predictions[change.viewChange])
         }
         for (index, span) in Span.all.enumerated() {
             guard let scale = spans[index],
                 let length = span.length(in: seen, victims: victims, faultWidth: faultWidth)
             else { continue }
-            take(.span(span), length.after, length.before, scale, predictions.spans[index])
+            consider(.span(span), length.after, length.before, scale, predictions.spans[index])
         }
         return farthest
     }

@@ -28,7 +28,7 @@ package struct Prediction: Sendable, Equatable {
         return times[index] + Int64(Double(times[index + 1] - times[index]) * (position - Double(index)))
     }
 
-    /// How many happened no later than `time`.
+    /// The number of runs in which the event happened no later than `time`.
     func count(atMost time: Int64) -> Int {
         var low = 0
         var high = times.count
@@ -42,17 +42,18 @@ package struct Prediction: Sendable, Equatable {
     /// The part of the distribution that an observed interval covers: the ranks of its ends among the runs, as
     /// fractions. A uniform draw between them is uniform on 0...1 if the observation comes from the same distribution.
     package func rank(after: Int64, before: Int64) -> RankRange {
-        let all = Double(times.count + 1)
-        return RankRange(low: Double(count(atMost: after)) / all, high: Double(count(atMost: before) + 1) / all)
+        let rankCount = Double(times.count + 1)
+        return RankRange(
+            low: Double(count(atMost: after)) / rankCount, high: Double(count(atMost: before) + 1) / rankCount)
     }
 
     /// How much later than the median an observation was, ns, using the point of its interval that has this rank.
     func error(after: Int64, before: Int64, rank: Double) -> Int64? {
-        guard let median = quantile(0.5), let imputed = quantile(rank) else { return nil }
-        return min(max(imputed, after), max(after, before)) - median
+        guard let median = quantile(0.5), let timeAtRank = quantile(rank) else { return nil }
+        return min(max(timeAtRank, after), max(after, before)) - median
     }
 
-    /// Earlier or later than every run.
+    /// Whether the whole observed interval is earlier or later than every run.
     package func isBeyond(after: Int64, before: Int64) -> Bool {
         count(atMost: before) == 0 || count(atMost: after) == times.count
     }
@@ -62,16 +63,17 @@ package struct Prediction: Sendable, Equatable {
     /// `horizon` is used as its time.
     func score(of observed: Int64?, horizon: Int64) -> Double {
         guard runCount > 0 else { return 0 }
-        let y = Double(min(observed ?? horizon, horizon))
-        let n = Double(runCount)
-        var distance = 0.0
-        var spread = 0.0
+        let observedTime = Double(min(observed ?? horizon, horizon))
+        let runs = Double(runCount)
+        var sumOfDistances = 0.0
+        var sumOfPairDistances = 0.0
         for rank in 0..<runCount {
-            let x = rank < times.count ? Double(min(times[rank], horizon)) : Double(horizon)
-            distance += (x - y).magnitude
-            spread += x * (2 * Double(rank + 1) - n - 1)
+            let runTime = rank < times.count ? Double(min(times[rank], horizon)) : Double(horizon)
+            sumOfDistances += (runTime - observedTime).magnitude
+            // The times are sorted, so each is added once per earlier run and subtracted once per later run.
+            sumOfPairDistances += runTime * (2 * Double(rank + 1) - runs - 1)
         }
-        return distance / n - spread / (n * n)
+        return sumOfDistances / runs - sumOfPairDistances / (runs * runs)
     }
 }
 
@@ -88,7 +90,8 @@ package struct RankRange: Sendable, Equatable {
     package var middle: Double { (low + high) / 2 }
 }
 
-/// All predictions of the runs for one recording.
+/// All predictions for one recording: of each change in a server's view, of each stage of the failover (such as the
+/// first PFAIL), and of each span between two stages.
 package struct Predictions: Sendable {
     /// Every view change of any run, in order.
     package let viewChanges: [ViewChange]
@@ -98,6 +101,7 @@ package struct Predictions: Sendable {
     /// In the order of `Span.all`; ns from one stage to the other.
     package let spans: [Prediction]
 
+    /// - Parameter victims: the numbers of the servers that the faults made unavailable.
     init(_ runs: [[Seen]], victims: Set<Int>) {
         runCount = runs.count
         var times: [ViewChange: [Int64]] = [:]

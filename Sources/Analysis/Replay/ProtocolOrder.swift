@@ -10,9 +10,13 @@ package struct Violation: Sendable, Equatable {
     package let expected: String
 }
 
-/// Checks rules that the protocol guarantees at any latency. The rules allow for gaps in polling: a state too short to
-/// be polled counts as possible.
+/// Checks a recording against the rules that Redis Cluster guarantees at any latency. The checks allow for gaps in
+/// polling: a state too short to be polled counts as possible.
+///
+/// The observer of a CLUSTER NODES line is the server that printed it, and the subject is the node that it describes.
+/// Both are indices into `names`. A change happened between `interval.after` and `interval.before`.
 struct ProtocolOrder {
+    /// The first violation in the recording; nil if there is none.
     private(set) var first: Violation?
     private let names: [NodeName]
     private let numbers: [NodeName: Int]
@@ -20,23 +24,24 @@ struct ProtocolOrder {
     private let masters: Set<Int>
     /// Someone ran CLUSTER FAILOVER.
     private let isOrdered: Bool
+    /// The recorder polls often enough to see each FAIL flag before the election that follows it.
     private let seesEveryFailure: Bool
     private let fault: ObservedInterval
     /// The master that each node was last shown to follow.
-    private var followed: [Int: Int] = [:]
+    private var masterOfReplica: [Int: Int] = [:]
     /// By node and observer: the earliest time at which the observer can have first shown `fail?` or `fail`, µs.
-    private var failureFlags: [Int: [Int: Int64]] = [:]
+    private var earliestFlag: [Int: [Int: Int64]] = [:]
     /// The earliest time at which any observer can have marked each node as FAIL.
-    private var failures: [Int: Int64] = [:]
+    private var earliestFail: [Int: Int64] = [:]
     /// The earliest time at which each node can have claimed to be a master.
     private var masterSince: [Int: Int64] = [:]
     /// The last line of CLUSTER NODES that each observer showed for each subject.
-    private var lines: [[ClusterView.Node?]]
+    private var lastLines: [[ClusterView.Node?]]
     /// The node first shown as the owner of a slot range in an epoch.
     private var owners: [Claim: Int] = [:]
     private let observers: Set<Int>
     /// Nodes that failed to answer at some time.
-    private var silent: Set<Int> = []
+    private var silentNodes: Set<Int> = []
 
     private struct Claim: Hashable {
         var epoch: UInt64
@@ -52,24 +57,24 @@ struct ProtocolOrder {
         self.isOrdered = isOrdered
         self.fault = fault
         numbers = names.numbersByName
-        lines = Array(repeating: Array(repeating: nil, count: names.count), count: names.count)
+        lastLines = Array(repeating: Array(repeating: nil, count: names.count), count: names.count)
         observers = Set(recording.entries.compactMap(\.observer).compactMap { [numbers] in numbers[$0] })
         for case .silence(let silence) in recording.entries {
-            if let node = numbers[silence.observer] { silent.insert(node) }
+            if let node = numbers[silence.observer] { silentNodes.insert(node) }
         }
-        let shown = recording.shownLines.compactMap { name, interval, line -> ObservedLine? in
+        let observedLines = recording.shownLines.compactMap { name, interval, line -> ObservedLine? in
             guard let observer = numbers[name], let subject = numbers[line.id], !line.flags.has(.handshake) else {
                 return nil
             }
             return ObservedLine(observer: observer, subject: subject, interval: interval, line: line)
         }
         // A later poll may show an earlier event, so all causes are gathered before effects are checked.
-        for observed in shown { gather(observed) }
-        for observed in shown where first == nil {
+        for observed in observedLines { recordEarliestTimes(observed) }
+        for observed in observedLines where first == nil {
             check(observed)
-            lines[observed.observer][observed.subject] = observed.line
+            lastLines[observed.observer][observed.subject] = observed.line
             if observed.line.flags.has(.replica), let master = observed.line.master.flatMap({ numbers[$0] }) {
-                followed[observed.subject] = master
+                masterOfReplica[observed.subject] = master
             }
         }
     }
@@ -81,14 +86,14 @@ struct ProtocolOrder {
         let line: ClusterView.Node
     }
 
-    private mutating func gather(_ observed: ObservedLine) {
+    private mutating func recordEarliestTimes(_ observed: ObservedLine) {
         let since = observed.interval.after
         if observed.line.flags.has(.failing) {
-            let known = failureFlags[observed.subject]?[observed.observer]
-            failureFlags[observed.subject, default: [:]][observed.observer] = min(known ?? since, since)
+            let known = earliestFlag[observed.subject]?[observed.observer]
+            earliestFlag[observed.subject, default: [:]][observed.observer] = min(known ?? since, since)
         }
         if observed.line.flags.has(.fail) {
-            failures[observed.subject] = min(failures[observed.subject] ?? since, since)
+            earliestFail[observed.subject] = min(earliestFail[observed.subject] ?? since, since)
         }
         if observed.observer == observed.subject, observed.line.flags.has(.master) {
             masterSince[observed.subject] = min(masterSince[observed.subject] ?? since, since)
@@ -100,7 +105,7 @@ struct ProtocolOrder {
         let subject = observed.subject
         let observer = observed.observer
         let interval = observed.interval
-        if let earlier = lines[observer][subject] {
+        if let earlier = lastLines[observer][subject] {
             checkEpoch(line, earlier, subject, observer, interval)
             if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(subject) {
                 checkMajority(subject, observer, interval)
@@ -112,7 +117,7 @@ struct ProtocolOrder {
         checkOwners(line, subject, observer, interval)
     }
 
-    private mutating func fail(_ interval: ObservedInterval, _ seen: String, expected: String) {
+    private mutating func reportViolation(_ interval: ObservedInterval, _ seen: String, expected: String) {
         let time = interval.before.microsecondsLater(than: fault.after) * 1000
         first = Violation(time: time, seen: seen, expected: expected)
     }
@@ -127,7 +132,7 @@ struct ProtocolOrder {
         guard line.flags.has(.master), earlier.flags.has(.master), line.configEpoch < earlier.configEpoch else {
             return
         }
-        fail(
+        reportViolation(
             interval,
             "\(shortName(observer)) shows the config epoch of \(shortName(subject)) "
                 + "fall from \(earlier.configEpoch) to \(line.configEpoch)",
@@ -137,21 +142,21 @@ struct ProtocolOrder {
     /// FAIL needs PFAIL from a majority of the masters that own slots. A master that was not polled may have flagged
     /// it.
     private mutating func checkMajority(_ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
-        let possible = masters.filter { master in
+        let possibleReporters = masters.filter { master in
             if master == subject { return false }
-            if !observers.contains(master) || silent.contains(master) { return true }
-            return failureFlags[subject]?[master].map { $0 <= interval.before } ?? false
+            if !observers.contains(master) || silentNodes.contains(master) { return true }
+            return earliestFlag[subject]?[master].map { $0 <= interval.before } ?? false
         }
         let quorum = masters.count / 2 + 1
-        guard possible.count < quorum else { return }
-        fail(
+        guard possibleReporters.count < quorum else { return }
+        reportViolation(
             interval,
             "\(shortName(observer)) shows \(shortName(subject)) as fail "
-                + "while \(possible.count) of \(masters.count) masters can have flagged it PFAIL",
+                + "while \(possibleReporters.count) of \(masters.count) masters can have flagged it PFAIL",
             expected: "a quorum of \(quorum) flags it PFAIL before any server marks it as fail")
     }
 
-    /// A delayed packet can only explain the line if the node was once a master.
+    /// Whether an apparent promotion is only a delayed packet from the time when the node was a master.
     private func isStaleClaim(_ observed: ObservedLine, after earlier: ClusterView.Node) -> Bool {
         guard observed.observer != observed.subject, let firstClaim = masterSince[observed.subject] else {
             return false
@@ -161,11 +166,11 @@ struct ProtocolOrder {
 
     /// A replica becomes a master when its master has failed, or when it is ordered to.
     private mutating func checkPromotion(_ subject: Int, _ observer: Int, _ interval: ObservedInterval) {
-        guard !isOrdered, seesEveryFailure, let master = followed[subject] else { return }
-        if let since = failures[master], since <= interval.before { return }
+        guard !isOrdered, seesEveryFailure, let master = masterOfReplica[subject] else { return }
+        if let since = earliestFail[master], since <= interval.before { return }
         // A node that was never polled may have shown the failure.
         guard observers.count == names.count else { return }
-        fail(
+        reportViolation(
             interval,
             "\(shortName(observer)) shows \(shortName(subject)) as master "
                 + "while no server shows its master \(shortName(master)) as fail",
@@ -181,7 +186,7 @@ struct ProtocolOrder {
             let claim = Claim(epoch: line.configEpoch, slot: range.lowerBound)
             let owner = owners[claim, default: subject]
             guard owner == subject else {
-                fail(
+                reportViolation(
                     interval,
                     "\(shortName(observer)) shows \(shortName(subject)) as the owner of slot \(range.lowerBound) "
                         + "in config epoch \(line.configEpoch), which was \(shortName(owner))'s",

@@ -3,7 +3,11 @@ import Recording
 import RedisCluster
 import SystemModel
 
-/// When each node answered the recorder, and under which address.
+/// When each node answered the recorder, and under which address. A replay infers crashes, freezes and restarts from
+/// it.
+///
+/// `init` collects the silences, decides for each whether the server was really down, and then refines when it ended.
+/// Nodes are indices into `names`. An `ObservedInterval` bounds a moment: later than `after`, no later than `before`.
 struct RecordedUptime {
     /// A time in which a node did not answer, µs after the recording's start.
     struct Silence {
@@ -36,12 +40,12 @@ struct RecordedUptime {
         runIDs = Array(repeating: [], count: names.count)
         let numbers = names.numbersByName
         // For each node that is silent at this point, the index of its entry in `silences`.
-        var ongoing = [Int?](repeating: nil, count: names.count)
+        var ongoingSilences = [Int?](repeating: nil, count: names.count)
         for entry in recording.entries {
             switch entry {
             case .silence(let silence):
                 guard let node = numbers[silence.observer] else { continue }
-                take(silence, node, &ongoing)
+                updateSilences(silence, node, &ongoingSilences)
             case .server(let server):
                 guard let node = numbers[server.id] else { continue }
                 if addresses[node].last != server.address { addresses[node].append(server.address) }
@@ -60,8 +64,8 @@ struct RecordedUptime {
             let start = silences[index].begins.after
             if let announced = addressChanges.first(of: node, from: start, to: end.before) {
                 silences[index].ends = announced
-            } else if silences[index].died, let heard = pongs.first(of: node, answering: end) {
-                silences[index].ends = heard
+            } else if silences[index].died, let firstPong = pongs.first(of: node, answering: end) {
+                silences[index].ends = firstPong
             }
         }
         silences.sort { ($0.begins.before, $0.node) < ($1.begins.before, $1.node) }
@@ -69,17 +73,18 @@ struct RecordedUptime {
 
     /// Begins, continues or ends a node's silence. `.refused` is a closed port, whereas `isRefusal` means that a
     /// running server rejects the recorder.
-    private mutating func take(_ silence: ObservedSilence, _ node: Int, _ ongoing: inout [Int?]) {
-        if let index = ongoing[node] {
-            let known = silences[index]
+    private mutating func updateSilences(_ silence: ObservedSilence, _ node: Int, _ ongoingSilences: inout [Int?]) {
+        if let index = ongoingSilences[node] {
+            let current = silences[index]
             // A rejection after a period of silence means that the server is back. An immediate one means that it only
             // closed our connection.
-            let isBack = silence.isRefusal && !known.isRecorderFault && silence.interval.after > known.begins.before
-            let hasGone = known.isRecorderFault && silence.kind == .refused
-            if silence.kind == .answers || isBack || hasGone {
+            let isBack = silence.isRefusal && !current.isRecorderFault && silence.interval.after > current.begins.before
+            // A server that only rejected the recorder has now really stopped, which begins a new silence.
+            let hasClosedPort = current.isRecorderFault && silence.kind == .refused
+            if silence.kind == .answers || isBack || hasClosedPort {
                 silences[index].ends = silence.interval
                 silences[index].endsUnseen = silence.kind != .answers
-                ongoing[node] = nil
+                ongoingSilences[node] = nil
             } else {
                 if silence.kind != .timeout { silences[index].died = true }
                 if silence.kind == .refused { silences[index].isFullResync = false }
@@ -88,7 +93,7 @@ struct RecordedUptime {
             }
         }
         guard silence.kind != .answers else { return }
-        ongoing[node] = silences.count
+        ongoingSilences[node] = silences.count
         silences.append(
             Silence(
                 node: node, begins: silence.interval, died: silence.kind != .timeout,
@@ -105,7 +110,7 @@ struct RecordedUptime {
         judged.died = hasRestarted || (silence.died && !judged.isRecorderFault)
         guard !hasRestarted, !judged.isFullResync, !judged.isRecorderFault, !failureFlags.isSuspected(during: silence)
         else {
-            // The same process had closed its port to us.
+            // An unchanged run ID shows that the process survived, even if its port seemed closed.
             if !hasRestarted, canCompareRunIDs(silence) { judged.died = false }
             return judged
         }
@@ -121,7 +126,7 @@ struct RecordedUptime {
     }
 
     private func endsWithNewRunID(_ silence: Silence) -> Bool {
-        // The server's entry may follow the first answer by a poll.
+        // The new run ID may be recorded a poll after the first answer, so allow 2 s more.
         guard let end = silence.ends?.before.addingReportingOverflow(2_000_000), !end.overflow else { return false }
         return runIDs[silence.node].dropFirst().contains {
             $0.at >= silence.begins.after && $0.at <= end.partialValue
@@ -136,11 +141,11 @@ struct RecordedUptime {
     /// Whether all nodes were silent at some time within a silence. If so, the recorder itself was cut off.
     func areAllSilent(during silence: Silence) -> Bool {
         guard !silence.died, addresses.count > 1 else { return false }
-        let together = silences.filter { other in
+        let overlapping = silences.filter { other in
             other.begins.after < (silence.ends?.before ?? Int64.max)
                 && silence.begins.after < (other.ends?.before ?? Int64.max)
         }
-        return Set(together.map(\.node)).count == addresses.count
+        return Set(overlapping.map(\.node)).count == addresses.count
     }
 
     /// Whether a node was ever reached under another address than at first.

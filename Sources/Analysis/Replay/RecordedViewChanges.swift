@@ -3,14 +3,19 @@ import RedisCluster
 
 /// Extracts the changes in the servers' views from a recording, in the form that `SimulatedViewChanges` gives them for
 /// a simulated run.
+///
+/// An observer is a polled server, and the arrays are indexed by its number. Each change gets two times: when it can
+/// have happened, and when a recorder that is never late would have shown it.
 struct RecordedViewChanges {
     private(set) var collector: ViewChangeCollector
     /// Since when an observer that does not answer has been silent, µs after the recording's start.
     private var silentSince: [Int64?]
     /// The last time that a silent observer did not answer, µs after the recording's start.
     private var silentUntil: [Int64]
+    /// Whether the last `cluster_state` was ok; nil before the first.
     private var stateIsOk: [Bool?]
     private let fault: ObservedInterval
+    /// The wall-clock time of the recording's start, in µs.
     private let startedAt: Int64
     /// Ideal recorders for CLUSTER NODES and CLUSTER INFO.
     private let views: IdealRecorder
@@ -36,8 +41,8 @@ struct RecordedViewChanges {
     private mutating func take(_ entry: Recording.Entry) {
         guard let observer = entry.observer.flatMap({ collector.number(of: $0) }) else { return }
         switch entry {
-        case .view(let seen): show(seen.view.nodes, observer, seen.interval)
-        case .change(let change): show(change.lines, observer, change.interval)
+        case .view(let seen): collectChanges(seen.view.nodes, observer, seen.interval)
+        case .change(let change): collectChanges(change.lines, observer, change.interval)
         case .silence(let silence):
             if silence.kind == .answers {
                 silentUntil[observer] = silence.interval.after
@@ -50,7 +55,7 @@ struct RecordedViewChanges {
             guard let state = status.fields.first(where: { $0.name == "cluster_state" }) else { return }
             let isOk = state.value == "ok"
             defer { stateIsOk[observer] = isOk }
-            guard let earlier = stateIsOk[observer], earlier != isOk else { return }
+            guard let wasOk = stateIsOk[observer], wasOk != isOk else { return }
             collector.add(
                 isOk ? .stateUp : .stateDown, observer, observer, status.interval.since(fault),
                 shown: states.answer(to: sinceLastPoll(observer, status.interval)).since(fault))
@@ -59,11 +64,11 @@ struct RecordedViewChanges {
     }
 
     /// A change that a server shows after a silence may have happened at any time since its last answer.
-    private mutating func show(_ lines: [ClusterView.Node], _ observer: Int, _ interval: ObservedInterval) {
+    private mutating func collectChanges(_ lines: [ClusterView.Node], _ observer: Int, _ interval: ObservedInterval) {
         let start = min(interval.after, silentSince[observer] ?? interval.after)
         let time = ObservedInterval(after: start, before: interval.before).since(fault)
         silentSince[observer] = nil
-        let change = sinceLastPoll(observer, interval)
+        let pollInterval = sinceLastPoll(observer, interval)
         let returnTime = returned[observer]
         returned[observer] = nil
         for line in lines {
@@ -75,7 +80,7 @@ struct RecordedViewChanges {
                 if let returnTime { return views.answer(from: returnTime).since(fault) }
                 // Only a pong clears PFAIL (clusterProcessPacket), and the line says when the last one came.
                 let pong = kind == .cleared ? line.pongTime(startedAt: startedAt) : nil
-                return views.answer(to: change, by: pong).since(fault)
+                return views.answer(to: pollInterval, by: pong).since(fault)
             }
         }
     }
@@ -98,24 +103,26 @@ extension ClusterView.Node {
 extension Recording {
     /// The polling intervals: from the header for views, and from the width of the answers' intervals for CLUSTER INFO.
     func polling(_ names: [NodeName]) -> Polling {
-        let known = Set(names)
-        var widths: [Int64] = []
+        let knownNodes = Set(names)
+        var gapsBetweenAnswers: [Int64] = []
         // Neither the first answer nor the first one after a silence has a predecessor.
         var answering = Set<NodeName>()
         for entry in entries {
-            guard let observer = entry.observer, known.contains(observer) else { continue }
+            guard let observer = entry.observer, knownNodes.contains(observer) else { continue }
             switch entry {
             case .silence: answering.remove(observer)
             case .status(let status) where status.fields.contains(where: { $0.name == "cluster_state" }):
                 if answering.insert(observer).inserted { continue }
-                widths.append(status.interval.before.microsecondsLater(than: status.interval.after))
+                gapsBetweenAnswers.append(status.interval.before.microsecondsLater(than: status.interval.after))
             case .server, .view, .change, .status, .note: break
             }
         }
-        widths.sort()
-        let views = header.interval.microsecondsLater(than: 0) * 1000
-        if !widths.isEmpty { return Polling(views: views, states: max(1, widths[widths.count / 2]) * 1000) }
+        gapsBetweenAnswers.sort()
+        let viewInterval = header.interval.microsecondsLater(than: 0) * 1000
+        if !gapsBetweenAnswers.isEmpty {
+            return Polling(views: viewInterval, states: max(1, gapsBetweenAnswers[gapsBetweenAnswers.count / 2]) * 1000)
+        }
         // If CLUSTER INFO is polled at all, it is polled about as often as the views.
-        return Polling(views: views, states: answering.isEmpty ? nil : views)
+        return Polling(views: viewInterval, states: answering.isEmpty ? nil : viewInterval)
     }
 }

@@ -3,7 +3,11 @@ package import Recording
 import RedisCluster
 package import SystemModel
 
-/// One recording, compared with simulated runs of the same faults.
+/// One recording of a real cluster, compared with simulated runs of the same faults.
+///
+/// `init` rebuilds the cluster and its faults from the recording, simulates them, and ranks each observation among the
+/// runs. A view change is a change in a server's CLUSTER NODES or CLUSTER INFO, and a stage is a milestone such as the
+/// first PFAIL. Polling only bounds their times: later than `after`, and no later than `before`.
 package struct RecordingReplay: Sendable {
     package let reconstruction: Reconstruction
     package let scenario: ImpliedScenario
@@ -11,7 +15,7 @@ package struct RecordingReplay: Sendable {
     package let typedNotes: [Note]
     /// The numbers of the servers that the faults made unavailable.
     package let victims: [Int]
-    /// The length of the comparison, ns after the fault. Later events are censored.
+    /// The length of the comparison, ns after the fault. Later events are ignored.
     package let horizon: Int64
     /// Runs began with the pings that the recording's first views show.
     package let isConditionedOnPings: Bool
@@ -21,7 +25,7 @@ package struct RecordingReplay: Sendable {
     /// Every stage, reached or not.
     package let stages: [ComparedStage]
     package let violation: Violation?
-    /// See `OutlierTest`.
+    /// The three p-values of `OutlierTest`. A small one means that the recording is unlike the runs.
     package let timingSurprise: Double
     package let outlierSurprise: Double
     package let occurrenceSurprise: Double
@@ -72,9 +76,10 @@ package struct RecordingReplay: Sendable {
         let implied = ImpliedScenario(
             recording, names: names, model: reconstruction.model, nodeTimeout: reconstruction.nodeTimeoutSource)
         let fault = implied.fault ?? ObservedInterval(after: reconstruction.begins, before: reconstruction.begins)
-        let all = RecordedViewChanges.of(recording, names: names, fault: fault).map(implied.allowingForUnseenCommands)
-        let horizon = RecordingReplay.horizon(recording, implied, all, fault)
-        let seen = all.filter { $0.shownBefore <= horizon }
+        let allChanges = RecordedViewChanges.of(recording, names: names, fault: fault).map(
+            implied.allowingForUnseenCommands)
+        let horizon = RecordingReplay.horizon(recording, implied, allChanges, fault)
+        let seen = allChanges.filter { $0.shownBefore <= horizon }
             .sorted { ($0.before, $0.viewChange) < ($1.before, $1.viewChange) }
         let runHorizon = RecordingReplay.runHorizon(
             horizon, implied, seen, nodeTimeout: reconstruction.model.conf.nodeTimeout)
@@ -91,7 +96,7 @@ package struct RecordingReplay: Sendable {
         let predictions = Predictions(runs, victims: victims)
         // To judge one recording, compare it with runs that are cut off at the same time.
         let truncatedRuns = runHorizon == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
-        let surprise = OutlierTest(
+        let outlierTest = OutlierTest(
             of: seen, against: truncatedRuns,
             runHorizon == horizon ? predictions : Predictions(truncatedRuns, victims: victims),
             victims: victims, resolution: simulation.polling.views,
@@ -110,11 +115,11 @@ package struct RecordingReplay: Sendable {
             ComparedStage(stage, stage.time(in: seen, victims: victims), predictions[stage], until: horizon, &rng)
         }
         violation = RecordingReplay.violation(recording, implied, reconstruction, fault)
-        timingSurprise = surprise.timing
-        outlierSurprise = surprise.outlierSurprise
-        occurrenceSurprise = surprise.occurrence
+        timingSurprise = outlierTest.timing
+        outlierSurprise = outlierTest.outlierSurprise
+        occurrenceSurprise = outlierTest.occurrence
         lateness = RecordingReplay.lateness(recording, fault: fault, horizon: horizon)
-        farthest = surprise.farthest
+        farthest = outlierTest.farthest
         misfit = predictions.misfit(of: seen, horizon: horizon)
         self.simulation = simulation
         self.seen = seen
@@ -122,14 +127,15 @@ package struct RecordingReplay: Sendable {
 
     /// The first observation that contradicts the notes or the protocol.
     private static func violation(
-        _ recording: Recording, _ implied: ImpliedScenario, _ found: Reconstruction, _ fault: ObservedInterval
+        _ recording: Recording, _ implied: ImpliedScenario, _ reconstruction: Reconstruction, _ fault: ObservedInterval
     ) -> Violation? {
         // A command that can't be replayed, such as CLUSTER RESET, may legitimately break the protocol rules.
         guard implied.obstacles.isEmpty else { return nil }
         let isOrdered = implied.steps.contains { if case .failover = $0.action { true } else { false } }
-        return ActionEvidence(recording, implied, names: found.names, fault: fault).contradiction
+        return ActionEvidence(recording, implied, names: reconstruction.names, fault: fault).contradiction
             ?? ProtocolOrder(
-                recording, names: found.names, masters: found.model.shape.masters, fault: fault, isOrdered: isOrdered
+                recording, names: reconstruction.names, masters: reconstruction.model.shape.masters, fault: fault,
+                isOrdered: isOrdered
             ).first
     }
 
@@ -144,9 +150,9 @@ package struct RecordingReplay: Sendable {
             implied.steps.map { step in
                 step.middle.microsecondsLater(than: origin) * 1000 + min(step.action.duration ?? 0, end)
             }.max() ?? 0
-        let last = max(lastStep, seen.map(\.before).max() ?? 0, 0)
+        let lastEvent = max(lastStep, seen.map(\.before).max() ?? 0, 0)
         let minute: Int64 = 60_000_000_000
-        return min(end, last + 2 * minute, 360 * minute)
+        return min(end, lastEvent + 2 * minute, 360 * minute)
     }
 
     /// How long the runs are simulated, ns after the fault.
@@ -171,14 +177,14 @@ package struct RecordingReplay: Sendable {
 
     /// The most by which the gap between two answers exceeded the polling interval, ns.
     private static func lateness(_ recording: Recording, fault: ObservedInterval, horizon: Int64) -> Int64 {
-        recording.entries.reduce(0) { late, entry in
+        recording.entries.reduce(0) { maxLateness, entry in
             guard case .change(let change) = entry, change.interval.before >= fault.after,
                 change.interval.after.microsecondsLater(than: fault.before) * 1000 <= horizon
-            else { return late }
+            else { return maxLateness }
             // A recorder that polls slowly at rest polls quickly from the fault on.
             let lastPoll = max(change.interval.after, min(fault.before, change.interval.before))
             let gap = change.interval.before.microsecondsLater(than: lastPoll)
-            return max(late, (gap - recording.header.interval) * 1000)
+            return max(maxLateness, (gap - recording.header.interval) * 1000)
         }
     }
 
@@ -223,11 +229,11 @@ extension RecordingReplay.ComparedViewChange {
     init(_ seen: Seen, _ prediction: Prediction, _ rng: inout RandomStream) {
         self.seen = seen
         self.prediction = prediction
-        let isEnough = prediction.times.count >= OutlierTest.enough
+        let hasEnoughRuns = prediction.times.count >= OutlierTest.enough
         let ranks = prediction.rank(after: seen.after, before: seen.before)
         let rank = ranks.low + (ranks.high - ranks.low) * rng.uniform()
-        self.rank = isEnough ? rank : nil
-        error = isEnough ? prediction.error(after: seen.after, before: seen.before, rank: rank) : nil
+        self.rank = hasEnoughRuns ? rank : nil
+        error = hasEnoughRuns ? prediction.error(after: seen.after, before: seen.before, rank: rank) : nil
     }
 }
 
@@ -258,15 +264,16 @@ extension Predictions {
     /// The mean score over the view changes that occurred in the recording or in at least 5 % of the runs, ns.
     func misfit(of seen: [Seen], horizon: Int64) -> Double {
         var observed: [ViewChange: Int64] = [:]
-        for one in seen {
+        for change in seen {
             // Use the best-fitting point of the interval: a wide interval is no evidence against any time in it.
-            let median = self[one.viewChange].quantile(0.5) ?? one.middle
-            observed[one.viewChange] = min(max(median, one.after), one.before)
+            let median = self[change.viewChange].quantile(0.5) ?? change.middle
+            observed[change.viewChange] = min(max(median, change.after), change.before)
         }
-        let scored = viewChanges.filter { observed[$0] != nil || self[$0].share >= 0.05 }
-        let unknown = observed.keys.filter { self[$0].times.isEmpty }.sorted()
-        let all = scored + unknown
-        guard !all.isEmpty else { return 0 }
-        return all.reduce(0) { $0 + self[$1].score(of: observed[$1], horizon: horizon) } / Double(all.count)
+        let predicted = viewChanges.filter { observed[$0] != nil || self[$0].share >= 0.05 }
+        let unpredicted = observed.keys.filter { self[$0].times.isEmpty }.sorted()
+        let scoredChanges = predicted + unpredicted
+        guard !scoredChanges.isEmpty else { return 0 }
+        return scoredChanges.reduce(0) { $0 + self[$1].score(of: observed[$1], horizon: horizon) }
+            / Double(scoredChanges.count)
     }
 }

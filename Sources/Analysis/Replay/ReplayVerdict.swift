@@ -14,9 +14,9 @@ package struct Judgement: Sendable {
     /// For `disagrees`, each mismatch, clearest first; otherwise why no stronger verdict is possible.
     package let reasons: [String]
 
-    /// The significance level for all tests over several recordings together, and the one for rejecting a single
-    /// recording.
+    /// The significance level for all tests over several recordings together.
     static let level = 0.01
+    /// The significance level for outliers. It is just above 2 / 1001, so that one recording can fail with 1,000 runs.
     static let singleRecordingLevel = 0.0021
     /// With fewer recordings, each is only judged by itself.
     static let several = 5
@@ -48,7 +48,7 @@ package struct Judgement: Sendable {
         self.reasons = shortcomings.isEmpty ? [Judgement.agreementSummary(usable, agreement)] : shortcomings
     }
 
-    /// Protocol violations.
+    /// One sentence about the first violation of the protocol's rules; empty if there is none.
     private static func protocolViolations(_ replays: [RecordingReplay]) -> [String] {
         let violations = replays.compactMap(\.violation)
         guard let first = violations.first else { return [] }
@@ -56,13 +56,14 @@ package struct Judgement: Sendable {
         return ["\(first.seen) at \(seconds(first.time)); expected: \(first.expected)\(others)"]
     }
 
-    /// Recordings that are more extreme than all but at most two runs, if there are more of them than chance explains.
+    /// Reports recordings with rare events or extreme times, if there are more such recordings than chance explains. A
+    /// recording counts if at most one run is as extreme.
     private static func outliers(_ replays: [RecordingReplay]) -> [String] {
         guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
-        let level = 2.0 / Double(runCount + 1)
+        let outlierLevel = 2.0 / Double(runCount + 1)
         var reasons: [String] = []
-        let withRareEvents = replays.filter { $0.occurrenceSurprise <= level * roundingMargin }
-        if binomialTail(withRareEvents.count, of: replays.count, level) <= singleRecordingLevel,
+        let withRareEvents = replays.filter { $0.occurrenceSurprise <= outlierLevel * roundingMargin }
+        if binomialTail(withRareEvents.count, of: replays.count, outlierLevel) <= singleRecordingLevel,
             let first = withRareEvents.first
         {
             if let finding = first.firstUnpredicted {
@@ -78,9 +79,9 @@ package struct Judgement: Sendable {
             }
         }
         let withExtremeTimes = replays.filter {
-            !$0.isLate && $0.timingSurprise <= level * roundingMargin && $0.farthest?.isBeyondAll == true
+            !$0.isLate && $0.timingSurprise <= outlierLevel * roundingMargin && $0.farthest?.isBeyondAll == true
         }
-        if binomialTail(withExtremeTimes.count, of: replays.count, level) <= singleRecordingLevel,
+        if binomialTail(withExtremeTimes.count, of: replays.count, outlierLevel) <= singleRecordingLevel,
             let replay = withExtremeTimes.first,
             let outlier = replay.farthest,
             let low = outlier.prediction.times.first, let high = outlier.prediction.times.last
@@ -99,24 +100,25 @@ package struct Judgement: Sendable {
         return reasons
     }
 
-    /// With few recordings: those that have more transitions outside all runs than any run has outside the other runs.
-    /// With several recordings the stages show this instead.
+    /// Reports a recording in which unusually many transitions are earlier or later than in all runs. It is used for
+    /// few recordings; with more, `shifts` detects the same.
     private static func outlierRecordings(_ replays: [RecordingReplay]) -> [String] {
         guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
-        let level = 2.0 / Double(runCount + 1)
-        let withManyOutliers = replays.filter { !$0.isLate && $0.outlierSurprise <= level * roundingMargin }
-        guard binomialTail(withManyOutliers.count, of: replays.count, level) <= singleRecordingLevel,
+        let outlierLevel = 2.0 / Double(runCount + 1)
+        let withManyOutliers = replays.filter { !$0.isLate && $0.outlierSurprise <= outlierLevel * roundingMargin }
+        guard binomialTail(withManyOutliers.count, of: replays.count, outlierLevel) <= singleRecordingLevel,
             let replay = withManyOutliers.first
         else {
             return []
         }
-        let beyond = replay.findings.filter { $0.prediction.isBeyond($0.seen) }
-        guard let first = beyond.first, let low = first.prediction.times.first, let high = first.prediction.times.last
+        let outlyingChanges = replay.findings.filter { $0.prediction.isBeyond($0.seen) }
+        guard let first = outlyingChanges.first, let low = first.prediction.times.first,
+            let high = first.prediction.times.last
         else { return [] }
         let direction = first.seen.middle < low ? "earlier" : "later"
         return [
             "\(replay.sentence(first.seen.viewChange)) at \(seconds(first.seen.middle)), \(direction) than in all "
-                + "\(runCount) runs: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
+                + "\(runCount) runs: \(seconds(low)) to \(seconds(high)); and so are \(outlyingChanges.count) of "
                 + "\(replay.findings.count) transitions"
         ]
     }
@@ -126,18 +128,20 @@ package struct Judgement: Sendable {
     private static func shifts(_ agreement: Agreement) -> [String] {
         let tests = agreement.stages.count { $0.pValue != nil } + agreement.stages.count
         guard tests > 0 else { return [] }
-        let limit = level / Double(tests)
+        let levelPerTest = level / Double(tests)
         var reasons: [String] = []
         for stage in agreement.stages {
-            if stage.occurrence < limit {
+            if stage.occurrence < levelPerTest {
                 reasons.append(
                     "\(stage.stage.phrase): reached in \(stage.reached) of \(agreement.recordings) recordings, "
                         + "\(Digits.fixed(stage.expected, 1)) were expected")
             }
-            if let p = stage.pValue, p < limit, let distance = stage.distance, let bound = stage.limit {
+            if let pValue = stage.pValue, pValue < levelPerTest, let distance = stage.distance,
+                let maxDistance = stage.limit
+            {
                 reasons.append(
                     "\(stage.stage.phrase): \(shift(stage)); distance \(Digits.fixed(distance, 3)), "
-                        + "limit \(Digits.fixed(bound, 3))")
+                        + "limit \(Digits.fixed(maxDistance, 3))")
             }
         }
         if let band = agreement.bands.first(where: { $0.nominal == 0.9 }), reasons.isEmpty {
@@ -159,15 +163,16 @@ package struct Judgement: Sendable {
         return "\(seconds(Int64(error.value.magnitude))) \(direction) than predicted (median)"
     }
 
+    /// The reasons why the data is too little for a verdict; empty if it is enough.
     private static func shortcomings(_ replays: [RecordingReplay], _ usable: [RecordingReplay]) -> [String] {
         if replays.isEmpty { return ["there is no recording"] }
         if usable.isEmpty { return replays.flatMap(\.scenario.obstacles) }
         if usable.allSatisfy({ $0.scenario.steps.isEmpty && $0.seen.isEmpty }) {
             return ["nothing was done to the cluster, and nothing happened to it"]
         }
-        let ranked = usable.reduce(0) { $0 + $1.findings.count { $0.rank != nil } }
-        if ranked < minTransitions {
-            return ["only \(ranked) transitions can be compared; at least \(minTransitions) are needed"]
+        let comparableCount = usable.reduce(0) { $0 + $1.findings.count { $0.rank != nil } }
+        if comparableCount < minTransitions {
+            return ["only \(comparableCount) transitions can be compared; at least \(minTransitions) are needed"]
         }
         if usable.count < several, let late = usable.map(\.lateness).max(), usable.contains(where: \.isLate) {
             return ["answers came up to \(seconds(late)) late: a server stalled, which the model does not include"]
@@ -197,12 +202,12 @@ package struct Judgement: Sendable {
         guard count > 0 else { return 1 }
         var term = 1.0
         for _ in 0..<trials { term *= 1 - chance }
-        var below = 0.0
-        for k in 0..<min(count, trials) {
-            below += term
-            term *= Double(trials - k) / Double(k + 1) * chance / (1 - chance)
+        var probabilityOfFewer = 0.0
+        for successes in 0..<min(count, trials) {
+            probabilityOfFewer += term
+            term *= Double(trials - successes) / Double(successes + 1) * chance / (1 - chance)
         }
-        return max(0, 1 - below)
+        return max(0, 1 - probabilityOfFewer)
     }
 }
 

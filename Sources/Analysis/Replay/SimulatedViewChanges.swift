@@ -36,23 +36,28 @@ private struct PollSchedule {
 
     /// When the first poll after `time` is sent and answered.
     func next(after time: Int64) -> Int64 {
-        var answer = due(after: time)
-        for spot in blindSpots where spot.contains(answer) {
+        var pollTime = due(after: time)
+        for spot in blindSpots where spot.contains(pollTime) {
             guard spot.upperBound < Self.never else { return Self.never }
-            answer = due(after: spot.upperBound - 1)
+            pollTime = due(after: spot.upperBound - 1)
         }
-        return answer
+        return pollTime
     }
 
+    /// The first scheduled poll after `time`, whether or not it is answered.
     private func due(after time: Int64) -> Int64 {
         let shifted = time - phase
-        let past = shifted >= 0 ? shifted / interval : (shifted - interval + 1) / interval
-        return (past + 1) * interval + phase
+        // Division that rounds down, also for negative times.
+        let elapsedIntervals = shifted >= 0 ? shifted / interval : (shifted - interval + 1) / interval
+        return (elapsedIntervals + 1) * interval + phase
     }
 }
 
 /// The observations that a polling recorder would have made of a run, with both the exact times and the times of the
 /// polls.
+///
+/// A `Watch` has every change of every server's view in a run. Each server (the observer) gets a `PollSchedule`, and
+/// changes that no poll would have seen are dropped, so that the run can be compared with a real recording.
 struct SimulatedViewChanges {
     private var collector: ViewChangeCollector
     private let polling: Polling
@@ -100,54 +105,55 @@ struct SimulatedViewChanges {
                 lastShownIsOk = state.isOk
                 continue
             }
-            let answer = polls.next(after: state.time)
-            if answer == PollSchedule.never { break }
+            let pollTime = polls.next(after: state.time)
+            if pollTime == PollSchedule.never { break }
             // The state changed again before the next poll.
-            if position + 1 < states.count, polls.next(after: states[position + 1].time) == answer { continue }
+            if position + 1 < states.count, polls.next(after: states[position + 1].time) == pollTime { continue }
             guard lastShownIsOk != state.isOk else { continue }
             lastShownIsOk = state.isOk
             collector.add(
                 state.isOk ? .stateUp : .stateDown, observer, observer, (state.time, state.time),
-                shown: (answer, answer))
+                shown: (pollTime, pollTime))
         }
     }
 
     /// Changes between two polls are merged.
     private mutating func addViewChanges(_ changes: [Watch.NodeLineChange], of observer: Int, _ polls: PollSchedule) {
         var pending: [Watch.NodeLineChange] = []
-        var answer = Int64.min
+        var pollTime = Int64.min
         for change in changes {
             if let begins = polls.begins, change.time < begins {
                 collector.begin(with: change.line, by: observer)
                 continue
             }
             let next = polls.next(after: change.time)
-            if next != answer {
-                flush(&pending, observer, shownAt: answer)
-                answer = next
+            if next != pollTime {
+                flush(&pending, observer, shownAt: pollTime)
+                pollTime = next
             }
             pending.append(change)
         }
-        flush(&pending, observer, shownAt: answer)
+        flush(&pending, observer, shownAt: pollTime)
     }
 
-    private mutating func flush(_ pending: inout [Watch.NodeLineChange], _ observer: Int, shownAt answer: Int64) {
+    /// Reports the changes since the previous poll. The poll sees only the last line for each node.
+    private mutating func flush(_ pending: inout [Watch.NodeLineChange], _ observer: Int, shownAt pollTime: Int64) {
         defer { pending.removeAll(keepingCapacity: true) }
-        if answer == PollSchedule.never { return }
+        if pollTime == PollSchedule.never { return }
         for (position, change) in pending.enumerated() {
-            let isLast = !pending[(position + 1)...].contains { $0.line.id == change.line.id }
-            guard isLast else { continue }
-            let earlier = pending[...position].filter { $0.line.id == change.line.id }
+            let isLastForNode = !pending[(position + 1)...].contains { $0.line.id == change.line.id }
+            guard isLastForNode else { continue }
+            let changesOfNode = pending[...position].filter { $0.line.id == change.line.id }
             collector.take(change.line, by: observer) { aspect in
                 // When this aspect took its current value.
                 var since = change.time
-                for other in earlier.reversed() {
+                for other in changesOfNode.reversed() {
                     guard aspect.isSame(other.line, change.line) else { break }
                     since = other.time
                 }
                 return (since, since)
             } shown: { _ in
-                (answer, answer)
+                (pollTime, pollTime)
             }
         }
     }

@@ -1,7 +1,8 @@
 import RedisCluster
 
-/// A change in what an observer's CLUSTER NODES or CLUSTER INFO shows about a node. It is detected the same way in
-/// recordings and runs. Nodes are numbered like the simulation's processes.
+/// A change in the CLUSTER NODES or CLUSTER INFO reply of one server (the observer) about one node (the subject).
+/// `ViewChangeCollector` detects it in the same way in recordings of real clusters and in simulated runs, so that the
+/// two can be compared. Nodes are numbered like the simulation's processes.
 package struct ViewChange: Sendable, Hashable, Comparable {
     package var kind: Kind
     package var observer: Int
@@ -65,7 +66,7 @@ package struct Seen: Sendable, Equatable {
     package var middle: Int64 { after + (before - after) / 2 }
 }
 
-/// Something between two instants, ns after the fault.
+/// The lower and the upper bound of a moment, ns after the fault.
 typealias ViewChangeTime = (after: Int64, before: Int64)
 
 /// The parts of a line that a view change can concern.
@@ -86,10 +87,10 @@ enum Aspect: CaseIterable {
             if earlier.flags.has(.replica), later.flags.has(.master) { return .promoted }
             return earlier.flags.has(.master) && later.flags.has(.replica) ? .demoted : nil
         case .master:
-            guard earlier.flags.has(.replica), later.flags.has(.replica), let was = earlier.master,
-                let now = later.master
+            guard earlier.flags.has(.replica), later.flags.has(.replica), let oldMaster = earlier.master,
+                let newMaster = later.master
             else { return nil }
-            return was == now ? nil : .follows
+            return oldMaster == newMaster ? nil : .follows
         case .address:
             guard !earlier.address.ip.isEmpty, !later.address.ip.isEmpty else { return nil }
             let isSame = earlier.address.ip == later.address.ip && earlier.address.port == later.address.port
@@ -113,33 +114,37 @@ enum Aspect: CaseIterable {
 struct ViewChangeCollector {
     private(set) var seen: [Seen] = []
     /// The last line that each observer showed for each subject, at `observer * count + subject`.
-    private var last: [ClusterView.Node?]
-    private var counts: [ViewChange: Int] = [:]
+    private var lastLines: [ClusterView.Node?]
+    /// How often each change has occurred. The keys have `occurrence` 0.
+    private var occurrenceCounts: [ViewChange: Int] = [:]
     private let numbers: [NodeName: Int]
     private let count: Int
 
     /// `names` are the nodes' ids by number.
     init(names: [NodeName]) {
         count = names.count
-        last = Array(repeating: nil, count: count * count)
+        lastLines = Array(repeating: nil, count: count * count)
         numbers = names.numbersByName
     }
 
     func number(of name: NodeName) -> Int? { numbers[name] }
 
-    /// Takes a line. `time` says when a change in the given respect happened, `shown` when an answer showed it.
+    /// Compares a line with the observer's previous one for that node, and records each difference.
+    ///
+    /// - Parameter time: when the given aspect changed.
+    /// - Parameter shown: when a poll showed the change.
     mutating func take(
         _ line: ClusterView.Node, by observer: Int, at time: (Aspect) -> ViewChangeTime,
         shown: (ViewChange.Kind) -> ViewChangeTime
     ) {
         guard let subject = numbers[line.id], !line.flags.has(.handshake) else { return }
-        guard let earlier = last[observer * count + subject] else {
-            last[observer * count + subject] = line
+        guard let earlier = lastLines[observer * count + subject] else {
+            lastLines[observer * count + subject] = line
             return
         }
         var line = line
         if observer != subject, line.isStaleClaim(after: earlier) { line.keepRole(of: earlier) }
-        last[observer * count + subject] = line
+        lastLines[observer * count + subject] = line
         for aspect in Aspect.allCases {
             guard let kind = aspect.kind(from: earlier, to: line) else { continue }
             add(kind, observer, subject, time(aspect), shown: shown(kind))
@@ -149,15 +154,15 @@ struct ViewChangeCollector {
     /// Takes an observer's first line for a node, as its initial state.
     mutating func begin(with line: ClusterView.Node, by observer: Int) {
         guard let subject = numbers[line.id], !line.flags.has(.handshake) else { return }
-        last[observer * count + subject] = line
+        lastLines[observer * count + subject] = line
     }
 
     mutating func add(
         _ kind: ViewChange.Kind, _ observer: Int, _ subject: Int, _ time: ViewChangeTime, shown: ViewChangeTime
     ) {
         var viewChange = ViewChange(kind: kind, observer: observer, subject: subject, occurrence: 0)
-        let occurrence = counts[viewChange, default: 0]
-        counts[viewChange] = occurrence + 1
+        let occurrence = occurrenceCounts[viewChange, default: 0]
+        occurrenceCounts[viewChange] = occurrence + 1
         viewChange.occurrence = occurrence
         seen.append(
             Seen(

@@ -25,6 +25,7 @@ package struct ClientStudy: Sendable {
         }
     }
 
+    /// The results for one client library and configuration, with one way of reaching the cluster.
     package struct Row: Sendable {
         package let client: ClientBehaviour
         package let access: ClientAccess
@@ -52,6 +53,7 @@ package struct ClientStudy: Sendable {
     }
 
     package let event: ClientEvent
+    /// One row for each requested client and access.
     package private(set) var rows: [Row] = []
     private var advisedRows: [Row] = []
     /// The servers' own recovery time: until the last period in which some slot has no master ends.
@@ -60,6 +62,7 @@ package struct ClientStudy: Sendable {
     package private(set) var downtime: Durations?
     /// Why the servers have not recovered, or what they still lack; nil if nothing is wrong.
     package private(set) var remains: EndState?
+    /// False if the simulation was interrupted.
     package private(set) var isComplete: Bool = false
 
     private struct RunSummary: Sendable {
@@ -78,7 +81,7 @@ package struct ClientStudy: Sendable {
         }
     }
 
-    /// How long the client is connected and active before the fault.
+    /// How long the client is connected and active before the fault, ns.
     private static let lead: Int64 = 2_000_000_000
 
     package init(
@@ -112,6 +115,7 @@ package struct ClientStudy: Sendable {
             return Row(
                 client: pair.client, access: pair.access, back: back, busy: waits, quiet: Waits(outcomes(.quiet)))
         }
+        // The requested clients come first; the rest were added only for their advised settings.
         rows = Array(allRows.prefix(clients.count * accesses.count))
         advisedRows = allRows.filter { $0.client.advice != nil }
         servers = Durations(runs.map(\.recovery))
@@ -125,25 +129,25 @@ package struct ClientStudy: Sendable {
         -> [RunSummary]?
     {
         let reader = EndStateReader(model, event.scenario)
-        let work = event.goal.map { MaintenanceObserver($0, settling: model) }
+        let maintenanceObserver = event.goal.map { MaintenanceObserver($0, settling: model) }
         @Sendable func runWithClients(_ simulation: ClusterSimulation, _ index: Int) -> RunSummary {
             simulation.recorder.keepsServing = true
-            var watch = ClientRunObserver(ClientObserver(setups, runNumber: index), work: work)
-            let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
-            return RunSummary(simulation, outcome, clients: watch.clients.outcomes, reader)
+            var observer = ClientRunObserver(ClientObserver(setups, runNumber: index), work: maintenanceObserver)
+            let outcome = simulation.replicate(index, observedBy: &observer, from: -ClientStudy.lead)
+            return RunSummary(simulation, outcome, clients: observer.clients.outcomes, reader)
         }
         guard !event.isPlanned, effort.runCount > 1 else { return effort.map(model, event.scenario, runWithClients) }
-        // If the servers stay down, every client is stuck, and its retries would cost far more than the servers' run.
-        // So if the first run ends like that, the others try the servers alone first.
-        guard let first = effort.map(model, event.scenario, count: 1, runWithClients) else { return nil }
-        let mayStayDown = first[0].recovery.isInfinite
-        let others = effort.map(model, event.scenario, numbers: Array(1..<effort.runCount)) { simulation, index in
+        // If the servers stay down, every client is stuck, and simulating its retries is slow. So if the first run ends
+        // like that, each other run is tried without clients first, and repeated with them only if writes resume.
+        guard let firstRun = effort.map(model, event.scenario, count: 1, runWithClients) else { return nil }
+        let mayStayDown = firstRun[0].recovery.isInfinite
+        let otherRuns = effort.map(model, event.scenario, numbers: Array(1..<effort.runCount)) { simulation, index in
             guard mayStayDown else { return runWithClients(simulation, index) }
             let outcome = simulation.replicate(index)
             guard simulation.refusesWrites else { return runWithClients(simulation, index) }
             return RunSummary(simulation, outcome, clients: Array(repeating: .stuck, count: setups.count), reader)
         }
-        return others.map { first + $0 }
+        return otherRuns.map { firstRun + $0 }
     }
 }
 
@@ -168,6 +172,8 @@ extension ClientStudy {
         return wait(of: row).isFinite ? nil : Cure(advice: advice, row: nil)
     }
 
+    /// The figure by which a client is judged, ns: its longest wait in maintenance, or its p90 recovery after a
+    /// failure.
     private func wait(of row: Row) -> Double { event.isPlanned ? row.worst : row.back.p90.value }
 
     private func isSlow(_ row: Row) -> Bool {
@@ -179,14 +185,16 @@ extension ClientStudy {
 
     /// The advised settings of the first library for which they make a difference. Nil if they don't for any.
     package var bestChange: BestChange? {
-        let changes = rows.filter(\.client.hasDefaultSettings).lazy.compactMap { plain -> BestChange? in
-            let advised = advisedRows.filter { $0.access == plain.access && $0.client.library == plain.client.library }
-            let options = advised.map { other in
+        let changes = rows.filter(\.client.hasDefaultSettings).lazy.compactMap { defaultRow -> BestChange? in
+            let advised = advisedRows.filter {
+                $0.access == defaultRow.access && $0.client.library == defaultRow.client.library
+            }
+            let options = advised.map { advisedRow in
                 BestChange(
-                    title: "If you use \(plain.client.name) with its defaults: \(other.client.summary)",
+                    title: "If you use \(defaultRow.client.name) with its defaults: \(advisedRow.client.summary)",
                     measure: Measure(
                         name: "the application's longest gap, p50", unit: .duration,
-                        before: plain.busy.longest.p50, after: other.busy.longest.p50),
+                        before: defaultRow.busy.longest.p50, after: advisedRow.busy.longest.p50),
                     command: nil)
             }
             return BestChange.best(of: options)

@@ -4,36 +4,40 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// Describes the end state of one run.
+/// Explains in a sentence or two the problems that remain at the end of a simulated run, such as "Slots 0-5460 refuse
+/// writes until node1 is back". `sentence(_:_:)` is the entry point, and the other functions build its clauses.
+///
+/// Servers and pods share their numbers. A parameter `alive` has the servers that are up at the end.
 struct EndStateReader: Sendable {
     private let model: SystemModel
     private let horizon: Int64
     private let faults: StandardFaults
     /// Workers that are not back at the horizon, and workers that were drained.
-    private let lost: [String]
-    private let drained: [String]
+    private let lostWorkers: [String]
+    private let drainedWorkers: [String]
 
     init(_ model: SystemModel, _ scenario: Scenario) {
         self.model = model
         horizon = scenario.horizon
         faults = StandardFaults(model)
-        var lost: [String] = []
-        var drained: [String] = []
+        var lostWorkers: [String] = []
+        var drainedWorkers: [String] = []
         for step in scenario.timeline {
             if step.action.kind == .workerFault {
                 let isBack = step.action.duration.map { step.at + $0 < scenario.horizon } ?? false
-                if !isBack { lost += step.action.workers }
+                if !isBack { lostWorkers += step.action.workers }
             }
-            drained += step.action.drainedWorkers
-            if case .uncordon = step.action { drained.removeAll(where: step.action.workers.contains) }
+            drainedWorkers += step.action.drainedWorkers
+            if case .uncordon = step.action { drainedWorkers.removeAll(where: step.action.workers.contains) }
         }
-        self.lost = lost
-        self.drained = drained
+        self.lostWorkers = lostWorkers
+        self.drainedWorkers = drainedWorkers
     }
 
     /// Nil if the cluster has recovered and no server is missing. Permanent data loss is reported first.
     func sentence(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
-        let sentences = [lostKeysSentence(simulation, outcome), state(simulation, outcome)].compactMap(\.self)
+        let sentences = [lostKeysSentence(simulation, outcome), worstProblemSentence(simulation, outcome)].compactMap(
+            \.self)
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
@@ -50,7 +54,7 @@ struct EndStateReader: Sendable {
     }
 
     /// The worst problem other than lost keys: slots without a master, then missing replicas, pods and drains.
-    private func state(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
+    private func worstProblemSentence(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
         if let defect = model.defect, defect.separatesServers {
             return "The cluster never forms: \(defect.rawValue)."
         }
@@ -58,36 +62,40 @@ struct EndStateReader: Sendable {
         let shards = simulation.slotPieces.enumerated().map { part, piece in
             let server = simulation.server(ofPart: part)
             // After a resharding, the slots may belong to a different shard.
-            let first = piece.holder.map { model.shape.master(of: $0) ?? $0 } ?? piece.master
+            let originalMaster = piece.holder.map { model.shape.master(of: $0) ?? $0 } ?? piece.master
             return Shard(
                 slots: model.initialState.realSlots(of: piece.slots), master: server < 0 ? nil : server,
-                servers: [first] + model.shape.replicas(of: first))
+                servers: [originalMaster] + model.shape.replicas(of: originalMaster))
         }
         if !outcome.recovered {
             let unserved = shards.filter { $0.master == nil }
-            let gone = unserved.filter { !$0.servers.contains(where: alive.contains) }
-            if !gone.isEmpty {
-                return sentence(gone: gone, of: shards, areOthersDown: unserved.count > gone.count, simulation, alive)
+            let shardsWithoutServer = unserved.filter { !$0.servers.contains(where: alive.contains) }
+            if !shardsWithoutServer.isEmpty {
+                return sentence(
+                    gone: shardsWithoutServer, of: shards, areOthersDown: unserved.count > shardsWithoutServer.count,
+                    simulation, alive)
             }
             let slots =
                 unserved.isEmpty
                 ? "The cluster has not recovered" : "\(Shard.displayName(unserved, of: shards)) refuse writes"
             return "\(slots) at the end: \(outcome.obstacle.rawValue)."
         }
-        let waiting = (0..<model.shape.nodes).filter { !alive.contains($0) }
+        let absentServers = (0..<model.shape.nodes).filter { !alive.contains($0) }
         if outcome.missing.contains(.replica) {
             let withoutReplica = shards.filter { shard in
                 guard shard.servers.count > 1, let master = shard.master else { return false }
                 return !simulation.hasReplicaInSync(master, at: horizon)
             }
             if !withoutReplica.isEmpty {
-                let missing = waiting.filter { pod in withoutReplica.contains { $0.servers.contains(pod) } }
+                let missing = absentServers.filter { pod in withoutReplica.contains { $0.servers.contains(pod) } }
                 let refused = model.defect == .refusedReplicas ? ": \(Defect.refusedReplicas.rawValue)" : ""
                 let cause = missing.isEmpty ? refused : ": \(absence(of: missing, simulation, alive))"
                 return "\(Shard.displayName(withoutReplica, of: shards)) have no replica at the end\(cause)."
             }
         }
-        if outcome.missing.contains(.pod), !waiting.isEmpty { return absence(of: waiting, simulation, alive) + "." }
+        if outcome.missing.contains(.pod), !absentServers.isEmpty {
+            return absence(of: absentServers, simulation, alive) + "."
+        }
         if outcome.missing.contains(.successor) {
             let chains = (0..<model.shape.nodes).compactMap { server in
                 simulation.intermediateSource(of: server).map { (replica: server, source: $0) }
@@ -115,13 +123,13 @@ struct EndStateReader: Sendable {
         static func displayName(_ shards: [Shard], of all: [Shard]) -> String {
             var ranges: [(slots: ClosedRange<Int>, owner: Int)] = []
             let owned = shards.flatMap { shard in shard.slots.map { (slots: $0, owner: shard.owner) } }
-            for shard in owned.sorted(by: { $0.slots.lowerBound < $1.slots.lowerBound }) {
-                if let last = ranges.last, last.owner == shard.owner,
-                    last.slots.upperBound + 1 == shard.slots.lowerBound
+            for range in owned.sorted(by: { $0.slots.lowerBound < $1.slots.lowerBound }) {
+                if let last = ranges.last, last.owner == range.owner,
+                    last.slots.upperBound + 1 == range.slots.lowerBound
                 {
-                    ranges[ranges.count - 1].slots = last.slots.lowerBound...shard.slots.upperBound
+                    ranges[ranges.count - 1].slots = last.slots.lowerBound...range.slots.upperBound
                 } else {
-                    ranges.append((shard.slots, shard.owner))
+                    ranges.append((range.slots, range.owner))
                 }
             }
             guard ranges.count <= 4 else {
@@ -156,11 +164,10 @@ struct EndStateReader: Sendable {
             let noun = replicas.count == 1 ? "only replica" : "replicas"
             cause =
                 "\(names[0]) and its \(noun) "
-                + "\(EndStateReader.list(Array(replicas))) were \(together(workers, servers.count))"
+                + "\(EndStateReader.list(Array(replicas))) were \(sharedLocationText(workers, servers.count))"
         }
-        let remedies = [awaitedWorkersText(of: shards, simulation), rescue(of: shards[0], simulation, alive)]
-            .compactMap(
-                \.self)
+        let remedies = [awaitedWorkersText(of: shards, simulation), operatorRemedy(of: shards[0], simulation, alive)]
+            .compactMap(\.self)
         let untilClause = remedies.isEmpty ? "" : " until \(EndStateReader.list(remedies, "or"))"
         let otherShards = Set(shards.map(\.owner)).count > 1 ? " The same applies to the other affected shards." : ""
         let otherSlots =
@@ -171,18 +178,18 @@ struct EndStateReader: Sendable {
 
     /// Other remedies for an operator: uncordoning a drained worker, or deleting a pod by force if other workers can
     /// mount its volume.
-    private func rescue(of shard: Shard, _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String? {
+    private func operatorRemedy(of shard: Shard, _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String? {
         guard let deployment = faults.model.kubernetes else { return nil }
         let waiting = shard.servers.first { server in
-            simulation.isPending(server) && (worker(of: server, simulation).map(drained.contains) ?? false)
+            simulation.isPending(server) && (worker(of: server, simulation).map(drainedWorkers.contains) ?? false)
         }
         if let workerName = waiting.flatMap({ worker(of: $0, simulation) }) { return "\(workerName) is uncordoned" }
         let movable = shard.servers.contains { server in
-            guard let home = worker(of: server, simulation), lost.contains(home),
+            guard let home = worker(of: server, simulation), lostWorkers.contains(home),
                 deployment.files[deployment.roster.seats[server].set].identity == .volume
             else { return false }
             let decision = decision(for: server, deployment, simulation, alive)
-            return decision.nodes.contains { $0.feasible && !(lost + drained).contains($0.node) }
+            return decision.nodes.contains { $0.feasible && !(lostWorkers + drainedWorkers).contains($0.node) }
         }
         return movable ? "its pods are force-deleted" : nil
     }
@@ -195,8 +202,9 @@ struct EndStateReader: Sendable {
             worker(of: pod, simulation).map { .node($0) } ?? .notCreated
         }
         // Claims that wait for their first consumer have their volumes since the pods first ran.
-        let bound = deployment.placementStudy.settled(placement)
-        let study = PlacementStudy(objects: bound, roster: deployment.roster, version: deployment.version)
+        let objectsWithBoundVolumes = deployment.placementStudy.settled(placement)
+        let study = PlacementStudy(
+            objects: objectsWithBoundVolumes, roster: deployment.roster, version: deployment.version)
         let others = placement.indices.map { alive.contains($0) ? placement[$0] : .notCreated }
         return study.recreate(pod: pod, given: others, explainingAll: true)
     }
@@ -205,7 +213,8 @@ struct EndStateReader: Sendable {
     private func awaitedWorkersText(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
         var awaited: [[String]] = []
         for shard in shards {
-            let workers = Set(shard.servers.compactMap { worker(of: $0, simulation) }).intersection(lost).sorted()
+            let workers = Set(shard.servers.compactMap { worker(of: $0, simulation) }).intersection(lostWorkers)
+                .sorted()
             if !awaited.contains(workers) { awaited.append(workers) }
         }
         // Any one of a shard's workers is enough for it.
@@ -217,9 +226,9 @@ struct EndStateReader: Sendable {
     }
 
     /// Where a shard's lost servers were, such as "both on node1".
-    private func together(_ workers: [String], _ servers: Int) -> String {
+    private func sharedLocationText(_ workers: [String], _ servers: Int) -> String {
         let all = servers == 2 ? "both" : "all"
-        guard workers.allSatisfy(lost.contains) else { return "\(all) down" }
+        guard workers.allSatisfy(lostWorkers.contains) else { return "\(all) down" }
         if workers.count == 1 { return "\(all) on \(workers[0])" }
         let domain = faults.domains.first { workers.allSatisfy($0.workers.contains) }
         if let domain, !workers.isEmpty { return "\(all) in \(domain.displayName)" }
@@ -241,7 +250,7 @@ struct EndStateReader: Sendable {
 
     // MARK: Servers that are not back
 
-    /// One sentence for each kind of reason.
+    /// Explains why these servers are down, with one sentence for each reason. Each server gets the first that applies.
     private func absence(of pods: [Int], _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String {
         var unexplained = pods
         func take(where matches: (Int) -> Bool) -> [Int] {
@@ -250,12 +259,12 @@ struct EndStateReader: Sendable {
         }
         var sentences: [String] = []
         let awaitingPredecessor = take { simulation.predecessor(of: $0) != nil }
-        let onLostWorkers = take { worker(of: $0, simulation).map(lost.contains) ?? false }
+        let onLostWorkers = take { worker(of: $0, simulation).map(lostWorkers.contains) ?? false }
         if !onLostWorkers.isEmpty {
             let placement = Set(onLostWorkers.compactMap { worker(of: $0, simulation) }).sorted()
             let verb = placement.count == 1 ? "is" : "are"
             sentences.append(
-                "\(subjectAndVerb(onLostWorkers, "stays", "stay")) down until \(shortened(placement)) \(verb) back")
+                "\(subjectAndVerb(onLostWorkers, "stays", "stay")) down until \(workersText(placement)) \(verb) back")
         }
         let outOfMemory = take(where: simulation.isKilledWhenLoaded)
         if !outOfMemory.isEmpty {
@@ -269,16 +278,16 @@ struct EndStateReader: Sendable {
             sentences.append(
                 "\(subjectAndVerb(unexplained, "is", "are")) not \(faults.isKubernetes ? "Ready" : "back")")
         }
-        for first in Set(awaitingPredecessor.compactMap(simulation.predecessor)).sorted() {
-            let waiting = awaitingPredecessor.filter { simulation.predecessor(of: $0) == first }
+        for predecessor in Set(awaitingPredecessor.compactMap(simulation.predecessor)).sorted() {
+            let waiting = awaitingPredecessor.filter { simulation.predecessor(of: $0) == predecessor }
             sentences.append(
-                "\(subjectAndVerb(waiting, "is", "are")) not created until \(faults.name(of: first)) is Ready"
+                "\(subjectAndVerb(waiting, "is", "are")) not created until \(faults.name(of: predecessor)) is Ready"
                     + " (podManagementPolicy: OrderedReady)")
         }
         return sentences.joined(separator: ". ")
     }
 
-    /// Subject and verb.
+    /// The pods' names with the singular or the plural verb, such as "cache-0 and cache-1 are".
     private func subjectAndVerb(_ pods: [Int], _ one: String, _ several: String) -> String {
         let noun = faults.isKubernetes ? "pods" : "servers"
         let names =
@@ -291,14 +300,14 @@ struct EndStateReader: Sendable {
     private func absence(
         ofPending pods: [Int], _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
-        let waits = "\(subjectAndVerb(pods, "stays", "stay")) Pending"
-        guard let workerName = worker(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
-        let until = drained.contains(workerName) ? " until \(workerName) is uncordoned" : ""
+        let staysPending = "\(subjectAndVerb(pods, "stays", "stay")) Pending"
+        guard let workerName = worker(of: pods[0], simulation) else { return "\(staysPending): no worker can run it" }
+        let until = drainedWorkers.contains(workerName) ? " until \(workerName) is uncordoned" : ""
         let reasons = reasons(for: pods[0], from: workerName, deployment, simulation, alive)
         // With several pods, the first serves as the example.
         let example = pods.count == 1 ? "" : "for \(faults.name(of: pods[0])), "
-        guard !reasons.isEmpty else { return waits + until }
-        return "\(waits)\(until): \(example)\(reasons.joined(separator: "; "))"
+        guard !reasons.isEmpty else { return staysPending + until }
+        return "\(staysPending)\(until): \(example)\(reasons.joined(separator: "; "))"
     }
 
     /// The scheduler's reasons why no other worker can take a pod.
@@ -310,9 +319,12 @@ struct EndStateReader: Sendable {
         var lackVolume: [String] = []
         var haveAnotherPod: [String] = []
         var full: [String] = []
-        for verdict in decision.nodes where !verdict.feasible && !(lost + drained).contains(verdict.node) {
-            let failed = verdict.filters.filter { !$0.passes }.map { $0.name.lowercased() }
-            func fails(_ words: String...) -> Bool { failed.contains { name in words.contains(where: name.contains) } }
+        for verdict in decision.nodes where !verdict.feasible && !(lostWorkers + drainedWorkers).contains(verdict.node)
+        {
+            let failedFilters = verdict.filters.filter { !$0.passes }.map { $0.name.lowercased() }
+            func fails(_ words: String...) -> Bool {
+                failedFilters.contains { name in words.contains(where: name.contains) }
+            }
             if fails("taint", "unschedulable") { continue }
             if fails("volume") {
                 lackVolume.append(verdict.node)
@@ -333,13 +345,13 @@ struct EndStateReader: Sendable {
         }
         if !haveAnotherPod.isEmpty {
             let verb = haveAnotherPod.count == 1 ? "already has a pod" : "already have a pod each"
-            reasons.append("anti-affinity keeps it off \(shortened(haveAnotherPod)), which \(verb)")
+            reasons.append("anti-affinity keeps it off \(workersText(haveAnotherPod)), which \(verb)")
         }
-        if !full.isEmpty { reasons.append("\(shortened(full)) \(full.count == 1 ? "has" : "have") no room for it") }
+        if !full.isEmpty { reasons.append("\(workersText(full)) \(full.count == 1 ? "has" : "have") no room for it") }
         return reasons
     }
 
-    private func shortened(_ names: [String]) -> String {
+    private func workersText(_ names: [String]) -> String {
         guard names.count > 4 else { return EndStateReader.list(names) }
         let noun = faults.isKubernetes ? "workers" : "hosts"
         return "\(names.count) \(noun)"

@@ -53,8 +53,9 @@ private enum Mechanism: CaseIterable { case pause, stall, cut }
 
 /// How often per month a replica is promoted although its master would have recovered by itself.
 ///
-/// Rates come from the environment. The probability of a promotion is simulated for each stratum of disturbance
-/// lengths, and weighted by the stratum's probability. So a rare disturbance needs no more runs than a daily one.
+/// The model's environment gives each disturbance's rate and distribution of lengths. The lengths are divided into
+/// ranges, called strata. `promotions` simulates the probability of a promotion in each stratum, and `weighted`
+/// combines these by how likely each stratum is. So a rare disturbance needs no more runs than a daily one.
 package struct FalseFailovers: Sendable {
     package struct Part: Sendable {
         package let disturbance: Disturbance
@@ -70,14 +71,14 @@ package struct FalseFailovers: Sendable {
     /// errors of different mechanisms are independent.
     package var total: Estimate {
         let value = parts.reduce(0) { $0 + $1.perMonth * $1.probability.value }
-        func spread(_ deviation: (Part) -> Double) -> Double {
+        func combinedError(_ deviation: (Part) -> Double) -> Double {
             Mechanism.allCases.reduce(0) { squares, mechanism in
                 let error = parts.filter { $0.disturbance.mechanism == mechanism }.map(deviation).reduce(0, +)
                 return squares + error * error
             }.squareRoot()
         }
-        let below = spread { $0.perMonth * ($0.probability.value - $0.probability.interval.low) }
-        let above = spread { $0.perMonth * ($0.probability.interval.high - $0.probability.value) }
+        let below = combinedError { $0.perMonth * ($0.probability.value - $0.probability.interval.low) }
+        let above = combinedError { $0.perMonth * ($0.probability.interval.high - $0.probability.value) }
         return Estimate(value: value, interval: Interval(low: max(0, value - below), high: value + above))
     }
 
@@ -96,10 +97,10 @@ package struct FalseFailovers: Sendable {
     ///
     /// - Parameter each: the runs per case.
     package static func runCount(_ model: SystemModel, each: Int) -> Int {
-        mechanisms(model).count * searchSteps * perLength(each)
+        mechanisms(model).count * searchSteps * runsPerLength(each)
     }
 
-    private static func perLength(_ each: Int) -> Int { max(1, (each + lengths - 1) / lengths) }
+    private static func runsPerLength(_ each: Int) -> Int { max(1, (each + lengths - 1) / lengths) }
 
     private static func mechanisms(_ model: SystemModel) -> [Mechanism] {
         Mechanism.allCases.filter { mechanism in
@@ -129,14 +130,15 @@ package struct FalseFailovers: Sendable {
 
     /// The fraction of workers that hold a master. Only these are cut off in the simulation.
     private static func fractionWithMaster(_ model: SystemModel) -> Double {
-        let occupied = Situations(model).all.reduce(0.0) { sum, weighted in
+        let meanWorkersWithMaster = Situations(model).all.reduce(0.0) { sum, weighted in
             let situation = weighted.situation
             return sum + weighted.probability
                 * Double(Set(situation.masters.compactMap { situation.workers[$0] }).count)
         }
-        return min(1, occupied / Double(max(1, StandardFaults(model).workers.count)))
+        return min(1, meanWorkersWithMaster / Double(max(1, StandardFaults(model).workers.count)))
     }
 
+    /// The range of a stratum's lengths, as multiples of the node timeout.
     private static func bounds(_ stratum: Int) -> (low: Double, high: Double) {
         let low = edges[stratum]
         // Anything longer than three node timeouts has the same effect as four.
@@ -160,17 +162,18 @@ package struct FalseFailovers: Sendable {
     /// shortest such length of each run is found by bisection.
     private static func promotions(_ model: SystemModel, _ mechanism: Mechanism, _ effort: Effort) -> [Share]? {
         let grid = grid(model)
+        // The number of strata, from the shortest, that are reached often enough to be worth simulating.
         let relevantStrata = edges.count { edge in
             let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
-                let shorter = disturbance.length(model.environment)
+                let fractionShorter = disturbance.length(model.environment)
                     .probability(below: edge * Double(model.conf.nodeTimeout) * 1e6)
-                return rate + disturbance.perMonth(model) * (1 - shorter)
+                return rate + disturbance.perMonth(model) * (1 - fractionShorter)
             }
             return rate > negligibleRate
         }
-        // For each run, the range of grid indices that contains its shortest length with a promotion. The last index
-        // means none.
-        var ranges = Array(repeating: 0...(relevantStrata * lengths), count: perLength(effort.runCount))
+        // For each run, the range of grid indices that contains its shortest length with a promotion. The initial upper
+        // bound is one past the simulated lengths, and means that none of them ends in a promotion.
+        var ranges = Array(repeating: 0...(relevantStrata * lengths), count: runsPerLength(effort.runCount))
         while ranges.contains(where: { $0.count > 1 }) {
             let undecidedRuns = ranges.indices.filter { ranges[$0].count > 1 }
             // The longest comes first, because some disturbances never end in a promotion.
@@ -214,8 +217,8 @@ package struct FalseFailovers: Sendable {
         let jobs = runs.enumerated().map { Effort.Job(scenario: $0.offset, run: $0.element) }
         return effort.map(model, scenarios, jobs: jobs) { simulation, run in
             guard let scenario = simulation.scenario else { return false }
-            var watch = SettlingObserver(scenario, stallTimeout: stallTimeout, waitsForKubernetes: false)
-            return simulation.replicate(run, observedBy: &watch, from: 0).promoted
+            var observer = SettlingObserver(scenario, stallTimeout: stallTimeout, waitsForKubernetes: false)
+            return simulation.replicate(run, observedBy: &observer, from: 0).promoted
         }
     }
 
@@ -223,18 +226,21 @@ package struct FalseFailovers: Sendable {
     private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64, scale: Double) -> Estimate
     {
         var value = 0.0
-        var below = 0.0
-        var above = 0.0
+        var squaredErrorBelow = 0.0
+        var squaredErrorAbove = 0.0
         for (index, share) in strata.enumerated() {
             let (low, high) = bounds(index)
             let isLast = index + 1 == edges.count
             let upper = isLast ? 1 : length.probability(below: high * Double(timeout) * 1e6)
             let weight = scale * max(0, upper - length.probability(below: low * Double(timeout) * 1e6))
             value += weight * share.value
-            below += weight * weight * (share.value - share.interval.low) * (share.value - share.interval.low)
-            above += weight * weight * (share.interval.high - share.value) * (share.interval.high - share.value)
+            squaredErrorBelow +=
+                weight * weight * (share.value - share.interval.low) * (share.value - share.interval.low)
+            squaredErrorAbove +=
+                weight * weight * (share.interval.high - share.value) * (share.interval.high - share.value)
         }
-        let interval = Interval(low: max(0, value - below.squareRoot()), high: min(1, value + above.squareRoot()))
+        let interval = Interval(
+            low: max(0, value - squaredErrorBelow.squareRoot()), high: min(1, value + squaredErrorAbove.squareRoot()))
         return Estimate(value: value, interval: interval)
     }
 }

@@ -7,7 +7,7 @@ import SystemModel
 package struct FinalStates: Sendable {
     package struct Worker: Sendable {
         package let name: String
-        /// On average.
+        /// The mean numbers of masters and replicas on this worker.
         package let masters: Double
         package let replicas: Double
         /// How often its loss alone would now make slots permanently unavailable.
@@ -17,9 +17,10 @@ package struct FinalStates: Sendable {
     /// The server of a slot range at the end.
     package struct SlotOwner: Sendable {
         package let slots: ClosedRange<Int>
-        /// The most frequent one; nil means unserved.
+        /// The server that owns the range in the most runs; nil if the range is most often unserved.
         package let server: Int?
         package let worker: String?
+        // The fraction of runs that end with this server on this worker.
         package let share: Share
     }
 
@@ -79,20 +80,20 @@ package struct FinalStates: Sendable {
         }
     }
 
-    /// Nil if `seen` is empty.
-    init?(_ seen: [Seen], _ model: SystemModel) {
+    /// Nil if `endStates` is empty.
+    init?(_ endStates: [Seen], _ model: SystemModel) {
         let names = FinalStates.workerNames(model)
-        guard let anyFatal = Share(seen.count { !$0.fatal.isEmpty }, of: seen.count) else { return nil }
-        runCount = seen.count
+        guard let anyFatal = Share(endStates.count { !$0.fatal.isEmpty }, of: endStates.count) else { return nil }
+        runCount = endStates.count
         self.anyFatal = anyFatal
         known = names.count
-        holders = FinalStates.holders(seen.map(\.holders), names)
+        holders = FinalStates.holders(endStates.map(\.holders), names)
         workers = names.indices.compactMap { worker -> Worker? in
             func mean(_ value: (Seen) -> Int) -> Double {
-                Double(seen.reduce(0) { $0 + value($1) }) / Double(seen.count)
+                Double(endStates.reduce(0) { $0 + value($1) }) / Double(endStates.count)
             }
-            let fatal = Share(seen.count { $0.fatal.contains(worker) }, of: seen.count)
-            let isEmpty = seen.allSatisfy { !$0.present[worker] }
+            let fatal = Share(endStates.count { $0.fatal.contains(worker) }, of: endStates.count)
+            let isEmpty = endStates.allSatisfy { !$0.present[worker] }
             guard let fatal, !isEmpty else { return nil }
             return Worker(
                 name: names[worker], masters: mean { $0.masters[worker] }, replicas: mean { $0.replicas[worker] },
@@ -109,20 +110,22 @@ package struct FinalStates: Sendable {
     private static func holders(_ runs: [[RangeHolder]], _ names: [String]) -> [SlotOwner] {
         let ranges = runs[0].map(\.slots)
         guard runs.allSatisfy({ $0.map(\.slots) == ranges }) else { return [] }
-        return ranges.indices.compactMap { piece -> SlotOwner? in
+        return ranges.indices.compactMap { rangeIndex -> SlotOwner? in
             var counts: [Location: Int] = [:]
-            for run in runs { counts[Location(server: run[piece].server, worker: run[piece].worker), default: 0] += 1 }
-            let most = counts.max { one, other in
+            for run in runs {
+                counts[Location(server: run[rangeIndex].server, worker: run[rangeIndex].worker), default: 0] += 1
+            }
+            let commonest = counts.max { one, other in
                 if one.value != other.value { return one.value < other.value }
                 // The lowest numbers win a tie.
                 return (one.key.server, one.key.worker) > (other.key.server, other.key.worker)
             }
-            guard let most, let share = Share(most.value, of: runs.count) else { return nil }
-            let server = most.key.server
-            let index = most.key.worker
+            guard let commonest, let share = Share(commonest.value, of: runs.count) else { return nil }
+            let server = commonest.key.server
+            let index = commonest.key.worker
             let worker = names.indices.contains(index) ? names[index] : nil
             return SlotOwner(
-                slots: ranges[piece], server: server < 0 ? nil : server, worker: worker, share: share)
+                slots: ranges[rangeIndex], server: server < 0 ? nil : server, worker: worker, share: share)
         }.sorted { $0.slots.lowerBound < $1.slots.lowerBound }
     }
 }

@@ -19,7 +19,7 @@ package struct Intervention: Sendable {
     package let recovered: Share
     /// The total downtime from the fault on.
     package let outage: Durations
-    /// The setting that adds this remedy to the same scenario.
+    /// The `--set` key that adds this remedy to the same scenario; nil if there is none.
     package let setting: String?
     /// The kinds of action that it consists of.
     let remedies: [Remedy]
@@ -66,7 +66,7 @@ package struct InterventionSearch {
         shell = ServerShell(model)
     }
 
-    /// The one that helps most; nil if none helps, or if nothing is wrong.
+    /// The remedy that helps most; nil if none helps, or if nothing is wrong.
     ///
     /// - Parameters:
     ///   - recovered: the fraction of runs that recover by themselves.
@@ -83,10 +83,11 @@ package struct InterventionSearch {
         for candidate in candidates {
             // A few runs show whether it ever helps.
             let pilotRuns = min(count, SampleSize(model).pilotRuns)
-            guard let first = try simulate(candidate, count: pilotRuns, effort), first.recovered.count > 0 else {
+            guard let pilotResult = try simulate(candidate, count: pilotRuns, effort), pilotResult.recovered.count > 0
+            else {
                 continue
             }
-            let result = count > pilotRuns ? try simulate(candidate, count: count, effort) : first
+            let result = count > pilotRuns ? try simulate(candidate, count: count, effort) : pilotResult
             if let result { tried.append(result) }
         }
         let helpful = tried.filter { $0.recovered.interval.low > recovered }
@@ -113,13 +114,15 @@ package struct InterventionSearch {
 
     private func simulate(_ candidate: Candidate, count: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
         let at = (scenario.timeline.last?.at ?? 0) + InterventionSearch.delay
-        var rescued = scenario
-        rescued.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
+        var scenarioWithRemedy = scenario
+        scenarioWithRemedy.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
         // Servers without Kubernetes may have restarts pending, which a settled cluster does not show.
-        rescued.horizon = max(scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.standardHorizon))
+        scenarioWithRemedy.horizon = max(
+            scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.standardHorizon))
         let outcomes =
             faults.isKubernetes
-            ? effort.settledOutcomes(model, rescued, count: count) : effort.outcomes(model, rescued, count: count)
+            ? effort.settledOutcomes(model, scenarioWithRemedy, count: count)
+            : effort.outcomes(model, scenarioWithRemedy, count: count)
         guard let outcomes else { throw Interrupted() }
         guard let share = Share(outcomes.count(where: \.recovered), of: outcomes.count),
             let outage = Durations(outcomes.map(\.anySlotOutage))
@@ -129,6 +132,7 @@ package struct InterventionSearch {
             outage: outage, setting: candidate.setting, remedies: candidate.remedies)
     }
 
+    /// A remedy before it is simulated: `actions` are for the simulator, and `commands` are the same for the operator.
     private struct Candidate {
         let remedies: [Intervention.Remedy]
         let title: String
@@ -139,10 +143,10 @@ package struct InterventionSearch {
     }
 
     private var candidates: [Candidate] {
-        let all = [uncordon, forceDeletion, takeover, meet].compactMap(\.self)
+        let singleRemedies = [uncordon, forceDeletion, takeover, meet].compactMap(\.self)
         // If both the quorum and a shard are lost, both remedies are needed.
-        guard let forceDeletion, let takeover else { return all }
-        return all + [
+        guard let forceDeletion, let takeover else { return singleRemedies }
+        return singleRemedies + [
             Candidate(
                 remedies: forceDeletion.remedies + takeover.remedies,
                 title: "\(forceDeletion.title), and \(takeover.title.lowercasedFirst)",
@@ -192,11 +196,14 @@ package struct InterventionSearch {
             workerNames.indices.filter { workerNames[$0].map(lostWorkers.contains) ?? false }.map(faults.name(of:))
         }
         guard pods?.isEmpty != true else { return nil }
-        // If the scheduler places the pods, kubectl has to find them.
+        // If the placement is unknown, `pods` is nil, and kubectl selects the pods by label and worker.
         let selector = Phrase.shellQuoted(deployment.roster.selector.option)
-        let targets =
-            pods.map { [$0.map(Phrase.shellQuoted).joined(separator: " ")] }
-            ?? lostWorkers.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
+        let targets: [String]
+        if let pods {
+            targets = [pods.map(Phrase.shellQuoted).joined(separator: " ")]
+        } else {
+            targets = lostWorkers.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
+        }
         let workerNames = EndStateReader.list(lostWorkers)
         return Candidate(
             remedies: [.forceDelete], title: "Force-delete the pods on \(workerNames)",
@@ -211,9 +218,9 @@ package struct InterventionSearch {
         let situations = Situations(model)
         guard situations.isKnown, !lostWorkers.isEmpty else { return nil }
         let situation = situations.likeliest
-        let verdict = situation.losing { server in situation.workers[server].map(lostWorkers.contains) ?? true }
-        guard !verdict.hasMajority else { return nil }
-        let successors = situation.shards.filter { verdict.mastersLost.contains($0[0]) }.compactMap { shard in
+        let remainder = situation.losing { server in situation.workers[server].map(lostWorkers.contains) ?? true }
+        guard !remainder.hasMajority else { return nil }
+        let successors = situation.shards.filter { remainder.mastersLost.contains($0[0]) }.compactMap { shard in
             shard.dropFirst().first { server in situation.workers[server].map { !lostWorkers.contains($0) } ?? false }
         }
         guard !successors.isEmpty else { return nil }

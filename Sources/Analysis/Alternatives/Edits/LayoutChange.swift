@@ -3,16 +3,19 @@ import ModelFile
 package import SystemModel
 import Wording
 
-/// Other numbers of workers, zones or servers, and the placement and the roles that a careful operator would give them.
+/// A requested change to the number of workers, zones or servers. `InputDraft` collects it from the user's settings,
+/// and `apply(to:from:)` gives the edited model the placement and roles that a careful operator would choose.
 ///
-/// Pods and roles stay as they are unless the change itself moves them, so that it gets no credit for anything else.
+/// Pods and roles only move if the change requires it, so that a comparison shows the effect of the change alone.
 struct LayoutChange: Sendable {
     static let hostnameKey: String = "kubernetes.io/hostname"
 
+    /// The new numbers of workers and zones; nil if unchanged.
     var workers: Int?
     var zones: Int?
     /// The allocatable bytes or cores of each worker.
     var workerSizes: [PodResource: Double] = [:]
+    /// The number of shards or replicas changes.
     var isResized: Bool = false
     /// The requests or the scheduling rules change, so a pod may no longer fit on its worker.
     var hasNewRules: Bool = false
@@ -29,13 +32,15 @@ struct LayoutChange: Sendable {
     }
 
     private func arrangePods(_ original: KubernetesDeployment, of model: inout SystemModel, from old: SystemModel) {
-        guard let before = old.kubernetes else { return }
+        guard let oldDeployment = old.kubernetes else { return }
         var deployment = original
         // Each pod's number in the old model; nil for a new pod.
-        let oldNumbers = deployment.roster.names.map(before.roster.number(ofPod:))
-        if let placement = before.placement { deployment.placement = oldNumbers.map { $0.flatMap { placement[$0] } } }
+        let oldNumbers = deployment.roster.names.map(oldDeployment.roster.number(ofPod:))
+        if let placement = oldDeployment.placement {
+            deployment.placement = oldNumbers.map { $0.flatMap { placement[$0] } }
+        }
         // Workers that the reader has assumed for the new rules or the new size must not replace those that run pods.
-        if before.placement != nil { deployment.keepWorkers(of: before) }
+        if oldDeployment.placement != nil { deployment.keepWorkers(of: oldDeployment) }
         for index in deployment.objects.nodes.indices {
             if let bytes = workerSizes[.memory] { deployment.objects.nodes[index].allocatable.memoryBytes = Int(bytes) }
             if let cores = workerSizes[.cpu] {
@@ -50,22 +55,23 @@ struct LayoutChange: Sendable {
             masters: model.shape.masters)
         model.deployment = .kubernetes(mover.deployment)
         if isResized {
+            // Existing servers keep their observed state.
             model.evidence.roles = old.evidence.roles
             model.evidence.placement = old.evidence.placement
-            for case (let pod, let number?) in oldNumbers.enumerated() {
-                model.servers[pod].health = old.servers[number].health
-                model.servers[pod].writeRefusal = old.servers[number].writeRefusal
+            for case (let pod, let oldNumber?) in oldNumbers.enumerated() {
+                model.servers[pod].health = old.servers[oldNumber].health
+                model.servers[pod].writeRefusal = old.servers[oldNumber].writeRefusal
             }
         }
         guard let placement = mover.deployment.placement else { return }
         for pod in placement.indices where placement[pod] == nil { model.servers[pod].health = Fact(.down, .option) }
-        var roles = Situation(workers: placement, shape: model.shape)
-        if isResized { roles = NewShards(of: model, placement: placement).situation(keeping: old) }
+        var situation = Situation(workers: placement, shape: model.shape)
+        if isResized { situation = NewShards(of: model, placement: placement).situation(keeping: old) }
         let mayChangeRoles = mover.hasMovedPods || zones != nil || model.shape.nodes < old.shape.nodes
         if mayChangeRoles, model.servers.down.isEmpty {
-            roles = roles.withSafeRoles(domains: model.faultDomains, keepsShards: model.hasFixedShards)
+            situation = situation.withSafeRoles(domains: model.faultDomains, keepsShards: model.hasFixedShards)
         }
-        model = model.placed(roles)
+        model = model.placed(situation)
     }
 
     /// The servers go to the hosts in turn, and then get the safest roles.
@@ -99,7 +105,8 @@ extension InputDraft {
                 throw SettingError("without Kubernetes, zones gives each server its own host, so leave out workers")
             }
             layout.zones = count
-            return overrides.append("cluster.zones=\(count)")
+            overrides.append("cluster.zones=\(count)")
+            return
         }
         if let workers = layout.workers, workers < count {
             throw SettingError("\(count) zones need at least \(count) workers", correction: ["zones=\(workers)"])

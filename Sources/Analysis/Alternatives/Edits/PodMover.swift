@@ -1,11 +1,13 @@
 import Kubernetes
 import SystemModel
 
-/// Changes the workers of a deployment, and places its pods on them. Volumes follow their pods, because the result
-/// is the state after any migration.
+/// Changes the workers and zones of a deployment for `LayoutChange`, which then calls `place` to reschedule the pods.
+/// Volumes follow their pods, because the result is the state after any migration.
+///
+/// A placement lists each pod's worker by pod number, with nil for a pod that has no worker.
 struct PodMover {
     private(set) var deployment: KubernetesDeployment
-    /// Whether a pod that runs today has another worker.
+    /// Whether `place` has taken any running pod off its worker.
     private(set) var hasMovedPods: Bool = false
     private var addedWorkers: [String] = []
 
@@ -40,19 +42,20 @@ struct PodMover {
         let usable = Set(deployment.usableWorkers)
         let nodes = deployment.objects.nodes
         let workers = nodes.indices.filter { usable.contains(nodes[$0].name) }
-        let old = Set(workers.compactMap { nodes[$0].zone }).sorted()
-        let names = old.prefix(count) + LayoutChange.freeNames("zone-", count: count - old.count, besides: old)
+        let oldZones = Set(workers.compactMap { nodes[$0].zone }).sorted()
+        let zoneNames =
+            oldZones.prefix(count) + LayoutChange.freeNames("zone-", count: count - oldZones.count, besides: oldZones)
         // One zone name for each worker, evenly divided.
-        var vacancies = workers.indices.map { Array(names)[$0 % count] }
-        var moving: [Int] = []
+        var vacancies = workers.indices.map { Array(zoneNames)[$0 % count] }
+        var movingWorkers: [Int] = []
         for worker in workers {
             if let vacancy = nodes[worker].zone.flatMap(vacancies.firstIndex) {
                 vacancies.remove(at: vacancy)
             } else {
-                moving.append(worker)
+                movingWorkers.append(worker)
             }
         }
-        for (worker, zone) in zip(moving, vacancies) {
+        for (worker, zone) in zip(movingWorkers, vacancies) {
             // Storage drivers repeat the zone under labels of their own.
             let keys = nodes[worker].labels.entries.filter { $0.value == nodes[worker].zone }.map(\.key)
             for key in keys + [KubernetesNode.zoneKeys[0]] { deployment.objects.nodes[worker].labels[key] = zone }
@@ -63,27 +66,33 @@ struct PodMover {
 
     /// Schedules the pods that are new or can't stay, and fills the added workers. A pod that fits nowhere is left
     /// without a worker.
+    ///
+    /// - Parameter checksRules: whether running pods are checked against the scheduling rules again.
+    /// - Parameter masters: the number of masters, which have the lowest pod numbers.
     mutating func place(checksRules: Bool, newPods: [Int], masters: Int) {
         defer { moveVolumes(newPods: newPods) }
-        guard let before = deployment.placement else { return }
+        guard let oldPlacement = deployment.placement else { return }
         let study = deployment.studyWithoutVolumes
         let workers = Set(deployment.objects.nodes.map(\.name))
-        let closed = Set(deployment.objects.nodes.filter { $0.unschedulable || !$0.ready }.map(\.name))
-        var placement = before.map { worker in worker.flatMap { workers.contains($0) ? $0 : nil } }
+        let unschedulableWorkers = Set(deployment.objects.nodes.filter { $0.unschedulable || !$0.ready }.map(\.name))
+        var placement = oldPlacement.map { worker in worker.flatMap { workers.contains($0) ? $0 : nil } }
         func decision(_ pod: Int) -> Decision { study.recreate(pod: pod, given: Self.assignment(placement)) }
         func fits(_ pod: Int, on worker: String) -> Bool {
             decision(pod).nodes.contains { $0.node == worker && $0.feasible }
         }
         for pod in placement.indices.reversed() where checksRules {
-            if let worker = placement[pod], !closed.contains(worker), !fits(pod, on: worker) { placement[pod] = nil }
+            if let worker = placement[pod], !unschedulableWorkers.contains(worker), !fits(pod, on: worker) {
+                placement[pod] = nil
+            }
         }
         for pod in placement.indices where placement[pod] == nil { placement[pod] = decision(pod).tied.first }
-        // The added workers take pods in turn. Each comes from a worker with at least two more, so the loop ends.
+        // The added workers take one pod each in turn. A pod only leaves a worker that has at least two pods more than
+        // the receiving one, so the loop ends.
         var workersToFill = addedWorkers
         while !workersToFill.isEmpty {
             let worker = workersToFill.removeFirst()
-            let counts = Dictionary(grouping: placement, by: \.self).mapValues(\.count)
-            func load(_ pod: Int) -> Int { placement[pod].flatMap { counts[$0] } ?? 0 }
+            let podCounts = Dictionary(grouping: placement, by: \.self).mapValues(\.count)
+            func podsOnSameWorker(_ pod: Int) -> Int { placement[pod].flatMap { podCounts[$0] } ?? 0 }
             let masterCounts = Dictionary(grouping: placement.prefix(masters), by: \.self).mapValues(\.count)
             // A master moves first if that spreads the masters, and otherwise last.
             func priority(_ pod: Int) -> Int {
@@ -91,13 +100,13 @@ struct PodMover {
                 let spreadsMasters = masterCounts[placement[pod], default: 0] >= masterCounts[worker, default: 0] + 2
                 return spreadsMasters ? 2 : 0
             }
-            let candidates = placement.indices.filter { load($0) >= counts[worker, default: 0] + 2 }
-                .sorted { (load($0), priority($0), $0) > (load($1), priority($1), $1) }
+            let candidates = placement.indices.filter { podsOnSameWorker($0) >= podCounts[worker, default: 0] + 2 }
+                .sorted { (podsOnSameWorker($0), priority($0), $0) > (podsOnSameWorker($1), priority($1), $1) }
             guard let pod = candidates.first(where: { fits($0, on: worker) }) else { continue }
             placement[pod] = worker
             workersToFill.append(worker)
         }
-        hasMovedPods = zip(before, placement).contains { $0 != nil && $0 != $1 }
+        hasMovedPods = zip(oldPlacement, placement).contains { old, new in old != nil && old != new }
         deployment.placement = placement
     }
 

@@ -16,7 +16,8 @@ extension InputDraft {
     /// grows with that rate.
     private var keysFollowNewKeys: Bool { demand.statedAmount(behind: "keys") == "newKeys" }
 
-    /// Overrides an amount of the workload. One that was derived from another loses its growth, and the user is told.
+    /// Overrides an amount of the workload. If the amount was derived from another, it no longer grows with that one,
+    /// which is reported as an assumption.
     private mutating func setAmount(_ key: String, _ value: String, growth: Demand.Growth) {
         overrides.removeAll { $0.hasPrefix("demand.\(key)=") }
         overrides.append("demand.\(key)=\(value)")
@@ -35,6 +36,7 @@ extension InputDraft {
         assumptions.append("\(Phrase.use(writeFraction)) of requests are writes, and traffic adds no data")
     }
 
+    /// Scales the number of keys and the rate of new keys, so that all masters together hold `bytes` of data.
     mutating func setData(_ bytes: Double) {
         // Hash tables grow in steps, so the size of a key is taken at today's number, which makes `data=2x` exact.
         let keys = max(1, bytes / today.model.bytesPerKey)
@@ -68,8 +70,9 @@ extension InputDraft {
 }
 
 extension SystemModel {
-    /// The medians, in ns.
+    /// The median round trip to the NFS server, in ns.
     var nfsLatency: Double { environment.nfs.rtt.quantile(0.5) }
+    /// The median one-way latency between servers, in ns.
     var networkLatency: Double {
         (workerCount == 1 ? environment.network.withinHost : environment.network.betweenHosts).quantile(0.5)
     }
@@ -98,8 +101,10 @@ extension SystemModel {
         var unlimited = self
         unlimited.workload = Workload(
             demand: demand, directives: directives, volumeBytes: nil, isSizeKnown: true, derived: [])
-        guard let sizes = WorkloadModel(unlimited) else { preconditionFailure("the model has a workload") }
-        let shard = sizes.usedMemory(at: demand.holding(keys: keys)) - sizes.usedMemory(at: demand.holding(keys: 0))
-        return max(1, shard * Double(shape.masters) / keys)
+        guard let workloadModel = WorkloadModel(unlimited) else { preconditionFailure("the model has a workload") }
+        let bytesPerShard =
+            workloadModel.usedMemory(at: demand.holding(keys: keys))
+            - workloadModel.usedMemory(at: demand.holding(keys: 0))
+        return max(1, bytesPerShard * Double(shape.masters) / keys)
     }
 }

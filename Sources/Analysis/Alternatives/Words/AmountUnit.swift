@@ -24,40 +24,42 @@ package enum AmountUnit: Sendable {
             return (try? ResourceQuantity(parsing: number)).map { Double($0.milli) / 1000 }
         case .duration:
             // As in kubectl, m means minutes.
-            let spelled = text.wholeMatch(of: /[\d.]+\s*m/) == nil ? text : text + "in"
+            let isMinutes = text.wholeMatch(of: /[\d.]+\s*m/) != nil
+            let spelled = isMinutes ? text + "in" : text
             return DurationText.nanoseconds(spelled).map(Double.init)
         }
     }
 
-    /// An amount as the files write it.
+    /// Formats an amount in the syntax of input files and `--set`.
     package func text(_ value: Double) -> String {
         switch self {
         case .count: return Digits.fixed(value, 0)
         case .rate: return "\(Digits.shortest(value, 2))/s"
         case .cores: return value == value.rounded() ? Digits.fixed(value, 0) : "\(Digits.fixed(value * 1000, 0))m"
         case .duration: return DurationText.text(ofNanoseconds: value.rounded())
-        case .bytes: return Self.roundSize(value) ?? Digits.fixed(value, 0)
+        case .bytes: return Self.wholeUnitText(value) ?? Digits.fixed(value, 0)
         }
     }
 
-    /// An amount for people.
+    /// Formats an amount for display.
     func phrase(_ value: Double) -> String {
         switch self {
         case .count: Phrase.amount(value.rounded())
         case .rate: "\(Phrase.amount(value))/s"
         case .cores: text(value)
         case .duration: text(value).replacing(/[a-z]+$/) { " \($0.output)" }
-        case .bytes: Self.roundSize(value) ?? Phrase.bytes(value)
+        case .bytes: Self.wholeUnitText(value) ?? Phrase.bytes(value)
         }
     }
 
-    /// An amount for a manifest, in which an odd size is rounded up to whole Mi.
+    /// Formats an amount for a manifest. A size that is not a whole number of Gi, G, Mi or M is rounded up to whole Mi.
     func manifestText(_ value: Double) -> String {
         guard self == .bytes else { return text(value) }
         let mebibyte = 0x1p20
-        return Self.roundSize(value) ?? text((value / mebibyte).rounded(.up) * mebibyte)
+        return Self.wholeUnitText(value) ?? text((value / mebibyte).rounded(.up) * mebibyte)
     }
 
+    /// Describes a valid value, for error messages.
     var noun: String {
         switch self {
         case .count: "a whole number"
@@ -68,7 +70,8 @@ package enum AmountUnit: Sendable {
         }
     }
 
-    private static func roundSize(_ bytes: Double) -> String? {
+    /// The size in the largest unit that divides it exactly, such as `2Gi`; nil if no unit does.
+    private static func wholeUnitText(_ bytes: Double) -> String? {
         let units: KeyValuePairs<String, Double> = ["Gi": 0x1p30, "G": 1e9, "Mi": 0x1p20, "M": 1e6]
         let unit = units.first { bytes >= $0.value && bytes.truncatingRemainder(dividingBy: $0.value) == 0 }
         return unit.map { Digits.fixed(bytes / $0.value, 0) + $0.key }

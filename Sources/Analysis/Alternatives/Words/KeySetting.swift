@@ -8,10 +8,11 @@ import Wording
 /// amounts (`maxmemory=2x`) and units that the key lacks (`repl-timeout=2min`).
 struct KeySetting {
     let key: String
+    /// The cluster before the change, to which relative amounts refer.
     let today: LoadedModel
 
     /// The directives that count seconds.
-    private static let inSeconds: Set<String> = [
+    private static let directivesInSeconds: Set<String> = [
         "repl-timeout", "repl-ping-replica-period", "repl-backlog-ttl", "repl-diskless-sync-delay", "shutdown-timeout",
         "min-replicas-max-lag", "tcp-keepalive",
     ]
@@ -26,16 +27,18 @@ struct KeySetting {
             return value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
         }
         let isAccepted = Engine.allCases.contains { (try? directive.value(of: [value], for: $0.version)) != nil }
-        let unit: AmountUnit = inSeconds.contains(key) || key == "cluster-node-timeout" ? .duration : .bytes
+        let unit: AmountUnit = directivesInSeconds.contains(key) || key == "cluster-node-timeout" ? .duration : .bytes
         let hasUnit = value.last?.isLetter == true && unit.parse(value) != nil
         return !isAccepted && (hasUnit || RelativeAmount(value) != nil)
     }
 
+    /// Translates the value that the user typed.
     func setting(_ written: String) throws(SettingError) -> Setting {
         if let directive = RedisDirective.named(key) { return try setting(of: directive, written) }
         if let amount = demandAmount {
             let value = try number(written, today: amount.value > 0 ? amount.value : nil, parse: amount.unit.parse)
-            return make(amount.unit.text(value), before: amount.unit.phrase(amount.value), amount.unit.phrase(value))
+            return makeSetting(
+                amount.unit.text(value), before: amount.unit.phrase(amount.value), amount.unit.phrase(value))
         }
         let before = statedValue
         var value = written
@@ -46,15 +49,18 @@ struct KeySetting {
         } else if key.hasPrefix("environment.") || key == "demand.lifetime", written.hasSuffix("m") {
             value = AmountUnit.duration.parse(written).map(AmountUnit.duration.text) ?? written
         } else if Int(written) != nil, before?.wholeMatch(of: /\d+s/) != nil {
+            // The current value is in seconds, so a bare number is too.
             value += "s"
         }
-        return make(value, before: before, value)
+        return makeSetting(value, before: before, value)
     }
 
-    private func make(_ value: String, before: String?, _ after: String) -> Setting {
+    /// `value` is for `ModelReader`. `before` and `after` are the old and the new value for display.
+    private func makeSetting(_ value: String, before: String?, _ after: String) -> Setting {
         Setting(name: .key(key), value: value, label: key, before: before, after: after)
     }
 
+    /// Parses an absolute amount, or applies a relative one to `today`, which is nil if the input has no value.
     private func number(_ written: String, today: Double?, parse: (String) -> Double?) throws(SettingError) -> Double {
         let example = key == "maxmemory" ? "1gb" : Digits.fixed(2 * (today ?? 500), 0)
         let correction = ["\(key)=\(example)"]
@@ -76,6 +82,7 @@ struct KeySetting {
             throw SettingError("passwords are not simulated, and don't belong on a command line")
         }
         let version = today.model.engine.version
+        // The directive's canonical form of a value; nil if this version rejects the value.
         func normalised(_ text: String) -> String? { try? directive.value(of: [text], for: version) }
         let before = today.value(of: directive)
         let isSize = normalised("1gb") == "\(1 << 30)"
@@ -87,7 +94,7 @@ struct KeySetting {
             // A size of 0 means no limit, which can't be scaled.
             let amount = try number(written, today: isSize && current == 0 ? nil : current) { text in
                 if let accepted = normalised(text) { return Double(accepted) }
-                if Self.inSeconds.contains(key) { return AmountUnit.duration.parse(text).map { $0 / 1e9 } }
+                if Self.directivesInSeconds.contains(key) { return AmountUnit.duration.parse(text).map { $0 / 1e9 } }
                 return isSize ? AmountUnit.bytes.parse(text) : nil
             }
             value = Digits.fixed(amount, 0)
@@ -102,11 +109,12 @@ struct KeySetting {
             }
             return bytes == 0 ? "0" : AmountUnit.bytes.phrase(bytes)
         }
-        return make(value, before: before.map(phrase), phrase(value))
+        return makeSetting(value, before: before.map(phrase), phrase(value))
     }
 
     // MARK: The workload and the environment
 
+    /// The current value of a key that is a workload count or rate; nil for other keys.
     private var demandAmount: (value: Double, unit: AmountUnit)? {
         let demand = today.model.workload?.demand ?? Demand()
         return switch key {
@@ -119,6 +127,7 @@ struct KeySetting {
         }
     }
 
+    /// The current value of a workload or environment key, as text; nil if the input has none.
     private var statedValue: String? {
         let path = String(key.drop { $0 != "." }.dropFirst())
         if let cause = EventRate.Cause.allCases.first(where: { path == "rates.\($0.rawValue)" }) {

@@ -6,8 +6,11 @@ import SystemModel
 /// A short name for a change, such as `workers`. `all` is the one table that maps each word to an edit of the input.
 /// `what-if`, `--set`, the help and shell completion all use it.
 package struct Word: Sendable {
-    /// The values that a word takes, how to find today's, and how to make the edit.
+    /// The values that a word accepts. `today` reads the current value from the cluster, and `edit` writes a new value
+    /// to the draft of the changed input.
     enum Values: Sendable {
+        // A number within a range, in the unit's base measure, such as ns or bytes. `today` is nil if there is no
+        // value.
         case amount(
             AmountUnit, ClosedRange<Double>, today: @Sendable (LoadedModel) -> Double?,
             edit: @Sendable (inout InputDraft, Double) throws -> Void)
@@ -50,8 +53,8 @@ package struct Word: Sendable {
     /// In the order in which the edits are made.
     package static let all: [Word] = layoutWords + serverWords + environmentWords + resourceWords
 
-    private static let sizes: ClosedRange<Double> = 1e6...1e15
-    private static let cores: ClosedRange<Double> = 0.001...1000
+    private static let byteRange: ClosedRange<Double> = 1e6...1e15
+    private static let coreRange: ClosedRange<Double> = 0.001...1000
 
     private static let layoutWords: [Word] = [
         Word(
@@ -126,34 +129,37 @@ package struct Word: Sendable {
         Word(
             "memory", example: "4Gi", label: "memory of a pod",
             aliases: ["mem", "ram", "memory-limit", "mem-limit", "limits.memory", "resources.limits.memory"],
-            .amount(.bytes, sizes, today: { PodResource.memory.size(in: $0) }, edit: { try $0.setLimit(.memory, $1) })),
+            .amount(
+                .bytes, byteRange, today: { PodResource.memory.size(in: $0) }, edit: { try $0.setLimit(.memory, $1) })),
         Word(
             "memory-request", example: "1Gi", label: "memory request",
             aliases: ["requests.memory", "resources.requests.memory"],
             .amount(
-                .bytes, sizes, today: { PodResource.memory.request(in: $0) },
+                .bytes, byteRange, today: { PodResource.memory.request(in: $0) },
                 edit: { try $0.setRequest(.memory, $1) })),
         Word(
             "cpu", example: "500m", label: "CPU of a pod",
             aliases: ["cores", "cpu-limit", "limits.cpu", "resources.limits.cpu"],
-            .amount(.cores, cores, today: { PodResource.cpu.size(in: $0) }, edit: { try $0.setLimit(.cpu, $1) })),
+            .amount(.cores, coreRange, today: { PodResource.cpu.size(in: $0) }, edit: { try $0.setLimit(.cpu, $1) })),
         Word(
             "cpu-request", example: "500m", label: "CPU request", aliases: ["requests.cpu", "resources.requests.cpu"],
-            .amount(.cores, cores, today: { PodResource.cpu.request(in: $0) }, edit: { try $0.setRequest(.cpu, $1) })),
+            .amount(
+                .cores, coreRange, today: { PodResource.cpu.request(in: $0) }, edit: { try $0.setRequest(.cpu, $1) })),
         Word(
             "worker-memory", example: "16Gi", label: "allocatable memory of a worker", aliases: ["node-memory"],
             .amount(
-                .bytes, sizes, today: { PodResource.memory.ofWorker(in: $0) },
+                .bytes, byteRange, today: { PodResource.memory.ofWorker(in: $0) },
                 edit: { try $0.setWorkerSize(.memory, $1) })),
         Word(
             "worker-cpu", example: "8", label: "allocatable CPU of a worker", aliases: ["node-cpu"],
             .amount(
-                .cores, cores, today: { PodResource.cpu.ofWorker(in: $0) }, edit: { try $0.setWorkerSize(.cpu, $1) })),
+                .cores, coreRange, today: { PodResource.cpu.ofWorker(in: $0) }, edit: { try $0.setWorkerSize(.cpu, $1) }
+            )),
         Word(
             "volume", example: "10Gi", label: "size of a volume",
             aliases: ["volume-size", "disk", "disk-size", "pvc", "pvc-size", "pv", "storage-size"],
             .amount(
-                .bytes, sizes, today: { $0.dataVolumeBytes.map(Double.init) }, edit: { try $0.setVolumeSize($1) })),
+                .bytes, byteRange, today: { $0.dataVolumeBytes.map(Double.init) }, edit: { try $0.setVolumeSize($1) })),
     ]
 }
 
@@ -164,9 +170,9 @@ protocol WordChoice: CaseIterable, RawRepresentable<String>, Sendable {
 
 extension WordChoice {
     init?(spelled text: String) {
-        let found = Self.allCases.first { ([$0.rawValue] + $0.aliases).contains(Names.letters(of: text)) }
-        guard let found else { return nil }
-        self = found
+        let choice = Self.allCases.first { ([$0.rawValue] + $0.aliases).contains(Names.letters(of: text)) }
+        guard let choice else { return nil }
+        self = choice
     }
 
     /// - Parameter today: nil if the cluster has none of the choices.

@@ -25,15 +25,19 @@ package struct FormulaCheck: Sendable {
     /// measured server nearest to `version`, all other cases from the first server.
     package static func recorded(for version: ServerVersion) -> (server: String, checks: [FormulaCheck]) {
         let all = MeasuredOn.servers
-        guard let first = all.first, let server = first.first?.server else { return ("", []) }
-        guard let near = nearest(to: version, among: all), let other = near.first?.server, other.name != server.name
-        else { return (server.name, first.map(\.check)) }
-        let rest = first.filter { !$0.measurement.isMemory }
-        return ("\(other.name) (memory) and \(server.name) (all else)", (near + rest).map(\.check))
+        guard let defaultCases = all.first, let defaultServer = defaultCases.first?.server else { return ("", []) }
+        guard let nearestCases = nearest(to: version, among: all), let nearestServer = nearestCases.first?.server,
+            nearestServer.name != defaultServer.name
+        else { return (defaultServer.name, defaultCases.map(\.check)) }
+        let nonMemoryCases = defaultCases.filter { !$0.measurement.isMemory }
+        return (
+            "\(nearestServer.name) (memory) and \(defaultServer.name) (all else)",
+            (nearestCases + nonMemoryCases).map(\.check)
+        )
     }
 
-    /// The cases of the same version, else those of the product's newest version that has the same key layout or is
-    /// older.
+    /// The cases of the same product's closest version: the same minor release, else the newest version with the same
+    /// key layout, else the newest older version.
     private static func nearest(to version: ServerVersion, among all: [[MeasuredCase]]) -> [MeasuredCase]? {
         let layout = StorageLayout(version)
         func newest(_ isNear: (ServerVersion) -> Bool) -> [MeasuredCase]? {
@@ -91,10 +95,11 @@ package enum Measurement: Sendable {
             )
         case .appendOnly(let keySize, let size):
             return (
-                "AOF of a write", "SET, \(size) B", "B", CommandBytes(Self.demand(.string, 1, size, keySize)).stream
+                "AOF of a write", "SET, \(size) B", "B",
+                CommandBytes(Self.demand(.string, elements: 1, size: size, keySize: keySize)).stream
             )
         case .snapshot(let keySize, let size):
-            let demand = Self.demand(.string, 1, size, keySize)
+            let demand = Self.demand(.string, elements: 1, size: size, keySize: keySize)
             return ("snapshot of a key", "string, \(size) B", "B", SnapshotBytes.perKey(demand))
         case .bus(let nodes, let timeout):
             let bus = ClusterBus(nodes: nodes, nodeTimeout: timeout)
@@ -109,7 +114,7 @@ package enum Measurement: Sendable {
                     ? AppendOnlyCommits.everySecond(atRandom: writes) : AppendOnlyCommits.everySecond(evenly: writes)
             )
         case .copied(let keys, let writes, let size):
-            var demand = Self.demand(.string, 1, size, 12)
+            var demand = Self.demand(.string, elements: 1, size: size, keySize: 12)
             demand.server.bundledAllocator = allocator == .bundled
             let pages = CopyOnWrite(demand, directives: SizingDirectives(), layout: layout)
             return (
@@ -127,7 +132,7 @@ package enum Measurement: Sendable {
     }
 
     private static func demand(
-        _ kind: Demand.ValueClass.Kind, _ elements: Int, _ size: Int, _ keySize: Int
+        _ kind: Demand.ValueClass.Kind, elements: Int, size: Int, keySize: Int
     ) -> Demand {
         var demand = Demand()
         demand.keySize = ByteSizes(constant: Double(keySize))
@@ -146,13 +151,13 @@ package enum Measurement: Sendable {
         guard case .memory(let kind, let elements, let size, let keySize, let keys, let expiring) = self else {
             return 0
         }
-        var demand = Self.demand(kind, elements, size, keySize)
+        var demand = Self.demand(kind, elements: elements, size: size, keySize: keySize)
         demand.expiring = expiring ? 1 : 0
         demand.server.bundledAllocator = allocator == .bundled
         let costs = KeyCosts(demand, directives: SizingDirectives(), layout: layout)
-        let slots = SlotTables(layout, allocator).bytes(
+        let slotTableBytes = SlotTables(layout, allocator).bytes(
             keys: Double(keys), expiring: expiring ? Double(keys) : 0, slots: Self.slots)
-        return (costs.keyspace(of: Double(keys), in: Self.slots).total + slots) / Double(keys)
+        return (costs.keyspace(of: Double(keys), in: Self.slots).total + slotTableBytes) / Double(keys)
     }
 }
 

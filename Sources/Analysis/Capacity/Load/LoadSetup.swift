@@ -20,9 +20,11 @@ package struct LoadSetup: Sendable {
 
     /// Client latency is reported for the first server.
     package var servers: [Server]
+    /// The mean number of commands in one round trip.
     package var pipelining: Double
-    /// The CPU time of a round trip, including the overhead of many connections, and of each command with its bytes.
+    /// The CPU time of a round trip without its commands, including the overhead of many connections.
     package var requestTime: Double
+    /// The CPU time of one read command and of one write command, including that for their bytes.
     package var readTime: Double
     package var writeTime: Double
     /// Bytes of the AOF for a write; 0 without one.
@@ -37,8 +39,9 @@ package struct LoadSetup: Sendable {
     package var hz: Double
     /// Bus messages that a server reads in a second.
     package var packetsPerSecond: Double
-    /// The number of servers that continuously write a dataset to storage, and their write rate.
+    /// The number of servers whose child process writes a snapshot or rewrites the AOF throughout the run.
     package var rewriting: Int
+    /// Bytes per second that each of those children writes.
     package var snapshotRate: Double
     /// The CPU limit of each server's container, in cores; nil without a limit.
     package var coreLimit: Double?
@@ -66,13 +69,13 @@ package struct LoadSetup: Sendable {
         self.coreLimit = coreLimit
     }
 
-    /// Utilisation of the busiest server's thread; 1 is fully busy.
+    /// Utilisation of the busiest master's main thread at `factor` times its load; 1 is fully busy.
     package func utilisation(factor: Double) -> Double {
         let server = servers[0]
-        let trips = (server.reads + server.writes) / pipelining
-        let requests = trips * requestTime + server.reads * readTime + server.writes * writeTime
-        let slow = (server.reads + server.writes) * slowCommands.reduce(0) { $0 + $1.share * $1.time }
-        return factor * (requests + slow) + housekeeping
+        let roundTrips = (server.reads + server.writes) / pipelining
+        let requestUtilisation = roundTrips * requestTime + server.reads * readTime + server.writes * writeTime
+        let slowCommandUtilisation = (server.reads + server.writes) * slowCommands.reduce(0) { $0 + $1.share * $1.time }
+        return factor * (requestUtilisation + slowCommandUtilisation) + housekeeping
     }
 
     /// Each slow command with its part of the time that requests wait for the thread, the largest first. The wait grows
@@ -99,7 +102,7 @@ package struct LoadOutcome: Sendable, Equatable {
     package var failed = 0
     /// Simulated seconds.
     package var seconds = 0.0
-    /// Commits that reached the storage.
+    /// Commits (fsyncs of any server or child) that reached the storage.
     package var commits = 0
     /// The longest time during which the busiest master answered no request, ns.
     package var longestFreeze: Int64 = 0

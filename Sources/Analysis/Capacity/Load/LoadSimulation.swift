@@ -13,14 +13,15 @@ import SystemModel
 /// The random draws for an arrival do not depend on the load: two loads see the same arrivals, only closer together.
 struct LoadSimulation {
     private enum Event: BitwiseCopyable {
-        /// A loop begins: something has arrived.
+        /// A request has arrived, so the server with this index begins an iteration of its event loop.
         case loop(Int32)
-        /// A server whose loop is not simulated has written in a new second.
+        /// A server whose event loop is not simulated starts its `everysec` fsync.
         case sync(Int32)
         /// A child process has written one flush chunk.
         case chunk(Int32)
     }
 
+    /// The state of one server. Rates are per second, and times are ns since the start of the run.
     private struct Server {
         var reads: Double
         var writes: Double
@@ -29,12 +30,14 @@ struct LoadSimulation {
         var nextTick: Int64 = 0
         var fsyncEnds: Int64 = 0
         var fsyncBegan: Int64 = 0
+        // The second, by this server's count, in which its last fsync began.
         var fsyncSecond: Int64 = 0
         /// The offset of this server's seconds at time 0; zero if all servers use wall-clock seconds.
         var phase: Int64 = 0
         /// The second in which a write was first postponed; -1 if there is none.
         var postponedSince: Int64 = -1
         var processor: CPUQuota
+        // Separate random streams for arrival times, CPU work and storage, so that one does not shift the others.
         var arrivals: RandomStream
         var work: RandomStream
         var storage: RandomStream
@@ -45,10 +48,13 @@ struct LoadSimulation {
     /// Upper bound for a request group or a tick, ns. It keeps extreme settings within 64 bits.
     private static let longestWork = 1e12
     private static let second: Int64 = 1_000_000_000
+    /// Requests per second below which a server counts as idle. It keeps the gaps between them within 64 bits.
+    private static let minRate: Double = 1e-6
     /// The time between Poisson arrivals, ns. A sample is divided by the actual rate.
     private static let gapAtOnePerSecond = Distribution.exponential(mean: 1e9)
 
     private let setup: LoadSetup
+    /// The simulated duration and the clients' timeout, in ns.
     private let horizon: Int64
     private let timeout: Int64
     private var servers: [Server]
@@ -82,6 +88,7 @@ struct LoadSimulation {
         for index in servers.indices { servers[index].phase = Int64(servers[index].storage.uniform() * 1e9) }
     }
 
+    /// The number of the second that contains `time`, as the server at `index` counts seconds.
     private func second(_ index: Int, at time: Int64) -> Int64 { (time + servers[index].phase) / Self.second }
 
     mutating func run() -> LoadOutcome {
@@ -104,19 +111,19 @@ struct LoadSimulation {
 
     /// Under `everysec` only the first server's loop is simulated; the others' flushes can be computed directly.
     private mutating func start(_ index: Int, _ events: inout EventList<Event>) {
-        if index == 0 || waitsForEveryWrite {
+        if index == 0 || syncsEveryWrite {
             servers[index].nextTick = Int64(servers[index].work.uniform() * 1e9 / setup.hz)
-            expectArrival(index, after: 0, &events)
+            scheduleNextArrival(index, after: 0, &events)
         } else if setup.appendOnly, setup.appendFsync == .everysec, servers[index].writes > 0 {
             events.schedule(.sync(Int32(index)), at: nextWrite(of: index, after: 0))
         }
     }
 
-    private var waitsForEveryWrite: Bool { setup.appendOnly && setup.appendFsync == .always }
+    private var syncsEveryWrite: Bool { setup.appendOnly && setup.appendFsync == .always }
 
     // MARK: Arrivals
 
-    private mutating func expectArrival(_ index: Int, after time: Int64, _ events: inout EventList<Event>) {
+    private mutating func scheduleNextArrival(_ index: Int, after time: Int64, _ events: inout EventList<Event>) {
         guard drawArrival(index, after: time) else { return }
         events.schedule(.loop(Int32(index)), at: max(servers[index].nextArrival, events.now))
     }
@@ -124,7 +131,7 @@ struct LoadSimulation {
     /// Returns false if there are no more arrivals.
     private mutating func drawArrival(_ index: Int, after time: Int64) -> Bool {
         let rate = (servers[index].reads + servers[index].writes) / setup.pipelining
-        guard rate > 1e-6 else {
+        guard rate > Self.minRate else {
             servers[index].nextArrival = .max
             return false
         }
@@ -135,24 +142,27 @@ struct LoadSimulation {
 
     // MARK: The event loop
 
+    /// One iteration of a server's event loop: runs all requests that have arrived, writes the AOF, and replies.
     private mutating func loop(_ index: Int, _ events: inout EventList<Event>) {
         var begin = events.now
-        tick(index, until: &begin)
+        runServerCron(index, until: &begin)
         let writeFraction = servers[index].writes / (servers[index].reads + servers[index].writes)
-        let perTrip = setup.requestTime * 1e9
+        let roundTripNanoseconds = setup.requestTime * 1e9
         var end = begin
         var writes = 0.0
         arrivals.removeAll(keepingCapacity: true)
         while servers[index].nextArrival <= begin, servers[index].nextArrival <= horizon {
             arrivals.append(servers[index].nextArrival)
-            let written = writesPerPipeline(index, writeFraction)
-            writes += written
-            let commands = written * setup.writeTime + (setup.pipelining - written) * setup.readTime + slowTime(index)
-            end = servers[index].processor.run(Int64(min(perTrip + commands * 1e9, Self.longestWork)), at: end)
+            let writesInGroup = writesPerPipeline(index, writeFraction)
+            writes += writesInGroup
+            let commandSeconds =
+                writesInGroup * setup.writeTime + (setup.pipelining - writesInGroup) * setup.readTime + slowTime(index)
+            end = servers[index].processor.run(
+                Int64(min(roundTripNanoseconds + commandSeconds * 1e9, Self.longestWork)), at: end)
             guard drawArrival(index, after: servers[index].nextArrival) else { break }
         }
         if writes > 0, setup.appendOnly { append(index, writes, at: &end) }
-        if index == 0 { answer(at: end) }
+        if index == 0 { recordLatencies(at: end) }
         guard servers[index].nextArrival < .max else { return }
         events.schedule(.loop(Int32(index)), at: max(end, servers[index].nextArrival))
     }
@@ -161,6 +171,7 @@ struct LoadSimulation {
     private mutating func slowTime(_ index: Int) -> Double {
         var seconds = 0.0
         for command in setup.slowCommands {
+            // Adding a uniform number and rounding down gives a whole count with the right mean.
             seconds += command.time * (setup.pipelining * command.share + servers[index].work.uniform()).rounded(.down)
         }
         return seconds
@@ -175,19 +186,19 @@ struct LoadSimulation {
     }
 
     /// serverCron, plus the bus packets since its last run, delays the loop iteration that begins now.
-    private mutating func tick(_ index: Int, until begin: inout Int64) {
+    private mutating func runServerCron(_ index: Int, until begin: inout Int64) {
         let period = Int64(1e9 / setup.hz)
         let packets = setup.packetsPerSecond / setup.hz
         while servers[index].nextTick <= min(begin, horizon) {
-            let tick = Double(setup.environment.process.tickCost.sample(&servers[index].work))
-            let reading = packets * Double(setup.environment.process.packetCost.sample(&servers[index].work))
-            let work = Int64(min(tick + reading, Self.longestWork))
+            let cronCost = Double(setup.environment.process.tickCost.sample(&servers[index].work))
+            let busCost = packets * Double(setup.environment.process.packetCost.sample(&servers[index].work))
+            let work = Int64(min(cronCost + busCost, Self.longestWork))
             begin = max(begin, servers[index].processor.run(work, at: servers[index].nextTick))
             servers[index].nextTick += period
         }
     }
 
-    private mutating func answer(at end: Int64) {
+    private mutating func recordLatencies(at end: Int64) {
         for arrival in arrivals {
             let waited = end - arrival
             outcome.latency.add(waited)
@@ -206,15 +217,16 @@ struct LoadSimulation {
             let durableAt = flush(index, bytes, at: end)
             if index == 0 { outcome.longestFreeze = max(outcome.longestFreeze, durableAt - end) }
             end = durableAt
-        case .everysec: everySecond(index, at: &end)
+        case .everysec: syncEverySecond(index, at: &end)
         }
     }
 
-    private mutating func everySecond(_ index: Int, at end: inout Int64) {
-        let now = second(index, at: end)
+    /// Applies `everysec`. While an fsync is running, the write is postponed for up to 2 s, and then blocks the loop.
+    private mutating func syncEverySecond(_ index: Int, at end: inout Int64) {
+        let currentSecond = second(index, at: end)
         if servers[index].fsyncEnds > end {
-            if servers[index].postponedSince < 0 { servers[index].postponedSince = now }
-            guard now - servers[index].postponedSince >= 2 else { return }
+            if servers[index].postponedSince < 0 { servers[index].postponedSince = currentSecond }
+            guard currentSecond - servers[index].postponedSince >= 2 else { return }
             outcome.longestFreeze = max(outcome.longestFreeze, servers[index].fsyncEnds - end)
             end = servers[index].fsyncEnds
         }
@@ -232,6 +244,7 @@ struct LoadSimulation {
         servers[index].fsyncEnds = flush(index, bytes, at: time)
     }
 
+    /// Sends bytes to the storage, and returns the time at which they are durable.
     private mutating func flush(_ index: Int, _ bytes: Double, at time: Int64) -> Int64 {
         storage.flush(bytes, host: servers[index].host, at: time, &servers[index].storage)
     }
@@ -243,17 +256,18 @@ struct LoadSimulation {
         events.schedule(.sync(Int32(index)), at: nextWrite(of: index, after: servers[index].fsyncEnds))
     }
 
-    /// The first write in a second that begins at or after `time`; at the earliest when the last fsync has ended.
+    /// Draws the time of the write that triggers the next fsync: the first after `time` that is in a later second than
+    /// the last fsync.
     private mutating func nextWrite(of index: Int, after time: Int64) -> Int64 {
-        let next = max((servers[index].fsyncSecond + 1) * Self.second - servers[index].phase, time)
-        return next
-            + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].storage)) / max(servers[index].writes, 1e-6))
+        let earliest = max((servers[index].fsyncSecond + 1) * Self.second - servers[index].phase, time)
+        let gap = Double(Self.gapAtOnePerSecond.sample(&servers[index].storage))
+        return earliest + Int64(gap / max(servers[index].writes, Self.minRate))
     }
 
     private mutating func chunk(_ child: Int32, _ events: inout EventList<Event>) {
         let writer = Int(child) % servers.count
-        let done = flush(writer, Self.chunkBytes, at: events.now)
-        let due = events.now + Int64(Self.chunkBytes / setup.snapshotRate * 1e9)
-        events.schedule(.chunk(child), at: max(done, due))
+        let flushedAt = flush(writer, Self.chunkBytes, at: events.now)
+        let nextChunkReadyAt = events.now + Int64(Self.chunkBytes / setup.snapshotRate * 1e9)
+        events.schedule(.chunk(child), at: max(flushedAt, nextChunkReadyAt))
     }
 }

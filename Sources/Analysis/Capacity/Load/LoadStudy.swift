@@ -1,7 +1,8 @@
 package import Statistics
 package import SystemModel
 
-/// Client latency at the busiest master for a given load, and the largest load that still meets the expectations.
+/// Runs `LoadSimulation` repeatedly, to estimate the client latency at the busiest master, and the largest load that
+/// still meets the user's latency and availability targets (`expectations`).
 package struct LoadStudy {
     package let setup: LoadSetup
     package let expectations: Demand.Expectations
@@ -25,7 +26,7 @@ package struct LoadStudy {
     /// Latencies and freezes at one load. Times are ns.
     package struct Answers: Sendable {
         package let quantiles: [(name: String, estimate: Estimate)]
-        /// At the quantile that the expectations bound.
+        /// The latency at the quantile for which the user has set a target.
         package let expected: Estimate
         /// The fraction of requests that exceed the client timeout.
         package let failed: Estimate
@@ -42,6 +43,7 @@ package struct LoadStudy {
         ("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p999", 0.999),
     ]
 
+    /// The results at `factor` times today's load; nil if the study is stopped or there are no requests.
     package func answers(factor: Double = 1) -> Answers? {
         guard let outcomes = resultsOfRuns({ outcome(factor: factor, runNumber: $0) }) else { return nil }
         let requests = outcomes.reduce(0) { $0 + $1.latency.count }
@@ -49,7 +51,7 @@ package struct LoadStudy {
             let commits = Summary(outcomes.map(\.commitsPerSecond)), let busy = Summary(outcomes.map(\.storageBusy))
         else { return nil }
         func quantile(_ p: Double) -> Estimate? {
-            Summary(outcomes.map { $0.latency.quantile(p) }).map { bounded($0.meanEstimate(), 0, .infinity) }
+            Summary(outcomes.map { $0.latency.quantile(p) }).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
         }
         var quantiles: [(name: String, estimate: Estimate)] = []
         for (name, p) in Self.quantiles {
@@ -58,7 +60,7 @@ package struct LoadStudy {
         }
         guard let expected = quantile(expectations.quantile) else { return nil }
         return Answers(
-            quantiles: quantiles, expected: expected, failed: bounded(failed.meanEstimate(), 0, 1),
+            quantiles: quantiles, expected: expected, failed: clampingInterval(failed.meanEstimate(), 0, 1),
             commitsPerSecond: commits.mean,
             storageBusy: busy.mean, longestFreeze: Double(outcomes.map(\.longestFreeze).max() ?? 0), requests: requests,
             seconds: outcomes[0].seconds)
@@ -72,12 +74,14 @@ package struct LoadStudy {
         // The search ends 20 % above the load that saturates the thread.
         let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / requestUtilisation)
         // Runs differ little, so each search starts from the previous result.
-        var found: Int?
-        return resultsOfRuns { runNumber in
-            found = loads.last(near: found) { meets(outcome(factor: $0, runNumber: runNumber)) }
-            return found.map(loads.between) ?? 0
+        var lastPassingStep: Int?
+        let factors: [Double]? = resultsOfRuns { runNumber in
+            lastPassingStep = loads.last(near: lastPassingStep) {
+                meetsExpectations(outcome(factor: $0, runNumber: runNumber))
+            }
+            return lastPassingStep.map(loads.between) ?? 0
         }
-        .flatMap(Summary.init).map { bounded($0.meanEstimate(), 0, .infinity) }
+        return factors.flatMap(Summary.init).map { clampingInterval($0.meanEstimate(), 0, .infinity) }
     }
 
     /// The result of each run; nil if the study is stopped.
@@ -90,7 +94,7 @@ package struct LoadStudy {
         return results
     }
 
-    private func meets(_ outcome: LoadOutcome) -> Bool {
+    private func meetsExpectations(_ outcome: LoadOutcome) -> Bool {
         outcome.latency.quantile(expectations.quantile) <= expectations.latency * 1e9
             && outcome.failedShare <= 1 - expectations.availability
     }
@@ -105,11 +109,11 @@ package struct LoadStudy {
     /// The simulated time of a run. It aims at 400,000 round trips, but lasts 20 to 120 s so that it includes slow
     /// fsyncs. To bound the cost, it never has more than 2.5 million round trips.
     private func seconds(_ factor: Double) -> Double {
-        let trips = max(factor * (setup.servers[0].reads + setup.servers[0].writes) / setup.pipelining, 1)
-        return min(max(400_000 / trips, 20), 120, 2_500_000 / trips)
+        let roundTripsPerSecond = max(factor * (setup.servers[0].reads + setup.servers[0].writes) / setup.pipelining, 1)
+        return min(max(400_000 / roundTripsPerSecond, 20), 120, 2_500_000 / roundTripsPerSecond)
     }
 
-    private func bounded(_ estimate: Estimate, _ low: Double, _ high: Double) -> Estimate {
+    private func clampingInterval(_ estimate: Estimate, _ low: Double, _ high: Double) -> Estimate {
         let interval = Interval(low: max(estimate.interval.low, low), high: min(estimate.interval.high, high))
         return Estimate(value: estimate.value, interval: interval)
     }

@@ -32,7 +32,7 @@ package struct CopyOnWrite: Sendable {
     package init(_ demand: Demand, directives: SizingDirectives, layout: StorageLayout) {
         let allocator: Allocator = demand.server.bundledAllocator ? .bundled : .system
         let memory = ValueMemory(allocator: allocator, layout: layout, directives: directives)
-        let names = demand.keySize.points
+        let nameLengths = demand.keySize.points
         if case .inObject = layout.names {
             // Overwriting a value allocates a new object, so the table's pointer to it changes.
             pools.append(Pool(allocation: nil, bytesPerKey: Self.tableBytesPerKey, touches: 1))
@@ -40,7 +40,9 @@ package struct CopyOnWrite: Sendable {
             let entry = layout.names == .inEntry ? layout.entry + Allocator.text(demand.keySize.mean) : layout.entry
             add(allocator.usable(entry), perKey: 1, touched: 1)
             if layout.names == .apart {
-                for name in names { add(allocator.string(name), perKey: 1 / Double(names.count), touched: 0) }
+                for name in nameLengths {
+                    add(allocator.string(name), perKey: 1 / Double(nameLengths.count), touched: 0)
+                }
             }
         }
         for value in demand.values {
@@ -49,10 +51,11 @@ package struct CopyOnWrite: Sendable {
                 pools.append(Pool(allocation: nil, bytesPerKey: bytes, touches: Self.pagesOfElement * value.share))
                 continue
             }
-            let points = value.size.points
-            let name = demand.keySize.mean
-            for length in points {
-                addString(length, name: name, share: value.share / Double(points.count), memory.keys)
+            let valueLengths = value.size.points
+            let meanNameLength = demand.keySize.mean
+            for length in valueLengths {
+                addString(
+                    length, nameLength: meanNameLength, share: value.share / Double(valueLengths.count), memory.keys)
             }
         }
         if demand.expiring > 0 { addExpiries(ofFraction: demand.expiring, layout, allocator) }
@@ -65,24 +68,26 @@ package struct CopyOnWrite: Sendable {
         pools.append(Pool(allocation: nil, bytesPerKey: Self.tableBytesPerKey * expiring, touches: 2 * expiring))
     }
 
-    /// Adds the measured memory that the values don't explain. A measured write that is several times as long as that
-    /// of one value is a batch, and touches as many keys.
+    /// Corrects the pools with measurements of real servers. Memory that the formulas don't explain gets its own pool.
+    /// A measured write that is N times as large as a write of one key is taken to be a batch that touches N keys.
     private mutating func addMeasurements(of demand: Demand) {
         let explained = pools.reduce(0) { $0 + $1.bytesPerKey }
         if let measured = demand.server.bytesPerKey, measured > explained {
-            let rest = measured - explained
-            pools.append(Pool(allocation: nil, bytesPerKey: rest, touches: Self.pagesOfElement * rest / measured))
+            let unexplained = measured - explained
+            pools.append(
+                Pool(allocation: nil, bytesPerKey: unexplained, touches: Self.pagesOfElement * unexplained / measured))
         }
         guard let measured = demand.server.bytesPerWrite else { return }
         let keysPerWrite = max(1, (measured - CommandBytes.smallestHeader) / CommandBytes.perKeyInBatch(demand))
         for index in pools.indices { pools[index].touches *= keysPerWrite }
     }
 
-    private mutating func addString(_ length: Double, name: Double, share: Double, _ memory: KeyMemory) {
+    /// Adds the allocations of string values of `length` bytes, for the fraction `share` of the keys.
+    private mutating func addString(_ length: Double, nameLength: Double, share: Double, _ memory: KeyMemory) {
         let allocator = memory.allocator
         if case .inObject = memory.layout.names {
-            let totalBytes = memory.string(length, name: name, expires: false)
-            let objectBytes = memory.name(name, expires: false)
+            let totalBytes = memory.string(length, name: nameLength, expires: false)
+            let objectBytes = memory.name(nameLength, expires: false)
             let hasSeparateValue = totalBytes == objectBytes + allocator.string(length)
             add(hasSeparateValue ? objectBytes : totalBytes, perKey: share, touched: share)
             if hasSeparateValue { add(allocator.string(length), perKey: share, touched: share) }
@@ -113,8 +118,8 @@ package struct CopyOnWrite: Sendable {
     static func pages(of allocation: Double) -> Double {
         let bytes = Int(max(1, min(allocation, 1e15)))
         // The page size is a power of two, so the GCD is the size's lowest set bit, capped at the page size.
-        let common = min(page, Double(bytes & -bytes))
-        return 1 + (Double(bytes) - common) / page
+        let alignment = min(page, Double(bytes & -bytes))
+        return 1 + (Double(bytes) - alignment) / page
     }
 
     /// Bytes duplicated by writes to random keys while a child is running.

@@ -48,11 +48,14 @@ package struct ServerMemory: Sendable {
     package var keyspace: KeyspaceMemory
     /// See `SlotTables`.
     package var slotTables: Double
+    /// Resident bytes per allocated byte; 1 means no fragmentation.
     package var fragmentation: Double
     package var connections: Double
     /// Requests per second on each connection.
     package var requestsPerConnection: Double
+    /// The number of other servers in the cluster.
     package var peers: Double
+    /// The size of the replication backlog.
     package var backlog: Double
     package var keys: Double
     /// The model of the pages that writes touch during a fork.
@@ -71,16 +74,16 @@ package struct ServerMemory: Sendable {
 
     /// The buffers of client connections: those used in the last 2 s have their full size.
     package var clients: Double {
-        let active = 1 - exp(-requestsPerConnection * Self.idleAfter)
-        return connections * (active * Self.activeConnection + (1 - active) * Self.idleConnection)
+        let activeFraction = 1 - exp(-requestsPerConnection * Self.idleAfter)
+        return connections * (activeFraction * Self.activeConnection + (1 - activeFraction) * Self.idleConnection)
     }
 
     /// `used_memory` at rest, which counts against `maxmemory`. It includes the backlog, but not the replicas' output
     /// buffers beyond it (evict.c, freeMemoryGetNotCountedMemory).
-    package var used: Double { fixed + slotTables + keyspace.total + clients + backlog }
+    package var used: Double { fixedOverhead + slotTables + keyspace.total + clients + backlog }
 
     /// Memory without keys and clients.
-    private var fixed: Double { empty + Self.histogram * Self.commandsInUse + peers * Self.peer }
+    private var fixedOverhead: Double { empty + Self.histogram * Self.commandsInUse + peers * Self.peer }
 
     /// Resident bytes that a fork shares.
     package var heap: Double { used * fragmentation }
@@ -91,7 +94,7 @@ package struct ServerMemory: Sendable {
     /// The memory breakdown for each state, starting with the steady state.
     package var stacks: [MemoryStack] { states.map(stack) }
 
-    /// The most resident bytes that it regularly needs even if nothing fails.
+    /// The peak resident bytes without any failure: during an AOF rewrite or snapshot, if these are configured.
     var routinePeak: Double { stack(states.first { $0 == .rewrite || $0 == .snapshot } ?? .steady).resident }
 
     /// The same server, if forks and full resyncs take `factor` times as long.
@@ -105,9 +108,9 @@ package struct ServerMemory: Sendable {
 
     private typealias Parts = [(name: String, bytes: Double)]
 
-    private var steady: Parts {
+    private var steadyParts: Parts {
         [
-            ("program and empty server", Self.program + fixed), ("tables of slots", slotTables),
+            ("program and empty server", Self.program + fixedOverhead), ("tables of slots", slotTables),
             ("values", keyspace.values), ("keys and entries", keyspace.keys), ("hash tables", keyspace.tables),
             ("expiries", keyspace.expiries), ("client buffers", clients), ("replication backlog", backlog),
             ("fragmentation", used * (fragmentation - 1)), ("files in memory", filesInMemory?.atRest ?? 0),
@@ -119,12 +122,15 @@ package struct ServerMemory: Sendable {
             switch state {
             case .steady: []
             case .doubling: [("the next hash table", keyspace.nextDoubling)]
-            case .rewrite, .snapshot: fork(during: streamPerSecond * childSeconds) + newFile
+            case .rewrite, .snapshot: forkParts(during: streamPerSecond * childSeconds) + newFile
             case .resync where isMaster:
-                Self.larger(sendingWithChild(streamPerSecond * resync.childSeconds), sending(resyncBuffer))
-            case .resync: receiving(resyncBuffer)
+                Self.larger(
+                    masterResyncPartsWithChild(streamPerSecond * resync.childSeconds), masterResyncParts(resyncBuffer))
+            case .resync: replicaResyncParts(resyncBuffer)
             }
-        let parts = (steady + extra).filter { $0.bytes > 0 }.map { MemoryStack.Part(name: $0.name, bytes: $0.bytes) }
+        let parts = (steadyParts + extra).filter { $0.bytes > 0 }.map {
+            MemoryStack.Part(name: $0.name, bytes: $0.bytes)
+        }
         return MemoryStack(state: state, parts: parts)
     }
 
@@ -134,14 +140,14 @@ package struct ServerMemory: Sendable {
         var limits = ShardLoad.StreamLimits()
         limits.outputBuffer = resync.bufferCapacity
         guard let memoryLimit else { return limits }
-        let freeBytes = memoryLimit - Self.sum(steady)
+        let freeBytes = memoryLimit - Self.sum(steadyParts)
         func limit(_ parts: (Double) -> Parts) -> Double {
             guard Self.sum(parts(0)) <= freeBytes else { return -1 }
             return Bisection.first(in: 1...1e15, within: 1.001) { Self.sum(parts($0)) > freeBytes } ?? .infinity
         }
-        limits.masterWithChild = limit(sendingWithChild)
-        limits.master = limit(sending)
-        limits.replica = limit(receiving)
+        limits.masterWithChild = limit(masterResyncPartsWithChild)
+        limits.master = limit(masterResyncParts)
+        limits.replica = limit(replicaResyncParts)
         return limits
     }
 
@@ -151,34 +157,41 @@ package struct ServerMemory: Sendable {
 
     /// A snapshot or a rewritten AOF exists beside the old one until it is complete.
     private var newFile: Parts {
-        filesInMemory.map { [("the new file in memory", $0.peak > 0 ? $0.snapshot : 0)] } ?? []
+        guard let files = filesInMemory else { return [] }
+        let writesFiles = files.peak > 0
+        return [("the new file in memory", writesFiles ? files.snapshot : 0)]
     }
 
     /// The memory cost of a fork during which the server applies this many bytes of writes.
-    private func fork(during stream: Double) -> Parts {
-        let writes = streamPerSecond > 0 ? stream / streamPerSecond * writesPerSecond : 0
+    private func forkParts(during streamBytes: Double) -> Parts {
+        let writes = streamPerSecond > 0 ? streamBytes / streamPerSecond * writesPerSecond : 0
         let copied = copyOnWrite.duplicated(keys: keys, writes: writes, fragmentation: fragmentation)
         return [("copy on write", copied), ("the child's page tables", CopyOnWrite.pageTables(resident: heap))]
     }
 
-    /// A master, once this many bytes have been written since the fork. Its buffer shares memory with the backlog.
-    private func sending(_ stream: Double) -> Parts {
-        [("replicas' output buffer", max(0, min(stream - resync.bufferOnReplica, resync.bufferOnMaster) - backlog))]
+    /// A master's extra memory once this many bytes have been written since the fork. The replicas' output buffer
+    /// shares memory with the backlog.
+    private func masterResyncParts(_ streamBytes: Double) -> Parts {
+        let bufferedOnMaster = min(streamBytes - resync.bufferOnReplica, resync.bufferOnMaster)
+        return [("replicas' output buffer", max(0, bufferedOnMaster - backlog))]
     }
 
-    private func sendingWithChild(_ stream: Double) -> Parts { fork(during: stream) + sending(stream) }
+    private func masterResyncPartsWithChild(_ streamBytes: Double) -> Parts {
+        forkParts(during: streamBytes) + masterResyncParts(streamBytes)
+    }
 
     /// The larger of a replica's two phases: loading the snapshot, and catching up while its own child is running.
-    private func receiving(_ stream: Double) -> Parts {
-        let buffered = min(stream, resync.bufferOnReplica)
-        let old = resync.keepsOldDataset ? (keyspace.total + slotTables) * fragmentation : 0
-        let loading: Parts = [("the old dataset", old), ("buffered replication stream", buffered)] + newFile
+    private func replicaResyncParts(_ streamBytes: Double) -> Parts {
+        let buffered = min(streamBytes, resync.bufferOnReplica)
+        let oldDatasetBytes = resync.keepsOldDataset ? (keyspace.total + slotTables) * fragmentation : 0
+        let loading: Parts =
+            [("the old dataset", oldDatasetBytes), ("buffered replication stream", buffered)] + newFile
         guard resync.replicaForks else { return loading }
         // The child keeps the old dataset alive, and freeing it may copy each of its pages. The buffer drains into the
         // backlog, which the resync has emptied.
         let catchingUp: Parts =
-            [("the old dataset", 2 * old), ("buffered replication stream", max(0, buffered - backlog))]
-            + fork(during: stream + streamPerSecond * childSeconds) + newFile
+            [("the old dataset", 2 * oldDatasetBytes), ("buffered replication stream", max(0, buffered - backlog))]
+            + forkParts(during: streamBytes + streamPerSecond * childSeconds) + newFile
         return Self.larger(loading, catchingUp)
     }
 }

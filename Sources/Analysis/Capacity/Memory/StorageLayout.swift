@@ -2,6 +2,8 @@ package import RedisCluster
 
 /// The version-dependent memory layout of keys and values. Each rule names the server's source file. Sizes are the
 /// bytes requested from the allocator.
+///
+/// The properties' initial values describe Redis 7.0. `init` applies the changes of each other release in order.
 package struct StorageLayout: Sendable, Equatable {
     /// The layout of a hash table's overhead.
     package enum Table: Sendable, Equatable {
@@ -26,6 +28,7 @@ package struct StorageLayout: Sendable, Equatable {
     }
 
     package private(set) var names = Names.apart
+    /// The kind of hash table behind the keyspace, and behind each type of value that is too large for a listpack.
     package private(set) var keyspace = Table.entries
     package private(set) var hashes = Table.entries
     package private(set) var sets = Table.entries
@@ -48,13 +51,15 @@ package struct StorageLayout: Sendable, Equatable {
     package private(set) var embedsValues = false
     /// Bytes before a sorted set's element if it is embedded in its skip list node; nil if it is allocated separately.
     package private(set) var elementHeaderBytes: Double?
+    /// The sizes of a list's quicklist structure, and of each of its nodes.
     package private(set) var quicklist = 40.0
     package private(set) var quicklistNode = 40.0
     /// `used_memory_startup` in cluster mode, as measured: tables, shared objects and the command table.
     package private(set) var empty = 1_600_200.0
 
     package struct Slot: Sendable, Equatable {
-        /// The size of the slot's key table structure, and of its expiry table structure.
+        /// The size of the slot's key table structure, and of its expiry table structure. Each is written below as the
+        /// hash table structure plus its metadata.
         package var keys: Double
         package var expiries: Double
     }
@@ -64,8 +69,8 @@ package struct StorageLayout: Sendable, Equatable {
     private static let keySizes = 5.0 * 60 * 8
 
     package init(_ version: ServerVersion) {
-        func since(_ major: Int, _ minor: Int) -> Bool { (version.major, version.minor) >= (major, minor) }
-        if !since(7, 0) {
+        func isAtLeast(_ major: Int, _ minor: Int) -> Bool { (version.major, version.minor) >= (major, minor) }
+        if !isAtLeast(7, 0) {
             entry = 24
             hasSlotTree = true
             dictionary = 96
@@ -74,51 +79,51 @@ package struct StorageLayout: Sendable, Equatable {
             quicklistNode = 32
             empty = 1_468_600
         }
-        if since(7, 2) {
+        if isAtLeast(7, 2) {
             packsAll = true
             sets = .keys
         }
-        if since(7, 4) { empty = 2_300_000 }
+        if isAtLeast(7, 4) { empty = 2_300_000 }
         switch version.product {
-        case .redis: followRedis(since)
-        case .valkey: followValkey(since)
+        case .redis: applyRedisChanges(isAtLeast)
+        case .valkey: applyValkeyChanges(isAtLeast)
         }
     }
 
-    private mutating func followRedis(_ since: (Int, Int) -> Bool) {
-        if since(7, 4) {
+    private mutating func applyRedisChanges(_ isAtLeast: (Int, Int) -> Bool) {
+        if isAtLeast(7, 4) {
             entry = 24
             slot = Slot(keys: 56 + 8, expiries: 56 + 8)
         }
-        if since(8, 0) { slot?.keys += Self.keySizes }
-        if since(8, 2) {
+        if isAtLeast(8, 0) { slot?.keys += Self.keySizes }
+        if isAtLeast(8, 2) {
             names = .inObject(room: 64, overPointer: false)
             keyspace = .keys
         }
-        if since(8, 4) {
+        if isAtLeast(8, 4) {
             // Per-slot memory, CPU and network statistics, and a memory counter in each value.
             slot?.keys += 4 * 8
             hashDictionary = 64
             dictionary = 64
             quicklist = 48
         }
-        if since(8, 6) {
+        if isAtLeast(8, 6) {
             hashes = .keys
             sortedSets = .keys
             embedsValues = true
             elementHeaderBytes = 0
         }
-        if since(8, 8) { slot?.keys -= Self.keySizes }
+        if isAtLeast(8, 8) { slot?.keys -= Self.keySizes }
     }
 
-    private mutating func followValkey(_ since: (Int, Int) -> Bool) {
+    private mutating func applyValkeyChanges(_ isAtLeast: (Int, Int) -> Bool) {
         // An entry holds a value pointer, a next pointer and the length of the name's header.
-        if since(8, 0) {
+        if isAtLeast(8, 0) {
             names = .inEntry
             entry = 8 + 8 + 1
             slot = Slot(keys: 56 + 8, expiries: 56 + 8)
         }
-        if since(8, 1) {
+        if isAtLeast(8, 1) {
             names = .inObject(room: 64, overPointer: false)
             embedsValues = true
             keyspace = .buckets
@@ -129,8 +134,8 @@ package struct StorageLayout: Sendable, Equatable {
             hashDictionary = 72
             slot = Slot(keys: 72 + 16, expiries: 72 + 16)
         }
-        if since(9, 0) { hashDictionary = 80 }
-        if since(9, 1) {
+        if isAtLeast(9, 0) { hashDictionary = 80 }
+        if isAtLeast(9, 1) {
             names = .inObject(room: 128, overPointer: true)
             elementHeaderBytes = 1
             dictionary = 80

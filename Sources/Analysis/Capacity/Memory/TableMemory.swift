@@ -15,35 +15,40 @@ package struct TableMemory: Sendable {
     }
 
     /// The number of elements per bucket at which a table doubles.
-    private var perBucket: Double { kind == .buckets ? 7 : 1 }
+    private var maxElementsPerBucket: Double { kind == .buckets ? 7 : 1 }
     private var minBuckets: Double { kind == .buckets ? 1 : 4 }
     private var bucketBytes: Double { kind == .buckets ? 64 : 8 }
 
     /// Bytes of a table with `count` elements.
     package func bytes(of count: Double) -> Double {
         guard count > 0 else { return 0 }
-        return bytes(of: count, buckets: max(minBuckets, exp2(log2(count / perBucket).rounded(.up))))
+        return bytes(of: count, buckets: bucketCount(for: count))
+    }
+
+    /// The smallest power of two of buckets that holds `count` elements.
+    private func bucketCount(for count: Double) -> Double {
+        max(minBuckets, exp2(log2(count / maxElementsPerBucket).rounded(.up)))
     }
 
     /// Extra bytes while such a table doubles and the old and the new one coexist.
     package func nextDoubling(of count: Double) -> Double {
-        let buckets = max(minBuckets, exp2(log2(max(count, 1) / perBucket).rounded(.up)))
+        let buckets = bucketCount(for: max(count, 1))
         return allocator.usable(bucketBytes * 2 * buckets)
     }
 
     private func bytes(of count: Double, buckets: Double) -> Double {
-        let array = allocator.usable(bucketBytes * buckets)
+        let bucketArrayBytes = allocator.usable(bucketBytes * buckets)
         switch kind {
-        case .entries: return array + count * entry
+        case .entries: return bucketArrayBytes + count * entry
         case .keys:
             // Only the elements beyond the first of each bucket need an entry, which has two pointers.
             let usedBuckets = buckets * (1 - pow(1 - 1 / buckets, count))
-            return array + allocator.usable(16) * (count - usedBuckets)
-        case .buckets: return array + bucketBytes * buckets * Self.overflowBuckets(count, buckets)
+            return bucketArrayBytes + allocator.usable(16) * (count - usedBuckets)
+        case .buckets: return bucketArrayBytes + bucketBytes * buckets * Self.overflowBuckets(count, buckets)
         }
     }
 
-    /// Overflow buckets per bucket: the eighth element adds one, and so does every sixth after it.
+    /// The mean number of overflow buckets per bucket. The eighth element adds one, and so does every sixth after it.
     private static func overflowBuckets(_ count: Double, _ buckets: Double) -> Double {
         guard buckets > 1 else { return 0 }
         // The binomial probability that a bucket has exactly `elements` elements. Beyond 60 it is negligible.
@@ -66,26 +71,28 @@ package struct TableMemory: Sendable {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
         guard mean.isFinite else { return .infinity }
-        // Go through the table sizes, and weight each by the fraction of slots that fit it but not the one before.
+        // The keys per slot are Poisson-distributed. Each table size is weighted by the fraction of slots that fit it
+        // but not the next smaller one. Empty slots, a fraction of exp(-mean), have no table.
         var sum = 0.0
         var buckets = minBuckets
         var previousCapacity = 0.0
-        var fitSmallerTable = exp(-mean)
+        var fractionFittingSmaller = exp(-mean)
         while true {
-            let capacity = buckets * perBucket
-            let fitThisTable = Self.slotFraction(upTo: capacity, mean: mean)
-            let withThisSize = fitThisTable - fitSmallerTable
-            if withThisSize > 1e-9 {
-                // The expected key count from slots whose tables have this size.
+            let capacity = buckets * maxElementsPerBucket
+            let fractionFitting = Self.slotFraction(upTo: capacity, mean: mean)
+            let fractionWithThisSize = fractionFitting - fractionFittingSmaller
+            if fractionWithThisSize > 1e-9 {
+                // The keys in slots with this table size, averaged over all slots. Both bounds are shifted by one,
+                // because k * P(k) = mean * P(k - 1) for a Poisson distribution.
                 let upper = Self.slotFraction(upTo: capacity - 1, mean: mean)
                 let lower = Self.slotFraction(upTo: previousCapacity - 1, mean: mean)
                 let count = mean * (upper - lower)
-                sum += withThisSize * bytes(of: count / withThisSize, buckets: buckets)
+                sum += fractionWithThisSize * bytes(of: count / fractionWithThisSize, buckets: buckets)
             }
-            if fitThisTable > 1 - 1e-9 { return sum * slots }
+            if fractionFitting > 1 - 1e-9 { return sum * slots }
             buckets = buckets * 2
             previousCapacity = capacity
-            fitSmallerTable = fitThisTable
+            fractionFittingSmaller = fractionFitting
         }
     }
 

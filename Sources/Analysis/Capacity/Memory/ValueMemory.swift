@@ -46,90 +46,98 @@ package struct ValueMemory: Sendable {
     /// - Parameters:
     ///   - entries: the most elements of a listpack.
     ///   - fits: the probability that one element is short enough.
-    ///   - element: the bytes of one element in a listpack.
+    ///   - elementBytes: the bytes of one element in a listpack.
     ///   - unpacked: the bytes of the whole value in its other encoding.
-    private func packed(
-        _ value: Demand.ValueClass, entries: Double, fits: Double, element: Double, else unpacked: Double
+    private func meanOverEncodings(
+        _ value: Demand.ValueClass, entries: Double, fits: Double, element elementBytes: Double, else unpacked: Double
     ) -> Double {
         let packedFraction = value.elements <= entries ? pow(fits, value.elements) : 0
-        let listpack = allocator.usable(layout.frame + value.elements * element)
+        let listpack = allocator.usable(layout.frame + value.elements * elementBytes)
         return packedFraction * listpack + (1 - packedFraction) * unpacked
     }
 
     private func hash(_ value: Demand.ValueClass) -> Double {
         let limit = directives.hashListpackValue
-        let element =
+        let elementBytes =
             layout.embedsValues
-            ? value.fieldSize.mean { field in value.size.mean { joined(field: field, value: $0) } }
+            ? value.fieldSize.mean { field in value.size.mean { hashEntryBytes(field: field, value: $0) } }
             : value.fieldSize.mean(of: allocator.string) + value.size.mean(of: allocator.string)
-        return packed(
+        return meanOverEncodings(
             value, entries: directives.hashListpackEntries,
-            fits: share(of: value.fieldSize, within: limit) * share(of: value.size, within: limit),
+            fits: fraction(of: value.fieldSize, within: limit) * fraction(of: value.size, within: limit),
             element: value.fieldSize.mean(of: Self.listpackEntry) + value.size.mean(of: Self.listpackEntry),
-            else: table(layout.hashes, layout.hashDictionary, value.elements, element: element))
+            else: table(layout.hashes, layout.hashDictionary, value.elements, element: elementBytes))
     }
 
     /// Bytes of a hash field and its value. A long value is allocated separately, and the field then has a larger
     /// header (entry.c, entryReqSize).
-    private func joined(field: Double, value: Double) -> Double {
-        let together = Allocator.text(field) + 3 + value + 1
-        if together <= 128 { return allocator.usable(together) }
-        return allocator.usable(8 + max(3 + field + 1, Allocator.text(field))) + allocator.string(value)
+    private func hashEntryBytes(field: Double, value: Double) -> Double {
+        let stringHeader = 3.0
+        let terminator = 1.0
+        let valuePointer = 8.0
+        let maxEmbeddedBytes = 128.0
+        let embeddedBytes = Allocator.text(field) + stringHeader + value + terminator
+        if embeddedBytes <= maxEmbeddedBytes { return allocator.usable(embeddedBytes) }
+        let fieldBytes = max(stringHeader + field + terminator, Allocator.text(field))
+        return allocator.usable(valuePointer + fieldBytes) + allocator.string(value)
     }
 
     private func set(_ value: Demand.ValueClass) -> Double {
         let unpacked = table(
             layout.sets, layout.dictionary, value.elements, element: value.size.mean(of: allocator.string))
         guard layout.packsAll else { return unpacked }
-        return packed(
+        return meanOverEncodings(
             value, entries: directives.setListpackEntries,
-            fits: share(of: value.size, within: directives.setListpackValue),
+            fits: fraction(of: value.size, within: directives.setListpackValue),
             element: value.size.mean(of: Self.listpackEntry), else: unpacked)
     }
 
     private func sortedSet(_ value: Demand.ValueClass) -> Double {
         // The skip list (server.h): its head has 32 levels, and a node has 4/3 levels of 16 bytes on average.
-        let fixed = layout.elementHeaderBytes == nil ? 24.0 : 16.0
-        var element = 0.0
+        let nodeBytesWithoutLevels = layout.elementHeaderBytes == nil ? 24.0 : 16.0
+        var elementBytes = 0.0
         var levelProbability = 0.75
+        // Each further level is a quarter as likely, so more than eight are negligible.
         for level in 1...8 {
-            let node = fixed + 16 * Double(level)
+            let node = nodeBytesWithoutLevels + 16 * Double(level)
             let allocated =
                 if let header = layout.elementHeaderBytes {
                     value.size.mean { allocator.usable(node + header + Allocator.text($0)) }
                 } else {
                     allocator.usable(node)
                 }
-            element += levelProbability * allocated
+            elementBytes += levelProbability * allocated
             levelProbability *= 0.25
         }
-        if layout.elementHeaderBytes == nil { element += value.size.mean(of: allocator.string) }
-        let head = allocator.usable(fixed + 16 * 32) + allocator.usable(32) + allocator.usable(16)
-        return packed(
+        if layout.elementHeaderBytes == nil { elementBytes += value.size.mean(of: allocator.string) }
+        // The head node, the zskiplist structure and the zset structure.
+        let head = allocator.usable(nodeBytesWithoutLevels + 16 * 32) + allocator.usable(32) + allocator.usable(16)
+        return meanOverEncodings(
             value, entries: directives.zsetListpackEntries,
-            fits: self.share(of: value.size, within: directives.zsetListpackValue),
+            fits: fraction(of: value.size, within: directives.zsetListpackValue),
             element: value.size.mean(of: Self.listpackEntry) + Self.listpackEntry(Self.scoreLength),
-            else: head + table(layout.sortedSets, layout.dictionary, value.elements, element: element))
+            else: head + table(layout.sortedSets, layout.dictionary, value.elements, element: elementBytes))
     }
 
     /// A quicklist of listpacks of up to 8 KiB (`list-max-listpack-size -2`).
     private func list(_ value: Demand.ValueClass) -> Double {
-        let element = value.size.mean(of: Self.listpackEntry)
-        let capacity = max(1, ((8192 - layout.frame) / element).rounded(.down))
-        func piece(_ elements: Double) -> Double { allocator.usable(layout.frame + elements * element) }
-        if layout.packsAll, value.elements <= capacity { return piece(value.elements) }
-        let full = (value.elements / capacity).rounded(.down)
-        let rest = value.elements - full * capacity
+        let elementBytes = value.size.mean(of: Self.listpackEntry)
+        let elementsPerNode = max(1, ((8192 - layout.frame) / elementBytes).rounded(.down))
+        func listpackBytes(_ elements: Double) -> Double { allocator.usable(layout.frame + elements * elementBytes) }
+        if layout.packsAll, value.elements <= elementsPerNode { return listpackBytes(value.elements) }
+        let fullNodes = (value.elements / elementsPerNode).rounded(.down)
+        let elementsInLastNode = value.elements - fullNodes * elementsPerNode
         func node(_ elements: Double) -> Double {
-            elements > 0 ? allocator.usable(layout.quicklistNode) + piece(elements) : 0
+            elements > 0 ? allocator.usable(layout.quicklistNode) + listpackBytes(elements) : 0
         }
-        return allocator.usable(layout.quicklist) + full * node(capacity) + node(rest)
+        return allocator.usable(layout.quicklist) + fullNodes * node(elementsPerNode) + node(elementsInLastNode)
     }
 
+    /// Bytes of a value that is a hash table: its structure of `dictionary` bytes, its buckets and its elements.
     private func table(
-        _ kind: StorageLayout.Table, _ dictionary: Double, _ elements: Double, element: Double
+        _ kind: StorageLayout.Table, _ dictionary: Double, _ elements: Double, element elementBytes: Double
     ) -> Double {
-        allocator.usable(dictionary) + TableMemory(kind, allocator).bytes(of: elements) + elements * element
+        allocator.usable(dictionary) + TableMemory(kind, allocator).bytes(of: elements) + elements * elementBytes
     }
 
     // MARK: Listpacks
@@ -141,11 +149,12 @@ package struct ValueMemory: Sendable {
     static func listpackEntry(_ length: Double) -> Double {
         let encoding: Double = if length < 64 { 1 } else if length < 4096 { 2 } else { 5 }
         let body = encoding + length
-        let back = Double(1 + [127, 16_383, 2_097_151].count { body > $0 })
-        return body + back
+        // The length field stores seven bits per byte.
+        let backLengthBytes = Double(1 + [127, 16_383, 2_097_151].count { body > $0 })
+        return body + backLengthBytes
     }
 
-    private func share(of sizes: ByteSizes, within limit: Double) -> Double {
+    private func fraction(of sizes: ByteSizes, within limit: Double) -> Double {
         let points = sizes.points
         return Double(points.count { $0 <= limit }) / Double(points.count)
     }

@@ -2,7 +2,8 @@ import DiscreteEvent
 import RedisCluster
 package import SystemModel
 
-/// All limits that formulas can compute for a given workload. Each limit, such as `memory.limit`, is reported once:
+/// Compares a workload (`amounts`) with every capacity limit that formulas can compute: those of each server, each
+/// worker, each worker after another is lost, and the storage. Each limit, such as `memory.limit`, is reported once,
 /// for the server or worker that is closest to it.
 extension CapacityModel {
     package func limits(_ amounts: Demand) -> [LimitUse] { LimitGroup.allCases.flatMap { limits(amounts, $0) } }
@@ -23,10 +24,10 @@ extension CapacityModel {
     }
 
     /// The fullest of these limits as a list of one, or an empty list.
-    private func worst(_ limits: [LimitUse]) -> [LimitUse] {
+    private func fullest(_ limits: [LimitUse]) -> [LimitUse] {
         // On a tie the first wins, so the result depends only on the order of servers.
         guard let first = limits.first else { return [] }
-        return [limits.dropFirst().reduce(first) { $1.ratio > $0.ratio ? $1 : $0 }]
+        return [limits.dropFirst().reduce(first) { best, next in next.ratio > best.ratio ? next : best }]
     }
 
     // MARK: One server
@@ -34,7 +35,7 @@ extension CapacityModel {
     private func serverLimits(_ uses: [ServerUse]) -> [LimitUse] {
         var limits: [LimitUse] = []
         if let limit = site.memoryLimit {
-            limits += worst(
+            limits += fullest(
                 uses.map { use in
                     LimitUse(
                         name: "memory.limit",
@@ -45,7 +46,7 @@ extension CapacityModel {
         }
         limits += maxMemoryLimits(uses)
         if let request = site.memoryRequest {
-            limits += worst(
+            limits += fullest(
                 uses.map { use in
                     LimitUse(
                         name: "memory.request",
@@ -54,7 +55,7 @@ extension CapacityModel {
                         unit: .bytes, use: use.largest.resident, capacity: request)
                 })
         }
-        limits += worst(
+        limits += fullest(
             uses.map { use in
                 LimitUse(
                     name: "cpu.thread", subject: "main thread of \(use.server.name)",
@@ -72,7 +73,7 @@ extension CapacityModel {
             "writes are refused with OOM"
             + (policy.hasPrefix("volatile") ? ", because \(policy) evicts only keys with a TTL" : "")
         func limit(_ name: String, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
-            worst(
+            fullest(
                 uses.map {
                     LimitUse(
                         name: name, subject: "maxmemory of \($0.server.name)\(detail)",
@@ -83,8 +84,10 @@ extension CapacityModel {
         }
         guard let keysOfFullCache else { return limit("memory.maxmemory", "", isFatal: true, use: \.memory.used) }
         let bytesPerKey = directives.maxMemory / keysOfFullCache
-        let eviction = limit("memory.maxmemory", "", isFatal: false) {
-            $0.wantedKeys > $0.keys ? $0.wantedKeys * bytesPerKey : $0.memory.used
+        let eviction = limit("memory.maxmemory", "", isFatal: false) { server in
+            // A server that evicts is shown with the memory that it would need to keep all keys.
+            let isEvicting = server.wantedKeys > server.keys
+            return isEvicting ? server.wantedKeys * bytesPerKey : server.memory.used
         }
         guard uses.contains(where: { $0.lastingKeys > 0 }) else { return eviction }
         return eviction
@@ -94,13 +97,14 @@ extension CapacityModel {
     /// Compares the stream that accumulates during a full resync with `client-output-buffer-limit replica`.
     private func resyncLimit(_ uses: [ServerUse]) -> [LimitUse] {
         guard model.shape.isReplicated else { return [] }
-        return worst(
+        return fullest(
             uses.filter(\.server.isMaster).compactMap { use in
                 let capacity = use.memory.resync.bufferCapacity
                 guard capacity.isFinite else { return nil }
-                let both = use.memory.resync.bufferOnReplica > 0 ? " and its replica" : ""
+                let replicaSuffix = use.memory.resync.bufferOnReplica > 0 ? " and its replica" : ""
                 return LimitUse(
-                    name: "resync.buffer", subject: "output buffer of \(use.server.name)\(both) during a full resync",
+                    name: "resync.buffer",
+                    subject: "output buffer of \(use.server.name)\(replicaSuffix) during a full resync",
                     consequence: "the full resync aborts and restarts in an endless loop", kind: .hard, unit: .bytes,
                     use: use.memory.resyncBuffer, capacity: capacity)
             })
@@ -112,11 +116,11 @@ extension CapacityModel {
         var memory: [LimitUse] = []
         var cores: [LimitUse] = []
         var network: [LimitUse] = []
-        let servers = site.isBare ? "processes" : "pods"
+        let serverNoun = site.isBare ? "processes" : "pods"
         for (worker, load) in zip(site.workers, situations(amounts, serverUses, without: [])) where load.pods > 0 {
             memory += memoryLimit(
-                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak",
-                isFatal: load.steady > worker.memoryBytes ?? .infinity)
+                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(serverNoun) at peak",
+                isFatal: load.steady > (worker.memoryBytes ?? .infinity))
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own, or half of a small worker.
                 cores.append(
@@ -128,7 +132,7 @@ extension CapacityModel {
             }
             network.append(networkLimit("network.worker", "network of \(worker.name)", load))
         }
-        return worst(memory) + worst(cores) + worst(network)
+        return fullest(memory) + fullest(cores) + fullest(network)
     }
 
     private func workerLostLimits(_ amounts: Demand, _ serverUses: [ServerUse]) -> [LimitUse] {
@@ -138,16 +142,19 @@ extension CapacityModel {
             let name = site.workers[lost].name
             for (index, load) in situations(amounts, serverUses, without: [lost]).enumerated() where index != lost {
                 let worker = site.workers[index]
-                let ofMemory = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
-                let ofNetwork = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
-                memory += memoryLimit("memory.workerLost", worker, load.largestWithAll, ofMemory.subject)
-                    .map { $0.applying(after: ofMemory) }
-                network.append(networkLimit("network.workerLost", ofNetwork.subject, load).applying(after: ofNetwork))
+                let memoryAfterLoss = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
+                let networkAfterLoss = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
+                memory += memoryLimit("memory.workerLost", worker, load.largestWithAll, memoryAfterLoss.subject)
+                    .map { $0.applying(after: memoryAfterLoss) }
+                network.append(
+                    networkLimit("network.workerLost", networkAfterLoss.subject, load).applying(after: networkAfterLoss)
+                )
             }
         }
-        return worst(memory) + worst(network)
+        return fullest(memory) + fullest(network)
     }
 
+    /// The worker's memory limit as a list of one; empty if the worker's memory is unknown.
     private func memoryLimit(
         _ name: String, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String, isFatal: Bool = false
     ) -> [LimitUse] {
@@ -172,7 +179,7 @@ extension CapacityModel {
     /// Servers share their host's disk if their files are on it.
     private func diskLimits(_ uses: [ServerUse]) -> [LimitUse] {
         guard !site.onNFS else { return [] }
-        return worst(
+        return fullest(
             site.workers.enumerated().compactMap { index, worker in
                 guard let disk = worker.diskBytes else { return nil }
                 let files = uses.filter { $0.server.worker == index }.reduce(0) { $0 + $1.files.peak }
@@ -188,7 +195,7 @@ extension CapacityModel {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
             return "the master exits, because appendfsync is set to always"
         }
-        if model.conf.appendOnly || model.conf.savePoints && model.conf.stopsWritesOnSaveError {
+        if model.conf.appendOnly || (model.conf.savePoints && model.conf.stopsWritesOnSaveError) {
             return "its master refuses writes (MISCONF) and stays master: no replica takes over"
         }
         if storesResyncs { return "a replica can't store the snapshot of a full resync, and never gets back in sync" }
@@ -199,7 +206,7 @@ extension CapacityModel {
         guard let volume = volumeBytes else { return [] }
         let isFatal = model.conf.appendOnly || model.conf.stopsWritesOnSaveError || storesResyncs
         let cause = model.conf.savePoints ? "snapshot" : "full resync"
-        return worst(
+        return fullest(
             uses.map { use in
                 LimitUse(
                     name: "storage.volume",
@@ -213,7 +220,7 @@ extension CapacityModel {
 
     private func storageLimits(_ uses: [ServerUse]) -> [LimitUse] {
         guard site.onNFS else { return [] }
-        let environment = model.environment.nfs
+        let nfs = model.environment.nfs
         let written = uses.reduce(0) { $0 + $1.files.written }
         var limits = [
             LimitUse(
@@ -222,12 +229,12 @@ extension CapacityModel {
                 capacity: min(demand.hardware.storageBandwidth, 1e9 / SharedStorage.nanosecondsPerByte))
         ]
         // With `always`, waiting writes share a commit. That raises latency instead, which the simulation finds.
-        if environment.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
+        if nfs.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {
             limits.append(
                 LimitUse(
                     name: "storage.commits", subject: "commit capacity of the NFS server's disk",
                     consequence: "fsyncs take longer than 2 s and servers freeze", kind: .hard, unit: .share,
-                    use: commitsPerSecond(uses) * environment.commit.mean / 1e9, capacity: 1))
+                    use: commitsPerSecond(uses) * nfs.commit.mean / 1e9, capacity: 1))
         }
         return limits
     }
@@ -236,19 +243,19 @@ extension CapacityModel {
     /// MiB that a child writes. Approximate under `always`: commits that queue behind other servers take longer than
     /// counted here, but the result never exceeds what the disks can do.
     package func commitsPerSecond(_ uses: [ServerUse]) -> Double {
-        let children = uses.reduce(0) { $0 + ($1.files.written - $1.files.growth) / 4_194_304 }
-        guard model.conf.appendOnly else { return children }
+        let childCommits = uses.reduce(0) { $0 + ($1.files.written - $1.files.growth) / 4_194_304 }
+        guard model.conf.appendOnly else { return childCommits }
         switch model.conf.appendFsync {
-        case .no: return children
-        case .everysec: return uses.reduce(children) { $0 + AppendOnlyCommits.everySecond(atRandom: $1.writes) }
+        case .no: return childCommits
+        case .everysec: return uses.reduce(childCommits) { $0 + AppendOnlyCommits.everySecond(atRandom: $1.writes) }
         case .always:
-            let (seconds, work) = commitSeconds
-            let wanted = uses.reduce(0) { sum, use in
+            let (seconds, blockingSeconds) = commitSeconds
+            let requestedCommits = uses.reduce(0) { sum, use in
                 let groups = min(use.writes, (use.reads + use.writes) / demand.pipelining)
                 return sum + AppendOnlyCommits.always(groups: groups, seconds: seconds)
             }
             let disks = site.onNFS ? 1 : max(1, usedWorkers(uses).count)
-            return children + min(wanted, Double(disks) / work)
+            return childCommits + min(requestedCommits, Double(disks) / blockingSeconds)
         }
     }
 

@@ -17,6 +17,7 @@ package struct CapacityModel: Sendable {
     package let costs: KeyCosts
     /// The keys at which a server begins to evict; nil if it never does.
     package private(set) var keysOfFullCache: Double?
+    /// By shard: its fractions of the cluster's slots, data and requests.
     let shards: [ShardFractions]
     /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
     package let speeds: Demand
@@ -26,7 +27,9 @@ package struct CapacityModel: Sendable {
     private let resyncSpeeds: Demand
     private let slotTables: SlotTables
     package let copyOnWrite: CopyOnWrite
+    /// The sizes of requests, replies and replicated writes.
     package let bytes: CommandBytes
+    /// Bytes per key in a snapshot.
     package let snapshotPerKey: Double
     package let bus: ClusterBus
 
@@ -54,7 +57,7 @@ package struct CapacityModel: Sendable {
             nodes: model.shape.nodes, nodeTimeout: Double(model.conf.nodeTimeout) / 1000,
             pingInterval: Double(model.conf.pingInterval) / 1000, gossipPercentage: model.conf.gossipPercentage,
             extensionBytes: model.engine.rules.pingExtensionBytes)
-        findFullCache()
+        updateKeysOfFullCache()
     }
 
     /// The model with its own workload; nil if it has none.
@@ -69,7 +72,7 @@ package struct CapacityModel: Sendable {
         SizingDirectives.evictableFraction(under: directives.maxMemoryPolicy, expiring: demand.expiring)
     }
 
-    private mutating func findFullCache() {
+    private mutating func updateKeysOfFullCache() {
         keysOfFullCache = nil
         guard directives.maxMemory > 0, evictableFraction > 0,
             let full = filled(demand, until: { $0.memory.used > directives.maxMemory }), full.keys.value > 1
@@ -94,13 +97,14 @@ package struct CapacityModel: Sendable {
         var changed = self
         changed.model.conf.replicationBacklogBytes = max(
             model.conf.replicationBacklogBytes, Int64(min(backlog, 0x1p60)))
+        // A buffer limit of 0 means unlimited, and stays so.
         if directives.replicaBufferHard > 0 {
             changed.directives.replicaBufferHard = max(directives.replicaBufferHard, replicaBuffer)
         }
         if directives.replicaBufferSoft > 0 {
             changed.directives.replicaBufferSoft = max(directives.replicaBufferSoft, replicaBuffer)
         }
-        changed.findFullCache()
+        changed.updateKeysOfFullCache()
         return changed
     }
 
@@ -117,13 +121,13 @@ package struct CapacityModel: Sendable {
         return servers.map { server in
             let kind = ServerKind(
                 shard: shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
-            if var same = usesByKind[kind] {
-                same.server = server
-                return same
+            if var cachedUse = usesByKind[kind] {
+                cachedUse.server = server
+                return cachedUse
             }
-            let found = use(server, kind, amounts)
-            usesByKind[kind] = found
-            return found
+            let newUse = use(server, kind, amounts)
+            usesByKind[kind] = newUse
+            return newUse
         }
     }
 
@@ -143,6 +147,8 @@ package struct CapacityModel: Sendable {
         var replicas: Int
     }
 
+    /// Computes one server's memory, files, CPU and network use. `stream` is its replication stream in bytes per
+    /// second.
     private func use(_ server: ClusterSite.Server, _ kind: ServerKind, _ amounts: Demand) -> ServerUse {
         let keysWithoutEviction = amounts.wantedKeys * kind.shard.memory
         let unevictableKeys = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
@@ -159,12 +165,12 @@ package struct CapacityModel: Sendable {
             keys: keys, kind: kind, reads: reads, writes: writes, stream: stream,
             connections: amounts.connections.value, childSeconds: childSeconds, files: files)
         let stacks = memory.stacks
-        let largest = stacks.dropFirst().reduce(stacks[0]) { $1.resident > $0.resident ? $1 : $0 }
+        let largest = stacks.dropFirst().reduce(stacks[0]) { peak, next in next.resident > peak.resident ? next : peak }
         var network = ServerUse.Network()
         network.bus = bus.bytesPerSecond
-        let written = server.isMaster ? writes : 0
-        network.clientsIn = written * bytes.write + reads * bytes.readRequest
-        network.clientsOut = written * CommandBytes.writeReply + reads * bytes.readReply
+        let clientWrites = server.isMaster ? writes : 0
+        network.clientsIn = clientWrites * bytes.write + reads * bytes.readRequest
+        network.clientsOut = clientWrites * CommandBytes.writeReply + reads * bytes.readReply
         if server.isMaster {
             network.replicationOut = stream * Double(kind.replicas)
         } else {
@@ -181,9 +187,10 @@ package struct CapacityModel: Sendable {
     }
 
     /// The part of its shard's reads that a server answers. Replicas split their part evenly.
-    private func reads(_ all: Double, _ server: ClusterSite.Server, replicas: Int) -> Double {
-        let share = replicas > 0 ? demand.replicaReads : 0
-        return server.isMaster ? all * (1 - share) : all * share / Double(max(1, replicas))
+    private func reads(_ shardReads: Double, _ server: ClusterSite.Server, replicas: Int) -> Double {
+        let replicaFraction = replicas > 0 ? demand.replicaReads : 0
+        return server.isMaster
+            ? shardReads * (1 - replicaFraction) : shardReads * replicaFraction / Double(max(1, replicas))
     }
 
     /// Keys that expire per second, limited by the rate of writes with a TTL. A measured stream includes them.
@@ -231,6 +238,7 @@ package struct CapacityModel: Sendable {
         demand.server.requestTime * (1 + connections / demand.server.connectionsAtHalf)
     }
 
+    /// CPU seconds of one read command, without the round trip.
     package var readTime: Double {
         demand.server.commandTime + (bytes.readRequest + bytes.readReply) * demand.server.byteTime
     }
@@ -242,22 +250,24 @@ package struct CapacityModel: Sendable {
         _ server: ClusterSite.Server, reads: Double, writes: Double, connections: Double
     ) -> Double {
         let setup = loadSetup([LoadSetup.Server(reads: reads, writes: writes, host: 0)], connections: connections)
-        // A replica reads its master's stream in large pieces.
+        // A replica reads its master's stream in large pieces, so its writes have no round-trip cost.
         guard !server.isMaster else { return setup.utilisation(factor: 1) }
         let requests = reads * (requestTime(connections: connections) / demand.pipelining + readTime)
         return setup.housekeeping + writes * writeTime + requests
     }
 
-    /// The setup for a load simulation at the busiest master.
+    /// The setup for a load simulation at the busiest master; nil if there is no master.
+    ///
+    /// - Parameter rewriting: the number of servers whose child process writes a snapshot meanwhile.
     package func loadSetup(_ amounts: Demand, rewriting: Int = 0) -> LoadSetup? {
         let servers = site.servers
         let requests = shards.map { amounts.reads.value * $0.reads + amounts.writes.value * $0.writes }
         let busiest = servers.filter(\.isMaster).max { requests[$0.shard] < requests[$1.shard] }
         guard let busiest else { return nil }
         let hasReplicas = servers.contains { !$0.isMaster }
-        let ordered = [busiest] + servers.filter { $0 != busiest }
+        let busiestFirst = [busiest] + servers.filter { $0 != busiest }
         let masterReadFraction = hasReplicas ? 1 - demand.replicaReads : 1
-        let loads = ordered.map { server in
+        let loads = busiestFirst.map { server in
             let shard = shards[server.shard]
             let reads = server.isMaster ? amounts.reads.value * shard.reads * masterReadFraction : 0
             return LoadSetup.Server(reads: reads, writes: amounts.writes.value * shard.writes, host: server.worker ?? 0)

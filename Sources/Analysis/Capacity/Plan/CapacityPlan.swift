@@ -7,11 +7,11 @@ package struct CapacityPlan: Sendable {
     /// Each server's use under today's workload.
     package let now: [ServerUse]
     package let workers: [WorkerUse]
-    /// All limits, nearest first; ties keep their declared order.
+    /// All limits, ordered by the multiple of today's workload that reaches them; ties keep their declared order.
     package let limits: [LimitForecast]
     /// Latencies today, while one child writes a snapshot, and while all do; nil without load.
     package let answers: [(situation: String, answers: LoadStudy.Answers)]
-    /// Empty without Kubernetes.
+    /// How many pods of this kind fit on the workers; empty without Kubernetes.
     package let fits: [PodFit]
     /// Commits and bytes per second that all servers together send to the storage.
     package let commitsPerSecond: Double
@@ -34,7 +34,7 @@ package struct CapacityPlan: Sendable {
         let demand = model.demand
         now = model.uses(demand)
         workers = model.workers(now)
-        var found = LimitForecast.all(of: model)
+        var forecasts = LimitForecast.all(of: model)
         var answers: [(situation: String, answers: LoadStudy.Answers)] = []
         for (situation, rewriting) in [("now", 0), ("one child writes", 1), ("all children write", now.count)] {
             guard let setup = model.loadSetup(demand, rewriting: rewriting) else { continue }
@@ -44,11 +44,11 @@ package struct CapacityPlan: Sendable {
             guard let result = study.answers() else { continue }
             answers.append((situation, result))
             if rewriting == 0, let factor = study.largestFactor() {
-                found.append(LimitForecast(Self.expectation(demand, result), factor: factor, of: demand))
+                forecasts.append(LimitForecast(Self.latencyLimit(demand, result), factor: factor, of: demand))
             }
         }
         self.answers = answers
-        limits = found.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
+        limits = forecasts.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
             .map(\.element)
         if case .kubernetes(let deployment) = model.model.deployment {
             let names = model.usedWorkers(now).prefix(PodFit.maxWorkers).map { model.site.workers[$0].name }
@@ -61,7 +61,7 @@ package struct CapacityPlan: Sendable {
         unknown = model.unknown(at: demand)
     }
 
-    /// The earliest first. Limits without a date follow, the nearest first.
+    /// The limits by the date on which growth reaches them. Those without a date follow in the order of `limits`.
     package var limitsByDate: [LimitForecast] {
         limits.enumerated().sorted {
             ($0.element.months ?? .infinity, $0.offset) < ($1.element.months ?? .infinity, $1.offset)
@@ -74,14 +74,14 @@ package struct CapacityPlan: Sendable {
         return unknown.isEmpty ? true : nil
     }
 
-    private static func expectation(_ demand: Demand, _ answers: LoadStudy.Answers) -> LimitUse {
-        let expected = demand.expectations
-        let percent = expected.quantile * 100
+    private static func latencyLimit(_ demand: Demand, _ answers: LoadStudy.Answers) -> LimitUse {
+        let target = demand.expectations
+        let percent = target.quantile * 100
         let name = percent == percent.rounded() ? "p\(Int(percent))" : "p\(percent)"
         return LimitUse(
             name: "expectation.latency", subject: "latency target of the busiest master (\(name))",
             consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
-            use: answers.expected.value / 1e9, capacity: expected.latency)
+            use: answers.expected.value / 1e9, capacity: target.latency)
     }
 }
 
@@ -89,17 +89,19 @@ extension CapacityModel {
     /// The properties of the workers that matter for this workload, and that the model does not state.
     package func unknown(at amounts: Demand) -> [CapacityPlan.Unknown] {
         let uses = uses(amounts)
-        let used = usedWorkers(uses).map { site.workers[$0] }
+        let occupiedWorkers = usedWorkers(uses).map { site.workers[$0] }
         var unknown: [CapacityPlan.Unknown] = []
         // A pod always gets what it requested, whatever the size of the worker.
-        let memory = uses.largest(\.largest.resident)
-        let cores = uses.largest(\.thread)
-        if used.contains(where: { $0.memoryBytes == nil }), memory > site.memoryRequest ?? 0 {
+        let peakMemory = uses.largest(\.largest.resident)
+        let peakCores = uses.largest(\.thread)
+        if occupiedWorkers.contains(where: { $0.memoryBytes == nil }), peakMemory > (site.memoryRequest ?? 0) {
             unknown.append(.memory)
         }
-        if used.contains(where: { $0.cores == nil }), cores > site.coreRequest ?? 0 { unknown.append(.cores) }
+        if occupiedWorkers.contains(where: { $0.cores == nil }), peakCores > (site.coreRequest ?? 0) {
+            unknown.append(.cores)
+        }
         let hasFiles = site.isBare && !site.onNFS && uses.contains { $0.files.peak > 0 }
-        if hasFiles, used.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
+        if hasFiles, occupiedWorkers.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
         return unknown
     }
 }

@@ -2,13 +2,15 @@ import Kubernetes
 import RedisCluster
 package import SystemModel
 
-/// The placement and roles of the servers, and the resources of workers and pods.
+/// The placement and roles of the servers, and the resources of workers and pods. It gives `CapacityModel` the same
+/// view of a cluster with or without Kubernetes.
 package struct ClusterSite: Sendable {
     package struct Worker: Sendable, Equatable {
         package var name: String
         /// The allocatable memory; nil if unknown.
         package var memoryBytes: Double?
         package var cores: Double?
+        // Bytes of memory that unrelated pods request on this worker.
         package var requestedByOthers: Double
         /// The size of the disk shared by its servers; nil if they have volumes, or if it is unknown.
         package var diskBytes: Double?
@@ -30,7 +32,7 @@ package struct ClusterSite: Sendable {
     }
 
     package let workers: [Worker]
-    /// As the cluster was created.
+    /// The servers with their roles before any failover.
     package let servers: [Server]
     /// A pod's bytes and cores, if its manifest states them; the smallest of several StatefulSets.
     package let memoryRequest: Double?
@@ -53,7 +55,8 @@ package struct ClusterSite: Sendable {
         let shape = model.shape
         let layout = model.initialState.layout(shape)
         shardShares = (0..<shape.masters).map { master in
-            Double(model.initialState.part(ofMaster: master).map { layout.parts[$0].count } ?? 0) / 16_384
+            let slotCount = model.initialState.part(ofMaster: master).map { layout.parts[$0].count } ?? 0
+            return Double(slotCount) / 16_384
         }
         switch model.deployment {
         case .processes(let deployment):
@@ -79,7 +82,7 @@ package struct ClusterSite: Sendable {
         case .kubernetes(let deployment):
             let placement = placesPods ? Self.assignment(deployment) : []
             let nodes = deployment.objects.nodes.filter { node in
-                placement.contains(node.name) || placesPods && !node.isControlPlane && !node.unschedulable
+                placement.contains(node.name) || (placesPods && !node.isControlPlane && !node.unschedulable)
             }
             workers = nodes.map { Self.worker($0, deployment) }
             let containers = deployment.containers
@@ -94,24 +97,27 @@ package struct ClusterSite: Sendable {
             var moves = PodMoves(deployment, placement: placement, nodes: nodes)
             servers = (0..<shape.nodes).map { index in
                 let worker = placement.indices.contains(index) ? nodes.firstIndex { $0.name == placement[index] } : nil
-                let mounts = worker.map { Self.mounts(of: index, on: $0, nodes, deployment) } ?? []
+                let mountableWorkers = worker.map { Self.mounts(of: index, on: $0, nodes, deployment) } ?? []
                 return Server(
                     name: deployment.roster.name(of: index), shard: shape.master(of: index) ?? index,
                     isMaster: shape.master(of: index) == nil, worker: worker,
-                    fallbackWorkers: worker.map { mounts.intersection(moves.targets(of: index, from: $0)) } ?? [],
+                    fallbackWorkers: worker.map { mountableWorkers.intersection(moves.targets(of: index, from: $0)) }
+                        ?? [],
                     isApart: placesPods && moves.keepsApart(index))
             }
         }
     }
 
-    /// The workload with the speeds of a full resync. All servers of a worker may resync over its link at once, and
-    /// all replicas may share the NFS server. Without workers, a resync has both to itself.
+    /// A copy of the workload whose bandwidths are those left for one full resync. All servers of a worker may resync
+    /// over its link at once, and all replicas may share the NFS server. If pods are not placed, nothing is shared.
     func resyncSpeeds(of demand: Demand) -> Demand {
         var speeds = demand
         guard placesPods else { return speeds }
         let replicas = max(1, servers.count { !$0.isMaster })
-        let counts = Dictionary(grouping: servers.compactMap(\.worker), by: \.self).values.map(\.count)
-        if counts.count > 1 { speeds.hardware.workerBandwidth /= Double(min(replicas, counts.max() ?? 1)) }
+        let serversPerWorker = Dictionary(grouping: servers.compactMap(\.worker), by: \.self).values.map(\.count)
+        if serversPerWorker.count > 1 {
+            speeds.hardware.workerBandwidth /= Double(min(replicas, serversPerWorker.max() ?? 1))
+        }
         speeds.hardware.storageBandwidth /= Double(replicas)
         return speeds
     }
@@ -135,10 +141,10 @@ package struct ClusterSite: Sendable {
     private static func volumeAffinity(
         of claim: PersistentVolumeClaim, on node: KubernetesNode, _ objects: ClusterObjects
     ) -> [NodeSelectorTerm]? {
-        let bound = objects.persistentVolumes.first {
+        let boundVolume = objects.persistentVolumes.first {
             $0.claim?.name == claim.name && $0.claim?.namespace == claim.namespace
         }
-        if let volume = bound ?? VolumeBinder.candidates(for: claim, in: objects, on: node).first {
+        if let volume = boundVolume ?? VolumeBinder.candidates(for: claim, in: objects, on: node).first {
             return volume.nodeAffinity
         }
         return VolumeBinder.storageClass(of: claim, in: objects)?.reach.affinity(to: node)
@@ -151,10 +157,10 @@ package struct ClusterSite: Sendable {
     }
 
     private static func worker(_ node: KubernetesNode, _ deployment: KubernetesDeployment) -> Worker {
-        let others = deployment.objects.pods.filter { pod in
+        let unrelatedPods = deployment.objects.pods.filter { pod in
             pod.nodeName == node.name && !pod.isFinished && !deployment.roster.owns(pod)
         }
-        let requested = others.reduce(0.0) { $0 + Double($1.spec.requests(deployment.version).memoryBytes) }
+        let requested = unrelatedPods.reduce(0.0) { $0 + Double($1.spec.requests(deployment.version).memoryBytes) }
         // An assumed worker's resources are made up: just enough for its pods.
         return Worker(
             name: node.name, memoryBytes: node.isAssumed ? nil : Double(node.allocatable.memoryBytes),
@@ -164,21 +170,21 @@ package struct ClusterSite: Sendable {
     /// The servers that survive the loss of some workers, with their roles after failover.
     package func servers(without lost: Set<Int>) -> [Server] {
         guard !lost.isEmpty else { return servers }
-        var left = servers.filter { $0.worker.map(lost.contains) != true }
+        var survivors = servers.filter { $0.worker.map(lost.contains) != true }
         var hasMaster = [Bool](repeating: false, count: shardShares.count)
-        for server in left where server.isMaster { hasMaster[server.shard] = true }
-        for index in left.indices where !hasMaster[left[index].shard] {
-            left[index].isMaster = true
-            hasMaster[left[index].shard] = true
+        for server in survivors where server.isMaster { hasMaster[server.shard] = true }
+        for index in survivors.indices where !hasMaster[survivors[index].shard] {
+            survivors[index].isMaster = true
+            hasMaster[survivors[index].shard] = true
         }
-        return left
+        return survivors
     }
 
     /// The number of shards that lose all their servers with these workers.
     package func shardsLost(without lost: Set<Int>) -> Int {
-        var isLeft = [Bool](repeating: false, count: shardShares.count)
-        for server in servers where server.worker.map(lost.contains) != true { isLeft[server.shard] = true }
-        return isLeft.count { !$0 }
+        var hasSurvivor = [Bool](repeating: false, count: shardShares.count)
+        for server in servers where server.worker.map(lost.contains) != true { hasSurvivor[server.shard] = true }
+        return hasSurvivor.count { !$0 }
     }
 }
 

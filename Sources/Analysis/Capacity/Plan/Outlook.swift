@@ -13,23 +13,24 @@ package struct UsageTrend: Sendable {
     package let resource: Sizing.Resource
     package let points: [Point]
 
-    /// The band of a trend: these multiples of the stated growth rate.
+    /// The slower and the faster growth behind `Point.range`, as multiples of the stated rate.
     package static let growthRange = 0.5...1.5
     private static let steps = 12
 
-    /// From today until 25 % beyond the requested time, or for a year. Empty if nothing grows.
+    /// One trend per resource, from today until 25 % beyond `sizing.months`, or for a year if that is 0. Empty if
+    /// nothing grows.
     package static func all(of model: CapacityModel, sizing: Sizing) -> [UsageTrend] {
         guard model.demand.grows else { return [] }
-        let span = sizing.months > 0 ? sizing.months * 1.25 : 12
-        let times = (0...steps).map { span * Double($0) / Double(steps) }
+        let spanMonths = sizing.months > 0 ? sizing.months * 1.25 : 12
+        let times = (0...steps).map { spanMonths * Double($0) / Double(steps) }
         // For each time, three readings: at the stated growth, at the slower and at the faster one.
-        let readings = times.map { time in
+        let readingsByTime = times.map { time in
             [1, growthRange.lowerBound, growthRange.upperBound].map { rate in
                 reading(of: model, at: model.demand.after(months: time * rate))
             }
         }
         return sizing.sizes.compactMap { size in
-            let points = zip(times, readings).compactMap { time, readings -> Point? in
+            let points = zip(times, readingsByTime).compactMap { time, readings -> Point? in
                 let uses = readings.compactMap { $0[size.resource]?.use }
                 guard let use = uses.first, let low = uses.min(), let high = uses.max(), high.isFinite else {
                     return nil
@@ -67,7 +68,7 @@ package struct LossLoad: Sendable {
     package let kind: Kind
     package let name: String
     package let workers: [(worker: ClusterSite.Worker, load: CapacityPlan.WorkerUse.Situation)]
-    /// The lost servers that no other worker can take.
+    /// The number of lost servers that no other worker can take.
     package let homeless: Int
     package let shardsLost: Int
 
@@ -75,12 +76,12 @@ package struct LossLoad: Sendable {
     package static func worst(of model: CapacityModel, sizing: Sizing) -> [LossLoad] {
         let site = model.site
         let uses = model.uses(sizing.demand)
-        let used = model.usedWorkers(uses)
-        let workers = used.map { (name: site.workers[$0].name, lost: Set([$0])) }
-        let zones = model.model.zones.map { zone in
+        let occupiedWorkers = model.usedWorkers(uses)
+        let workerLosses = occupiedWorkers.map { (name: site.workers[$0].name, lost: Set([$0])) }
+        let zoneLosses = model.model.zones.map { zone in
             (name: zone.name, lost: Set(site.workers.indices.filter { zone.workers.contains(site.workers[$0].name) }))
-        }.filter { !$0.lost.isDisjoint(with: used) }
-        return [(Kind.worker, workers), (.zone, zones)].compactMap { kind, candidates in
+        }.filter { !$0.lost.isDisjoint(with: occupiedWorkers) }
+        return [(Kind.worker, workerLosses), (.zone, zoneLosses)].compactMap { kind, candidates in
             let loads = candidates.map { LossLoad(kind, $0.name, without: $0.lost, model, sizing.demand, uses) }
             return loads.filter { !$0.workers.isEmpty }.max { $0.utilisation < $1.utilisation }
         }

@@ -22,7 +22,7 @@ struct SizeTable {
         self.limits = limits
         self.months = months
         let advised = ServerSizes(model, for: shards.amounts)
-        // A longer backlog is only advice, so it is no reason to buy memory for a cluster that fits.
+        // A larger backlog is optional. Keep today's if the cluster reaches no limit, but would with the larger one.
         let withBacklog = model.withAtLeast(backlog: advised.backlog ?? 0, replicaBuffer: 0)
         let keepsBacklog =
             !limits.contains { $0.isReached(within: months) }
@@ -46,13 +46,14 @@ struct SizeTable {
     private mutating func add(
         _ resource: Sizing.Resource, today: Double?, use: Double, wanted: Double, limits names: [String] = []
     ) {
+        // The margin alone never makes a resource grow.
         var needed = wanted
         if let today, use <= today { needed = min(today, wanted) }
         let resourceLimits = limits.filter { names.contains($0.limit.name) }
-        let fills = resourceLimits.contains { $0.isReached(within: months) }
-        let isShort = needed > today ?? .infinity
+        let reachesLimit = resourceLimits.contains { $0.isReached(within: months) }
+        let isShort = needed > (today ?? .infinity)
         let cause: Sizing.Cause? =
-            switch (fills, isShort) {
+            switch (reachesLimit, isShort) {
             case (true, false): .moreShards
             case (false, true): [.backlog, .cpuRequest, .shards].contains(resource) ? .advice : .otherSizes
             default: nil
@@ -72,8 +73,8 @@ struct SizeTable {
         let directives = model.directives
         let peak = uses.largest(\.largest.resident)
         // Kubernetes refuses a limit below the request, and no patch lowers the request.
-        let allowed = max(wanted.memoryLimit, site.memoryRequest ?? 0)
-        add(.memoryLimit, today: site.memoryLimit, use: peak, wanted: allowed, limits: ["memory.limit"])
+        let wantedLimit = max(wanted.memoryLimit, site.memoryRequest ?? 0)
+        add(.memoryLimit, today: site.memoryLimit, use: peak, wanted: wantedLimit, limits: ["memory.limit"])
         let limit = needed(.memoryLimit) ?? .infinity
         if !site.isBare {
             let request = min(wanted.memoryRequest, limit)
@@ -103,10 +104,10 @@ struct SizeTable {
             return
         }
         // A long resync may exceed the soft limit although it stays below the hard one.
-        let hard = model.directives.replicaBufferHard
-        let soft = model.directives.replicaBufferSoft
-        let isSoft = hard == 0 || limit.ratio > 1 && limit.use <= hard
-        let today = isSoft ? soft : hard
+        let hardLimit = model.directives.replicaBufferHard
+        let softLimit = model.directives.replicaBufferSoft
+        let softLimitApplies = hardLimit == 0 || (limit.ratio > 1 && limit.use <= hardLimit)
+        let today = softLimitApplies ? softLimit : hardLimit
         add(
             .replicaBuffer, today: today, use: today * limit.ratio, wanted: max(buffer, today),
             limits: ["resync.buffer"])
@@ -114,14 +115,17 @@ struct SizeTable {
 
     private mutating func addProcessorSizes() {
         let site = model.site
-        let thread = uses.largest(\.thread)
-        let coresWithMargin = (thread / SizeBounds.thread * 10).rounded(.up) / 10
-        let limit = site.coreLimit.map { thread <= $0 ? $0 : coresWithMargin }
-        add(.cpuRequest, today: site.coreRequest, use: thread, wanted: min(wanted.cores, limit ?? .infinity))
+        let threadUtilisation = uses.largest(\.thread)
+        // Rounded up to a tenth of a core.
+        let coresWithMargin = (threadUtilisation / SizeBounds.thread * 10).rounded(.up) / 10
+        let limit = site.coreLimit.map { current in threadUtilisation <= current ? current : coresWithMargin }
+        add(.cpuRequest, today: site.coreRequest, use: threadUtilisation, wanted: min(wanted.cores, limit ?? .infinity))
         // A limit is never lowered: a child process that writes a snapshot uses what the server leaves.
         guard let today = site.coreLimit, let limit else { return }
-        let isBinding = today < 1 && site.coreShare >= today
-        add(.cpuLimit, today: today, use: thread, wanted: limit, limits: isBinding ? ["cpu.thread"] : [])
+        let limitThrottlesThread = today < 1 && site.coreShare >= today
+        add(
+            .cpuLimit, today: today, use: threadUtilisation, wanted: limit,
+            limits: limitThrottlesThread ? ["cpu.thread"] : [])
     }
 
     mutating func addShards() {
@@ -138,40 +142,42 @@ struct SizeTable {
     /// Workers grow with their servers, and new shards get new workers. Returns the most servers on one worker.
     mutating func addWorkerSizes() -> Int {
         let site = model.site
-        let today = max(1, model.usedWorkers(uses).count)
-        let memory = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
-        let cores = needed(.cpuRequest) ?? 0
-        let proportional = Self.divideRoundingUp(today * shards.needed, by: shards.today)
-        var workers = proportional
+        let workersToday = max(1, model.usedWorkers(uses).count)
+        let memoryPerServer = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
+        let coresPerServer = needed(.cpuRequest) ?? 0
+        let proportionalWorkers = Self.divideRoundingUp(workersToday * shards.needed, by: shards.today)
+        var workers = proportionalWorkers
         var serversPerWorker = resized.maxServersPerWorker(shards.amounts)
         let maxBytes = max(
             Double(SizeBounds.workerGibibytes) * Self.gibibyte, site.workers.compactMap(\.memoryBytes).max() ?? 0)
         func exceedsLargestWorker(_ servers: Int) -> Bool {
-            Double(servers) * memory > maxBytes || Double(servers) * cores > Double(SizeBounds.workerCores)
+            Double(servers) * memoryPerServer > maxBytes
+                || Double(servers) * coresPerServer > Double(SizeBounds.workerCores)
         }
         while serversPerWorker > 1, exceedsLargestWorker(serversPerWorker) {
             workers += 1
             // The servers must still fit after one worker is lost.
             serversPerWorker = Self.divideRoundingUp(servers, by: workers - 1)
         }
-        add(.workers, today: Double(today), use: Double(workers), wanted: Double(workers))
-        let found = [CapacityModel.LimitGroup.worker, .workerLost, .storage].flatMap {
+        add(.workers, today: Double(workersToday), use: Double(workers), wanted: Double(workers))
+        let workerLimits = [CapacityModel.LimitGroup.worker, .workerLost, .storage].flatMap {
             resized.limits(shards.amounts, $0)
         }
         func addRow(_ resource: Sizing.Resource, _ names: [String], wanted: Double, requested: [Usage] = []) {
-            let used: [Usage] = found.filter { names.contains($0.name) }.map { ($0.use, $0.capacity) }
+            let used: [Usage] = workerLimits.filter { names.contains($0.name) }.map { ($0.use, $0.capacity) }
             let tightest = (used + requested).max { $0.use / $0.capacity < $1.use / $1.capacity }
             var use = wanted
             // Today's loads apply only if the servers are spread as they are today.
-            if workers == proportional, let tightest { use = tightest.use }
+            if workers == proportionalWorkers, let tightest { use = tightest.use }
             add(resource, today: tightest?.capacity, use: use, wanted: max(wanted, use.rounded(.up)), limits: names)
         }
-        let step = memory * Double(serversPerWorker) < Self.gibibyte ? Self.mebibyte : Self.gibibyte
+        let roundingUnit = memoryPerServer * Double(serversPerWorker) < Self.gibibyte ? Self.mebibyte : Self.gibibyte
         addRow(
             .workerMemory, ["memory.worker", "memory.workerLost"],
-            wanted: (Double(serversPerWorker) * memory / step).rounded(.up) * step, requested: requestedMemory)
+            wanted: (Double(serversPerWorker) * memoryPerServer / roundingUnit).rounded(.up) * roundingUnit,
+            requested: requestedMemory)
         // One more core is for a child process that writes a snapshot.
-        addRow(.workerCores, ["cpu.worker"], wanted: (Double(serversPerWorker) * cores).rounded(.up) + 1)
+        addRow(.workerCores, ["cpu.worker"], wanted: (Double(serversPerWorker) * coresPerServer).rounded(.up) + 1)
         if site.isBare, !site.onNFS, let volume = wanted.volume {
             addRow(.workerDisk, ["storage.disk"], wanted: Double(serversPerWorker) * volume)
         }
@@ -180,7 +186,7 @@ struct SizeTable {
 
     /// If the memory request rises: each worker's total requests, and the memory that it has for them.
     private var requestedMemory: [Usage] {
-        guard let request = needed(.memoryRequest), request > model.site.memoryRequest ?? 0 else { return [] }
+        guard let request = needed(.memoryRequest), request > (model.site.memoryRequest ?? 0) else { return [] }
         return model.site.workers.enumerated().compactMap { index, worker in
             let pods = model.site.servers.count { $0.worker == index }
             guard pods > 0, let capacity = worker.room else { return nil }

@@ -1,8 +1,10 @@
 package import SystemModel
 
-/// The size of each resource today, and the size that lasts for a given time. Bytes, cores and counts.
+/// The size of each resource today, and the size that lasts for `months` of growth, in bytes, cores or counts.
+/// `SizeTable` computes the rows.
 ///
-/// A resource needs more than it has exactly if it fills within that time, unless its `cause` says otherwise.
+/// Normally a resource must grow if, and only if, it would fill within that time. A row's `cause` explains an
+/// exception.
 package struct Sizing: Sendable {
     package enum Resource: String, Sendable, CaseIterable {
         case memoryRequest = "memory.request"
@@ -46,6 +48,7 @@ package struct Sizing: Sendable {
     /// The workload at its largest within that time.
     package let demand: Demand
     package let sizes: [Size]
+    /// The number of servers with the needed shards.
     package let servers: Int
     /// The state in which a server's memory peaks.
     package let peak: MemoryState
@@ -56,7 +59,8 @@ package struct Sizing: Sendable {
     /// The limits that are reached within that time, the earliest first.
     package let reached: [LimitForecast]
 
-    /// Nil if today's memory limit is enough, or if more shards are not cheaper.
+    /// More shards as an alternative to a higher memory limit; nil if today's limit is enough, or if they are not
+    /// cheaper.
     package let moreShards: MoreShards?
 
     package subscript(resource: Resource) -> Size? { sizes.first { $0.resource == resource } }
@@ -69,7 +73,7 @@ package struct Sizing: Sendable {
 
     /// Nil without a workload, or if no number of shards is enough.
     ///
-    /// - Parameter limits: all of the model's, the earliest first.
+    /// - Parameter limits: the forecasts of all limits of the model, the earliest first.
     package init?(_ model: CapacityModel, limits: [LimitForecast], months: Double) {
         let demand = model.demand.largest(within: months)
         guard demand.keys.value > 0 || demand.reads.value + demand.writes.value > 0 else { return nil }
@@ -94,12 +98,12 @@ package struct Sizing: Sendable {
 extension LimitForecast {
     /// Eviction does not count, because a full cache needs no change.
     package func isReached(within months: Double) -> Bool {
-        limit.kind != .eviction && self.months ?? .infinity <= months
+        limit.kind != .eviction && (self.months ?? .infinity) <= months
     }
 }
 
 extension Demand {
-    /// Each amount at its largest between now and then. Some may shrink.
+    /// The workload with each amount at its peak within the next `months`. For one that shrinks, that is today's value.
     package func largest(within months: Double) -> Demand {
         var largest = after(months: months)
         for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {

@@ -23,6 +23,7 @@ extension CapacityPlan {
             package let largest: Double
             /// `largest` plus the lost worker's pods that are recreated here; equal to `largest` if none is lost.
             package let largestWithAll: Double
+            // The summed utilisation of the servers' main threads, in cores.
             package let threads: Double
             /// To and from clients, other servers and the storage.
             package let sent: Double
@@ -67,7 +68,10 @@ extension CapacityModel {
     /// them. Unschedulable pods stay Pending and use no memory.
     private func arriving(_ displaced: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
         let movable = displaced.filter { $0.server.fallbackWorkers.contains(worker) }
-        let targetCounts = movable.map(\.server.fallbackWorkers).map { $0.count - lost.count(where: $0.contains) }
+        // For each pod, the number of surviving workers that could take it.
+        let targetCounts = movable.map(\.server.fallbackWorkers).map { targets in
+            targets.count - lost.count(where: targets.contains)
+        }
         let workerCount = max(1, targetCounts.min() ?? 1)
         let podsPerWorker = (movable.count + workerCount - 1) / workerCount
         let allowsOnlyOne = movable.contains(where: \.server.isApart)
@@ -81,7 +85,7 @@ extension CapacityModel {
         return max(1, losses.flatMap { situations(amounts, normalUses, without: $0).map(\.podsWithAll) }.max() ?? 1)
     }
 
-    /// Workers that have a server.
+    /// The indices in `site.workers` of the workers that have a server.
     func usedWorkers(_ normalUses: [ServerUse]) -> [Int] {
         var isUsed = [Bool](repeating: false, count: site.workers.count)
         for use in normalUses { if let worker = use.server.worker { isUsed[worker] = true } }
@@ -90,13 +94,16 @@ extension CapacityModel {
 
     /// The use of every worker, with all present and after the loss of each other one.
     func workers(_ normalUses: [ServerUse]) -> [CapacityPlan.WorkerUse] {
-        let lost: [Int?] = [nil] + usedWorkers(normalUses)
-        let all = lost.map { (lost: $0, workers: situations(demand, normalUses, without: $0.map { [$0] } ?? [])) }
+        let losses: [Int?] = [nil] + usedWorkers(normalUses)
+        let loadsByLoss = losses.map { lostWorker in
+            let lostWorkers: Set<Int> = lostWorker.map { [$0] } ?? []
+            return (lost: lostWorker, workers: situations(demand, normalUses, without: lostWorkers))
+        }
         return site.workers.indices.map { index in
             CapacityPlan.WorkerUse(
                 name: site.workers[index].name, memoryBytes: site.workers[index].memoryBytes,
                 cores: site.workers[index].cores,
-                situations: all.filter { $0.lost != index }.map { $0.workers[index] })
+                situations: loadsByLoss.filter { $0.lost != index }.map { $0.workers[index] })
         }
     }
 }

@@ -1,7 +1,8 @@
 import DiscreteEvent
 package import SystemModel
 
-/// Turns a workload into the times and sizes that the simulation uses, with the same formulas as the sizing.
+/// Derives the simulator's parameters, such as load times and resync limits, from a workload, using the formulas of
+/// `CapacityModel`. `model(at:)` is the main entry point. A parameter `amounts` is the workload to evaluate.
 package struct WorkloadModel: Sendable {
     package let workload: Workload
     private let capacity: CapacityModel
@@ -26,7 +27,8 @@ package struct WorkloadModel: Sendable {
         min(maxmemory, (capacity.site.memoryLimit ?? .infinity) / workload.demand.server.fragmentation)
     }
 
-    /// Without `maxmemory` an unknown dataset is assumed to fill the memory limit, which then can't be tested with it.
+    /// The dataset's size is unknown and `maxmemory` is not set, so the data is assumed to fill the memory limit.
+    /// Checking that dataset against the same limit would prove nothing.
     package var isSizedByMemoryLimit: Bool { !workload.isSizeKnown && directives.maxMemory == 0 }
 
     /// The longest resync or start that is simulated, in hours. A rolling restart repeats it for every server.
@@ -72,12 +74,13 @@ package struct WorkloadModel: Sendable {
     /// The simulated shard has both the most data and the most writes, which no real one may have. Its limits are
     /// scaled so that its resync fails just when that of some real shard does.
     private func streamLimits(at amounts: Demand, simulatedLike busiest: ServerUse) -> ShardLoad.StreamLimits {
-        var hardest: [ShardFractions] = []
-        for shard in capacity.shards where !hardest.contains(where: { $0.dominates(shard) }) {
-            hardest = hardest.filter { !shard.dominates($0) } + [shard]
+        // Skip a shard if another has at least as much data and as many writes: its resync can't be the first to fail.
+        var hardestShards: [ShardFractions] = []
+        for shard in capacity.shards where !hardestShards.contains(where: { $0.dominates(shard) }) {
+            hardestShards = hardestShards.filter { !shard.dominates($0) } + [shard]
         }
         var limits = ShardLoad.StreamLimits()
-        for shard in hardest {
+        for shard in hardestShards {
             let memory = capacity.master(of: shard, amounts).memory
             let shardLimits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
             let scale = max(1, busiest.memory.resyncBuffer) / max(1, memory.resyncBuffer)
@@ -97,16 +100,17 @@ package struct WorkloadModel: Sendable {
         load.snapshotBytes = master.files.snapshot
         load.workerBandwidth = hardware.workerBandwidth
         if model.isOnNFS { load.storageBandwidth = hardware.storageBandwidth }
-        let saving = max(memory.childSeconds, load.snapshotBytes / load.storageBandwidth)
-        load.saveSeconds = min(saving, DatasetTimes.longest / 1e9)
+        let saveSeconds = max(memory.childSeconds, load.snapshotBytes / load.storageBandwidth)
+        load.saveSeconds = min(saveSeconds, DatasetTimes.longest / 1e9)
         load.limits = limits
         load.unreadLimit = resync.bufferOnMaster
         guard resync.seconds > resync.freeingSeconds else { return load }
-        let fraction = resync.loadingSeconds / (resync.seconds - resync.freeingSeconds)
-        load.loadingFraction = fraction
-        let stream = memory.streamPerSecond * model.environment.process.fullCopy.mean / 1e9
+        let loadingFraction = resync.loadingSeconds / (resync.seconds - resync.freeingSeconds)
+        load.loadingFraction = loadingFraction
+        let streamBytes = memory.streamPerSecond * model.environment.process.fullCopy.mean / 1e9
         load.resyncFailure = load.limits.firstFailure(
-            transferred: stream * (1 - fraction), loaded: stream + memory.streamPerSecond * resync.freeingSeconds)
+            transferred: streamBytes * (1 - loadingFraction),
+            loaded: streamBytes + memory.streamPerSecond * resync.freeingSeconds)
         return load
     }
 
@@ -131,7 +135,9 @@ package struct WorkloadModel: Sendable {
         let load = capacity.model.environment.load
         amounts.writes.value = (load > 0 ? load : SystemModel.defaultLoad) * masters
         let limit = isSizedByMemoryLimit ? capacity.site.memoryLimit : nil
-        return capacity.filled(amounts) { isOverMaxmemory($0) || $0.steady > limit ?? .infinity || isTooSlow($0) }
+        return capacity.filled(amounts) { master in
+            isOverMaxmemory(master) || master.steady > (limit ?? .infinity) || isTooSlow(master)
+        }
     }
 
     private func isOverMaxmemory(_ master: ServerUse) -> Bool {
@@ -156,6 +162,7 @@ extension ShardLoad.StreamLimits {
     ///   - transferred: the stream that has accumulated when the master's child ends.
     ///   - loaded: the stream that has accumulated when the replica has loaded the data.
     fileprivate func firstFailure(transferred: Double, loaded: Double) -> ResyncFailure? {
+        // The master never buffers more than `outputBuffer`, because it drops the replica at that point.
         if min(transferred, outputBuffer) > masterWithChild || min(loaded, outputBuffer) > master {
             return .masterMemory
         }

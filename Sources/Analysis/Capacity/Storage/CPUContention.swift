@@ -15,7 +15,7 @@ struct OverloadedWorker {
     /// The allocatable CPU, in millicores.
     let allocatableMilli: Int
     let version: KubernetesVersion
-    /// The total request of its pods.
+    /// The total CPU request of its pods, in millicores.
     private(set) var requested = 0
     private var pods = 0
     /// Totals of the pods in each QoS class's cgroup.
@@ -43,8 +43,8 @@ struct OverloadedWorker {
 
     /// Assumes that unlisted pods have requested all remaining CPU.
     mutating func fill() {
-        let left = allocatableMilli &- requested
-        if left > 0 { add(request: left, .burstable) }
+        let unrequested = allocatableMilli &- requested
+        if unrequested > 0 { add(request: unrequested, .burstable) }
     }
 
     /// The fraction of a core that the thread gets.
@@ -54,14 +54,16 @@ struct OverloadedWorker {
     ///   - busy: the fraction of the CPU that the other pods try to use, 0 ... 1.
     func share(of pod: PodSpec, busy: Double) -> Double {
         let weight = Double(version.cpuShares(ofRequest: pod.requests(version).cpuMilli))
-        let ofBurstable = burstable.weight > 0 ? version.cpuShares(ofRequest: burstable.requested) : 0
-        let ofBestEffort = bestEffortWeight > 0 ? version.cpuShares(ofRequest: 0) : 0
-        let totalWeight = Double(guaranteedWeight + ofBurstable + ofBestEffort)
+        // Guaranteed pods compete directly with the Burstable and the BestEffort cgroup. Each of those two divides its
+        // CPU among its pods by their weights.
+        let burstableGroupWeight = burstable.weight > 0 ? version.cpuShares(ofRequest: burstable.requested) : 0
+        let bestEffortGroupWeight = bestEffortWeight > 0 ? version.cpuShares(ofRequest: 0) : 0
+        let totalWeight = Double(guaranteedWeight + burstableGroupWeight + bestEffortGroupWeight)
         let weightFraction =
             switch pod.qualityOfService {
             case .guaranteed: weight / totalWeight
-            case .burstable: Double(ofBurstable) / totalWeight * weight / Double(burstable.weight)
-            case .bestEffort: Double(ofBestEffort) / totalWeight * weight / Double(bestEffortWeight)
+            case .burstable: Double(burstableGroupWeight) / totalWeight * weight / Double(burstable.weight)
+            case .bestEffort: Double(bestEffortGroupWeight) / totalWeight * weight / Double(bestEffortWeight)
             }
         let cores = Double(allocatableMilli) / 1000
         let idleFraction = pods > 1 ? 1 - busy : 1
@@ -109,10 +111,10 @@ extension KubernetesDeployment {
     fileprivate var defaultPlacement: [String?]? {
         if let placement { return placement }
         guard roster.seats.count * roster.seats.count * objects.nodes.count <= Self.maxWork else { return nil }
-        var drawing = PlacementSampler(placementStudy)
+        var sampler = PlacementSampler(placementStudy)
         var choice = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
         var binding = RandomStream(seed: 1, runNumber: 0, purpose: .volumeBinding, entity: 0)
-        return drawing.draw(choice: &choice, binding: &binding).assignment.map(\.node)
+        return sampler.draw(choice: &choice, binding: &binding).assignment.map(\.node)
     }
 
     private func spec(of pod: Int) -> PodSpec { roster.set(of: pod).template.spec }
@@ -148,8 +150,9 @@ package struct ProcessorRise: Sendable {
     /// The fraction of a core that a server gets after the change.
     package private(set) var cores: Double
 
+    /// One core, in millicores.
     private static let core = 1000
-    /// Requests are tried in round steps.
+    /// Requests are tried in multiples of this many millicores.
     private static let step = 100
 
     /// Nil if a server already gets a full core, or if no change would give it more CPU.
@@ -159,27 +162,27 @@ package struct ProcessorRise: Sendable {
         self.deployment = deployment
         // The placement is computed once: the pods stay where they are.
         if busy > 0 { self.deployment.placement = deployment.defaultPlacement }
-        let before = self.deployment.cores(besideBusy: busy)
-        if let least = deployment.containers.compactMap(\.limits.cpuMilli).min(), least < Self.core {
-            limit = (least, Self.core)
+        let coresBefore = self.deployment.cores(besideBusy: busy)
+        if let lowestLimit = deployment.containers.compactMap(\.limits.cpuMilli).min(), lowestLimit < Self.core {
+            limit = (lowestLimit, Self.core)
             self.deployment.changeServers { $0.limitToCore() }
         }
         cores = self.deployment.cores(besideBusy: busy)
         if cores < 1 { raiseRequest(besideBusy: busy) }
-        if cores <= before { return nil }
+        if cores <= coresBefore { return nil }
         self.deployment.placement = deployment.placement
     }
 
     private mutating func raiseRequest(besideBusy busy: Double) {
-        let now = deployment.containers.map { $0.requests.cpuMilli ?? 0 }.min() ?? 0
-        let limited = deployment
-        for milli in stride(from: (now / Self.step + 1) * Self.step, through: Self.core, by: Self.step) {
-            var raised = limited
+        let currentRequest = deployment.containers.map { $0.requests.cpuMilli ?? 0 }.min() ?? 0
+        let baseDeployment = deployment
+        for milli in stride(from: (currentRequest / Self.step + 1) * Self.step, through: Self.core, by: Self.step) {
+            var raised = baseDeployment
             raised.changeServers { $0.requests.cpuMilli = max($0.requests.cpuMilli ?? 0, milli) }
             guard raised.hasRoom else { return }
             let share = raised.cores(besideBusy: busy)
             guard share > cores else { continue }
-            request = (now, milli)
+            request = (currentRequest, milli)
             deployment = raised
             cores = share
             if share >= 1 { return }
@@ -210,7 +213,7 @@ extension KubernetesDeployment {
 }
 
 extension Container {
-    /// An omitted request defaults to the limit (API defaulting), so its old value is kept.
+    /// Raises the CPU limit to one core. An omitted request would rise with the limit, so it is set to the old limit.
     fileprivate mutating func limitToCore() {
         guard let limit = limits.cpuMilli, limit < 1000 else { return }
         requests.cpuMilli = requests.cpuMilli ?? limit

@@ -9,17 +9,17 @@ import Randomness
 /// pong wait until the same moment. There is no formula for the resulting rate.
 struct PingRate: ~Copyable {
     private let nodes: Int
-    /// In seconds, like all times here.
+    /// The age of a pong at which the peer is pinged again; in seconds, like all times here.
     private let pongTimeout: Float
     /// The number of gossip entries in a message.
     private let gossipEntries: Int
-    /// By server and peer: the time of the latest pong that the server knows of.
-    private let pongs: UnsafeMutablePointer<Float>
+    /// The time of each peer's latest pong that each server knows of, at index `server * nodes + peer`.
+    private let latestPongs: UnsafeMutablePointer<Float>
     /// By server: before this moment no peer is due.
     private var quietUntil: [Float]
     /// The peers that the current server pings in this tick.
-    private var due: [Int] = []
-    private var rng = RandomStream(key: 1)
+    private var duePeers: [Int] = []
+    private var random = RandomStream(key: 1)
 
     /// The time between two ticks, including the half millisecond that a tick takes.
     private static let tick: Float = 0.1005
@@ -33,69 +33,75 @@ struct PingRate: ~Copyable {
         self.nodes = nodes
         self.gossipEntries = gossipEntries
         pongTimeout = min(Float(maxPongAge), Self.maxPongTimeout)
-        pongs = .allocate(capacity: nodes * nodes)
+        latestPongs = .allocate(capacity: nodes * nodes)
         quietUntil = [Float](repeating: 0, count: nodes)
         // Start with pongs of random ages, none of which is due yet.
-        for pair in 0..<nodes * nodes { pongs[pair] = -Float(rng.uniform()) * min(pongTimeout, 2.5) }
+        for pair in 0..<nodes * nodes { latestPongs[pair] = -Float(random.uniform()) * min(pongTimeout, 2.5) }
     }
 
-    deinit { pongs.deallocate() }
+    deinit { latestPongs.deallocate() }
 
     /// Pings that a server sends in a second.
     mutating func perSecond() -> Double {
-        let ticks = Int(warmUp / Self.tick)
+        let warmUpTicks = Int(warmUp / Self.tick)
         var pings = 0
-        for tick in 0..<2 * ticks {
+        for tick in 0..<2 * warmUpTicks {
             for server in 0..<nodes {
                 // The servers' ticks are spread evenly over a period, and every tenth has the random ping.
                 let now = (Float(tick) + (Float(server) + 0.5) / Float(nodes)) * Self.tick
-                findDue(server, now, pingsAnyway: (tick + server) % 10 == 0)
-                if due.isEmpty { continue }
+                findDuePeers(server, now, pingsAnyway: (tick + server) % 10 == 0)
+                if duePeers.isEmpty { continue }
                 ping(server, now)
-                if tick >= ticks { pings += due.count }
+                if tick >= warmUpTicks { pings += duePeers.count }
             }
         }
-        return Double(pings) / Double(nodes) / Double(Float(ticks) * Self.tick)
+        return Double(pings) / Double(nodes) / Double(Float(warmUpTicks) * Self.tick)
     }
 
-    private mutating func findDue(_ server: Int, _ now: Float, pingsAnyway: Bool) {
-        due.removeAll(keepingCapacity: true)
-        let pongTimes = pongs + server * nodes
+    private mutating func findDuePeers(_ server: Int, _ now: Float, pingsAnyway: Bool) {
+        duePeers.removeAll(keepingCapacity: true)
+        let pongTimes = latestPongs + server * nodes
         if pingsAnyway {
             // Some of the five may be the same, or the server itself.
             for _ in 0..<5 {
-                let peer = rng.below(nodes)
+                let peer = random.below(nodes)
                 if peer == server { continue }
-                if due.isEmpty { due.append(peer) } else if pongTimes[peer] < pongTimes[due[0]] { due[0] = peer }
+                if duePeers.isEmpty {
+                    duePeers.append(peer)
+                } else if pongTimes[peer] < pongTimes[duePeers[0]] {
+                    duePeers[0] = peer
+                }
             }
         }
         guard now > quietUntil[server] else { return }
-        let randomPick = due.first
-        var earliest = now
+        let randomPick = duePeers.first
+        var oldestPong = now
         for peer in 0..<nodes where peer != server {
             if now - pongTimes[peer] <= pongTimeout {
-                earliest = min(earliest, pongTimes[peer])
+                oldestPong = min(oldestPong, pongTimes[peer])
             } else if peer != randomPick {
-                due.append(peer)
+                duePeers.append(peer)
             }
         }
-        quietUntil[server] = earliest + pongTimeout
+        quietUntil[server] = oldestPong + pongTimeout
     }
 
     /// All pings of a tick are written before the first pong is read.
     private mutating func ping(_ server: Int, _ now: Float) {
-        for peer in due { gossip(from: server, to: peer) }
-        for peer in due { gossip(from: peer, to: server) }
-        for peer in due { pongs[server * nodes + peer] = now }
+        for peer in duePeers { gossip(from: server, to: peer) }
+        for peer in duePeers { gossip(from: peer, to: server) }
+        for peer in duePeers { latestPongs[server * nodes + peer] = now }
     }
 
     private mutating func gossip(from sender: Int, to receiver: Int) {
-        let source = pongs + sender * nodes
-        let target = pongs + receiver * nodes
+        let senderPongs = latestPongs + sender * nodes
+        let receiverPongs = latestPongs + receiver * nodes
         for _ in 0..<gossipEntries {
-            let subject = rng.below(nodes)
-            let heard = source[subject].rounded(.down)
-            if heard > target[subject], subject != sender, subject != receiver { target[subject] = heard }
+            let subject = random.below(nodes)
+            let gossipedPong = senderPongs[subject].rounded(.down)
+            if gossipedPong > receiverPongs[subject], subject != sender, subject != receiver {
+                receiverPongs[subject] = gossipedPong
+            }
         }
     }
 }

@@ -3,7 +3,7 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Describes a sample of keys as the values of a workload.
+/// Turns keys that were sampled from a live server into a workload's value classes: types, sizes and element counts.
 struct SampledValues {
     let layout: StorageLayout
     private let elements: SampledElements
@@ -16,17 +16,17 @@ struct SampledValues {
         elements = SampledElements(layout)
     }
 
-    /// Neither a DUMP nor the length of the value shows its size in a snapshot.
+    /// Whether the key's size in a snapshot is unknown, because the sample has no DUMP size, length or element count.
     static func isOpaque(_ key: SampledKey) -> Bool { key.saved == nil && key.length == nil && key.elements == nil }
 
     /// Nil for an opaque key. A value that is too large for a DUMP counts without compression.
     func snapshotBytes(of key: SampledKey) -> Double? {
-        let name = SnapshotBytes.text(key.nameLength)
-        if let saved = key.saved { return name + saved }
+        let nameBytes = SnapshotBytes.text(key.nameLength)
+        if let dumpBytes = key.saved { return nameBytes + dumpBytes }
         let typeByte = 1.0
-        if let length = key.length { return name + (typeByte + SnapshotBytes.text(length)) }
+        if let length = key.length { return nameBytes + (typeByte + SnapshotBytes.text(length)) }
         guard key.elements != nil else { return nil }
-        return name + typeByte + SnapshotBytes.bytes(of: value(of: [key], fraction: 1))
+        return nameBytes + typeByte + SnapshotBytes.bytes(of: value(of: [key], fraction: 1))
     }
 
     /// One class for each type.
@@ -42,12 +42,12 @@ struct SampledValues {
         value.share = fraction
         value.fieldSize = ByteSizes(constant: 1)
         let kind = Demand.ValueClass.Kind(rawValue: keys[0].type)
-        let counts = keys.compactMap(\.elements)
+        let elementCounts = keys.compactMap(\.elements)
         if kind == .string {
             value.size = sizes(keys.compactMap(\.length)) ?? value.size
-        } else if let kind, counts.count == keys.count {
+        } else if let kind, elementCounts.count == keys.count {
             value.kind = kind
-            value.elements = max(1, counts.mean { $0 })
+            value.elements = max(1, elementCounts.mean { $0 })
             value.size = sizes(keys.map { elements.size(in: $0, kind) }) ?? value.size
             if kind == .hash { value.fieldSize = value.size }
         } else {
@@ -65,15 +65,15 @@ struct SampledValues {
     /// The distribution of these sizes, as a few quantiles; nil if there are none.
     func sizes(_ values: [Double]) -> ByteSizes? {
         let sorted = values.map { min($0, Self.largestKey) }.sorted()
-        guard let first = sorted.first, let last = sorted.last else { return nil }
+        guard let smallest = sorted.first, let largest = sorted.last else { return nil }
         let levels = [0.0, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 1]
         let points = levels.map { level in
             Distribution.Quantile(p: level, value: sorted[Int((level * Double(sorted.count - 1)).rounded())])
         }
         guard let distribution = try? Distribution(.quantiles(points)) else { return nil }
         let median = sorted[(sorted.count - 1) / 2]
-        let range = "\(Int(first)) to \(Int(last)) B, half up to \(Int(median)) B"
-        return ByteSizes(distribution, text: first == last ? "\(Int(first)) B" : range)
+        let range = "\(Int(smallest)) to \(Int(largest)) B, half up to \(Int(median)) B"
+        return ByteSizes(distribution, text: smallest == largest ? "\(Int(smallest)) B" : range)
     }
 }
 
@@ -89,15 +89,15 @@ struct SampledElements {
         value.kind = kind
         value.elements = max(1, key.elements ?? 1)
         let bytes = key.bytes - memory.name(key.nameLength)
-        var least = 0.0
-        var most = max(1, bytes / value.elements)
+        var lowerBound = 0.0
+        var upperBound = max(1, bytes / value.elements)
         // Search to a precision of 1 byte or 0.1 %.
-        while most - least > max(1, most / 1000) {
-            let middle = (least + most) / 2
+        while upperBound - lowerBound > max(1, upperBound / 1000) {
+            let middle = (lowerBound + upperBound) / 2
             value.size = ByteSizes(constant: middle)
             value.fieldSize = value.size
-            if memory.collection(value) <= bytes { least = middle } else { most = middle }
+            if memory.collection(value) <= bytes { lowerBound = middle } else { upperBound = middle }
         }
-        return max(1, least.rounded())
+        return max(1, lowerBound.rounded())
     }
 }

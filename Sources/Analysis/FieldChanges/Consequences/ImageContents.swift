@@ -6,7 +6,8 @@ import PodAnalysis
 import SavedText
 import SystemModel
 
-/// The programs in the well-known images, as far as an image's name shows them.
+/// Infers from an image's name which programs it contains. The `VersionPair` extension below uses it to find manifest
+/// changes after which a container can't start.
 private struct ImageContents {
     enum Maker { case official, bitnami, unknown }
 
@@ -31,10 +32,10 @@ private struct ImageContents {
     ///
     /// - Parameter scripts: the container's command and arguments, followed by the texts of the scripts that they name.
     func missingProgram(in scripts: [String]) -> String? {
-        let lines = scripts.flatMap { $0.split(whereSeparator: \.isNewline) }.filter {
+        let codeLines = scripts.flatMap { $0.split(whereSeparator: \.isNewline) }.filter {
             !$0.drop(while: \.isWhitespace).hasPrefix("#")
         }
-        func uses(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
+        func uses(_ text: String) -> Bool { codeLines.contains { $0.contains(text) } }
         if maker == .official, uses("/opt/bitnami/scripts/") { return "/opt/bitnami/scripts" }
         let command = scripts.first ?? ""
         let runsBashScript = command.hasSuffix(".sh") && scripts.contains { $0.hasPrefix("#!/bin/bash") }
@@ -47,7 +48,8 @@ private struct ImageContents {
             return "/opt/bitnami/scripts/\(other)"
         }
         // Valkey's own image has links with the names of Redis, but not the other way round.
-        return name.hasPrefix("redis") && uses("valkey-server") && !uses("redis-server") ? "valkey-server" : nil
+        let needsValkey = uses("valkey-server") && !uses("redis-server")
+        return name.hasPrefix("redis") && needsValkey ? "valkey-server" : nil
     }
 
     /// Whether it starts in the same way as another image, of which it is a version or a copy.
@@ -59,7 +61,8 @@ private struct ImageContents {
 }
 
 extension Container {
-    /// The grammar of distribution/reference. The API server accepts any text, but the kubelet does not.
+    /// Whether the name follows the grammar of distribution/reference: `[registry/]repository[:tag][@digest]`. The API
+    /// server accepts any text, but the kubelet does not.
     fileprivate var hasValidImageName: Bool {
         // A deployment's tool may still replace a placeholder.
         guard !image.isEmpty, !image.contains("$"), !image.contains("{{") else { return true }
@@ -72,8 +75,8 @@ extension Container {
 extension VersionPair {
     /// The containers of the servers' pods that can't start, for a reason that the old version does not have.
     var containersThatCannotStart: [Consequence] {
-        func obstacles(_ side: ServerObjects) -> [(set: String, container: String, reason: String)] {
-            zip(side.deployment.roster.sets, side.deployment.containers).flatMap { set, server in
+        func obstacles(_ version: ServerObjects) -> [(set: String, container: String, reason: String)] {
+            zip(version.deployment.roster.sets, version.deployment.containers).flatMap { set, server in
                 let spec = set.template.spec
                 return (spec.initContainers + spec.containers).compactMap { container in
                     let name = YAMLNode.shortened(container.image)
@@ -103,7 +106,7 @@ extension VersionPair {
     var unsuitableImages: [Consequence] {
         zip(new.workloads, new.deployment.containers).compactMap { workload, container in
             guard let index = old.workloads.firstIndex(where: { $0.name == workload.name }),
-                let before = old.workloads[index].server, let after = workload.server
+                let oldServer = old.workloads[index].server, let newServer = workload.server
             else { return nil }
             let oldImage = ImageContents(old.deployment.containers[index])
             let image = ImageContents(container)
@@ -112,8 +115,8 @@ extension VersionPair {
             let isCause: (FieldDifference) -> Bool = {
                 self.isOfServer($0) && ["image", "command", "args"].contains($0.path.parts.last)
             }
-            if let program = image.missingProgram(in: new.scripts(of: after)),
-                program != oldImage.missingProgram(in: old.scripts(of: before))
+            if let program = image.missingProgram(in: new.scripts(of: newServer)),
+                program != oldImage.missingProgram(in: old.scripts(of: oldServer))
             {
                 let harm = FieldClass.harmful(
                     .missingProgram, "the image \(name) has no \(program): no new pod starts",
@@ -123,10 +126,10 @@ extension VersionPair {
             // Rehearse knows how an official image starts. But redis-operator (kind RedisCluster) relies on scripts
             // that only its own image has.
             let becomesOfficial = image.maker == .official && oldImage.maker != .official
-            let isKnown =
+            let isStartupKnown =
                 becomesOfficial
                 ? new.configuration?.isComplete == true && object.kind != "RedisCluster" : image.isLike(oldImage)
-            guard !isKnown else { return nil }
+            guard !isStartupKnown else { return nil }
             let doubt = "\(name) is no version or copy of today's image, so it may have other programs, paths or users"
             return Consequence(object, id: "image/\(image.name)", .notUnderstood(doubt), causedBy: isCause)
         }

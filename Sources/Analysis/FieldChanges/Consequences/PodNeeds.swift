@@ -5,7 +5,8 @@ import ModelFile
 import SavedText
 import SystemModel
 
-/// Whether the new pods find their files, their objects and their passwords.
+/// Checks whether the pods of the new manifests still find their files, objects and passwords. Each problem is a
+/// `Consequence`, whose closure tells `FieldAccount` which changed fields cause it.
 extension VersionPair {
     /// Set if the servers get another name or namespace. A StatefulSet finds its claims by both, so the new pods
     /// would start without the data.
@@ -33,19 +34,23 @@ extension VersionPair {
 
     /// The workloads whose servers look for nodes.conf or their data in another place after a restart.
     var movedFiles: [Consequence] {
-        zip(old.deployment.roster.sets, old.deployment.files).compactMap { set, before in
+        zip(old.deployment.roster.sets, old.deployment.files).compactMap { set, oldFiles in
             guard let index = new.deployment.roster.sets.firstIndex(where: { $0.name == set.name }) else { return nil }
-            let after = new.deployment.files[index]
+            let newFiles = new.deployment.files[index]
             let moves = [
-                ("nodes.conf", before.identityLocation, after.identityLocation),
-                ("its data", before.datasetLocation, after.datasetLocation),
+                ("nodes.conf", oldFiles.identityLocation, newFiles.identityLocation),
+                ("its data", oldFiles.datasetLocation, newFiles.datasetLocation),
             ]
-            guard let (subject, from, to) = moves.first(where: { _, from, to in from != nil && from != to }) else {
+            guard
+                let (subject, oldLocation, newLocation) = moves.first(where: { _, oldLocation, newLocation in
+                    oldLocation != nil && oldLocation != newLocation
+                })
+            else {
                 return nil
             }
             let clause =
-                "a restarted server does not find \(subject): that is in \(from ?? ""), "
-                + "and the server looks in \(to ?? "a new directory")"
+                "a restarted server does not find \(subject): that is in \(oldLocation ?? ""), "
+                + "and the server looks in \(newLocation ?? "a new directory")"
             let harm = FieldClass.harmful(
                 .movedFiles, PrintableText.line(of: clause),
                 advice: "keep the volume and the path, or replace the servers one by one with the plan of --patch")
@@ -53,7 +58,7 @@ extension VersionPair {
                 guard let mount = field.path.item(of: "volumeMounts") else {
                     return ["claimName", "hostPath"].contains(where: field.path.keys.contains)
                 }
-                return [before, after].contains { files in
+                return [oldFiles, newFiles].contains { files in
                     let directory = files.directory.hasPrefix("/") ? files.directory : "/data"
                     return directory.hasPrefix(mount)
                 }
@@ -63,40 +68,40 @@ extension VersionPair {
 
     /// The ConfigMaps, Secrets and other objects that the new pods require, and that are or may be missing.
     var missingObjects: [Consequence] {
-        func provided(_ side: ServerObjects) -> Set<ObjectKey> {
-            Set(side.all.values.compactMap(ServerObjects.secret)).union(side.all.keys)
+        func provided(_ version: ServerObjects) -> Set<ObjectKey> {
+            Set(version.all.values.compactMap(ServerObjects.secret)).union(version.all.keys)
         }
-        func lacksKey(_ reference: ServerObjects.Reference, _ side: ServerObjects) -> Bool {
-            guard let key = reference.key, let node = side.all[reference.object]?.node else { return false }
+        func lacksKey(_ reference: ServerObjects.Reference, _ version: ServerObjects) -> Bool {
+            guard let key = reference.key, let node = version.all[reference.object]?.node else { return false }
             return ["data", "stringData", "binaryData"].allSatisfy { node[$0]?[key] == nil }
         }
-        let before = provided(old)
-        let after = provided(new)
+        let oldObjects = provided(old)
+        let newObjects = provided(new)
         var reported: Set<ObjectKey> = []
         return new.references.filter { !$0.isOptional }.compactMap { reference in
             let object = reference.object
-            let isNew = !old.references.contains { earlier in
+            let isNewlyRequired = !old.references.contains { earlier in
                 earlier.object == object && !earlier.isOptional
                     && (reference.key == nil || reference.key == earlier.key)
             }
             let subject = reference.key.map { "its key \(YAMLNode.shortened($0))" } ?? "it"
-            let result: FieldClass
-            if lacksKey(reference, new), isNew || !lacksKey(reference, old) {
-                result = .harmful(
+            let fieldClass: FieldClass
+            if lacksKey(reference, new), isNewlyRequired || !lacksKey(reference, old) {
+                fieldClass = .harmful(
                     .missingObject, "the pods need \(subject), which it lacks: no new pod starts", advice: "add the key"
                 )
-            } else if !after.contains(object), before.contains(object) {
-                result = .harmful(
+            } else if !newObjects.contains(object), oldObjects.contains(object) {
+                fieldClass = .harmful(
                     .missingObject, "the change deletes it, although the pods need it: no new pod starts",
                     advice: "keep it")
-            } else if !after.contains(object), isNew {
-                result = .notUnderstood(
+            } else if !newObjects.contains(object), isNewlyRequired {
+                fieldClass = .notUnderstood(
                     "no new pod starts without \(subject), and the input does not show that it exists")
             } else {
                 return nil
             }
             guard reported.insert(object).inserted else { return nil }
-            return Consequence(object, result) { field in
+            return Consequence(object, fieldClass) { field in
                 // The cause is a deletion from the object, or a new value that names the key or the object.
                 guard let value = field.new else { return field.object.key == object }
                 return value.text == (reference.key ?? object.name)
@@ -104,6 +109,7 @@ extension VersionPair {
         }
     }
 
+    /// Set if the servers' passwords change.
     var changedLogins: Consequence? {
         guard !keepsLogins else { return nil }
         return Consequence(new.owners[0], .passwordChange) { field in
@@ -120,7 +126,7 @@ extension VersionPair {
             let keys = field.path.keys
             guard storageKeys.contains(where: keys.contains), !field.isEquivalent else { return nil }
             guard keys.last != "reclaimPolicy", !keys.contains("metadata") else { return nil }
-            if let before = field.old?.amount, let after = field.new?.amount, after >= before { return nil }
+            if let oldSize = field.old?.amount, let newSize = field.new?.amount, newSize >= oldSize { return nil }
             let harm = FieldClass.harmful(
                 .operatorStorage,
                 "the operator can only enlarge the servers' volumes: it refuses or ignores any other change of them",

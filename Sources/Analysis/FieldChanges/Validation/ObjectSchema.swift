@@ -2,22 +2,24 @@ import SavedText
 
 /// The fields and values that the API server accepts in the kinds of object that describe the servers.
 enum ObjectSchema {
-    /// Each field is `name:Type`. `!` marks a required one, `[Type]` is a list, and `A|B` or `A|` a choice. A field
-    /// without a type is not checked. `ValueFormat` has the types in lower case. `*` stands for further fields, which
-    /// have no `FieldRule`, and are therefore not understood.
+    /// The fields of each type, separated by whitespace:
+    /// - `name:Type` is a field. A capitalised type is another entry here, and a lower-case one is a `ValueFormat`.
+    /// - `name!:Type` is required, and a `name` without a type is not checked.
+    /// - `[Type]` is a list. `A|B` is a choice of literal values, and `A|` allows only `A`.
+    /// - `*` allows further fields, which are not validated.
     private static let definitions: [String: String] = [
-        "StatefulSet": "\(head) apiVersion:apps/v1| spec!:SetSpec",
-        "Deployment": "\(head) apiVersion:apps/v1| spec!:SetSpec",
-        "Service": "\(head) apiVersion:v1| spec:ServiceSpec",
-        "ConfigMap": "\(head) apiVersion:v1| data:files binaryData:encodedFiles immutable:flag",
-        "Secret": "\(head) apiVersion:v1| data:encodedFiles stringData:files type:text immutable:flag",
-        "PodDisruptionBudget": "\(head) apiVersion:policy/v1| spec:BudgetSpec",
-        "NetworkPolicy": "\(head) apiVersion spec",
-        "ServiceAccount": "\(head) apiVersion:v1| automountServiceAccountToken:flag *",
-        "PersistentVolumeClaim": "\(head) apiVersion:v1| spec!:ClaimSpec",
-        "PersistentVolume": "\(head) apiVersion:v1| spec!:VolumeSpec",
-        "StorageClass": "\(head) apiVersion:storage.k8s.io/v1| provisioner!:text allowVolumeExpansion:flag *",
-        "Namespace": "\(head) apiVersion:v1| spec",
+        "StatefulSet": "\(objectFields) apiVersion:apps/v1| spec!:SetSpec",
+        "Deployment": "\(objectFields) apiVersion:apps/v1| spec!:SetSpec",
+        "Service": "\(objectFields) apiVersion:v1| spec:ServiceSpec",
+        "ConfigMap": "\(objectFields) apiVersion:v1| data:files binaryData:encodedFiles immutable:flag",
+        "Secret": "\(objectFields) apiVersion:v1| data:encodedFiles stringData:files type:text immutable:flag",
+        "PodDisruptionBudget": "\(objectFields) apiVersion:policy/v1| spec:BudgetSpec",
+        "NetworkPolicy": "\(objectFields) apiVersion spec",
+        "ServiceAccount": "\(objectFields) apiVersion:v1| automountServiceAccountToken:flag *",
+        "PersistentVolumeClaim": "\(objectFields) apiVersion:v1| spec!:ClaimSpec",
+        "PersistentVolume": "\(objectFields) apiVersion:v1| spec!:VolumeSpec",
+        "StorageClass": "\(objectFields) apiVersion:storage.k8s.io/v1| provisioner!:text allowVolumeExpansion:flag *",
+        "Namespace": "\(objectFields) apiVersion:v1| spec",
         "Metadata": """
         name:domain namespace:name labels:labels annotations:annotations uid resourceVersion generation
         creationTimestamp ownerReferences finalizers managedFields generateName selfLink
@@ -67,10 +69,11 @@ enum ObjectSchema {
         "Lifecycle": "preStop:Hook postStart:Hook",
         "Hook": "exec:Exec httpGet:Socket tcpSocket:Socket sleep",
         "PodSecurity": """
-        \(user) fsGroup:count fsGroupChangePolicy:Always|OnRootMismatch supplementalGroups:[count] sysctls
+        \(userFields) fsGroup:count fsGroupChangePolicy:Always|OnRootMismatch supplementalGroups:[count] sysctls
         """,
         "Security": """
-        \(user) privileged:flag allowPrivilegeEscalation:flag readOnlyRootFilesystem:flag capabilities:Capabilities
+        \(userFields) privileged:flag allowPrivilegeEscalation:flag readOnlyRootFilesystem:flag
+        capabilities:Capabilities
         """,
         "Capabilities": "add:[text] drop:[text]",
         "Profile": "type!:RuntimeDefault|Unconfined|Localhost localhostProfile",
@@ -80,13 +83,13 @@ enum ObjectSchema {
         "EmptyDir": "medium:text sizeLimit:amount",
         "HostPath": "path!:text type:Directory|DirectoryOrCreate|File|FileOrCreate|Socket|CharDevice|BlockDevice",
         "Affinity": "nodeAffinity:NodeAffinity podAffinity:PodAffinity podAntiAffinity:PodAffinity",
-        "PodAffinity": "required\(scheduling):[PodTerm] preferred\(scheduling):[WeightedPodTerm]",
+        "PodAffinity": "required\(schedulingSuffix):[PodTerm] preferred\(schedulingSuffix):[WeightedPodTerm]",
         "WeightedPodTerm": "weight!:weight podAffinityTerm!:PodTerm",
         "PodTerm": """
         topologyKey!:key labelSelector:Selector namespaces:[name] namespaceSelector:Selector matchLabelKeys
         mismatchLabelKeys
         """,
-        "NodeAffinity": "required\(scheduling):NodeTerms preferred\(scheduling):[WeightedNodeTerm]",
+        "NodeAffinity": "required\(schedulingSuffix):NodeTerms preferred\(schedulingSuffix):[WeightedNodeTerm]",
         "NodeTerms": "nodeSelectorTerms!:[NodeTerm]",
         "WeightedNodeTerm": "weight!:weight preference:NodeTerm",
         "NodeTerm": "matchExpressions:[Requirement] matchFields",
@@ -111,9 +114,9 @@ enum ObjectSchema {
         """,
     ]
 
-    private static let head: String = "kind metadata:Metadata status"
-    private static let scheduling: String = "DuringSchedulingIgnoredDuringExecution"
-    private static let user: String =
+    private static let objectFields: String = "kind metadata:Metadata status"
+    private static let schedulingSuffix: String = "DuringSchedulingIgnoredDuringExecution"
+    private static let userFields: String =
         "runAsUser:count runAsGroup:count runAsNonRoot:flag seccompProfile:Profile appArmorProfile seLinuxOptions"
     private static let accessModes: String = "accessModes!:[ReadWriteOnce|ReadWriteMany|ReadOnlyMany|ReadWriteOncePod]"
 
@@ -122,11 +125,13 @@ enum ObjectSchema {
         let isRequired: Bool
     }
 
+    /// The parsed `definitions`, by type name and then by field name.
     static let types: [String: [String: Field]] = definitions.mapValues { text in
         var fields: [String: Field] = [:]
         for parts in text.split(whereSeparator: \.isWhitespace).map({ $0.split(separator: ":") }) {
-            fields[parts[0].filter { $0 != "!" }] = Field(
-                type: parts.dropFirst().first.map(String.init), isRequired: parts[0].hasSuffix("!"))
+            let name: String = parts[0].filter { $0 != "!" }
+            let type = parts.dropFirst().first.map(String.init)
+            fields[name] = Field(type: type, isRequired: parts[0].hasSuffix("!"))
         }
         return fields
     }
@@ -162,15 +167,15 @@ enum ObjectSchema {
             field.isRequired
                 && (node.at(name) == nil || node[name]?.text == "" || node[name]?.elements?.isEmpty == true)
         }
-        var found = missing.keys.sorted().map { Violation(path.appending($0), "is required") }
+        var problems = missing.keys.sorted().map { Violation(path.appending($0), "is required") }
         for entry in entries where !entry.value.isNull {
-            if let inner = fields[entry.key]?.type {
-                found += violations(in: entry.value, type: inner, at: path.appending(entry.key))
+            if let fieldType = fields[entry.key]?.type {
+                problems += violations(in: entry.value, type: fieldType, at: path.appending(entry.key))
             } else if fields[entry.key] == nil, fields["*"] == nil {
-                found.append(Violation(path.appending(entry.key), "is not a known field", isCertain: false))
+                problems.append(Violation(path.appending(entry.key), "is not a known field", isCertain: false))
             }
         }
-        return found
+        return problems
             + FieldRelations.violations(in: node, type: type).map {
                 Violation(FieldPath(parts: path.parts + $0.path.parts), $0.predicate)
             }

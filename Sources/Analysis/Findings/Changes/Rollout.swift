@@ -5,11 +5,13 @@ import Randomness
 import Survival
 import SystemModel
 
-/// A running cluster after some of its workloads have recreated their pods.
+/// Predicts the state of a running cluster after some of its workloads have recreated their pods.
 ///
-/// Each pod is scheduled again under the model's rules, within the reach of its volumes. Ties are drawn several times,
-/// and the worst placement counts. Shards stay together, but any of their servers may be the master afterwards.
+/// Each pod is scheduled again, on a worker that can mount its volumes. The scheduler breaks ties at random, so several
+/// trials are run and the worst placement is kept. Each server stays in its shard, but may have another role
+/// afterwards.
 package struct Rollout {
+    /// The cluster with the worst placement.
     package let after: LoadedModel
     /// The number of pods that are recreated.
     package let restarted: Int
@@ -31,16 +33,20 @@ package struct Rollout {
         let roles = model.evidence.roles
         model.evidence.roles = RoleKnowledge(
             .assumed, knowsShards: roles.knowsShards, knowsReplicas: roles.knowsReplicas)
-        if let today = deployment.placement {
-            let drawn = Self.placements(after: order, of: deployment, from: today)
+        if let currentPlacement = deployment.placement {
+            let trialPlacements = Self.placements(after: order, of: deployment, from: currentPlacement)
             var risks: [[String?]: Int] = [:]
-            for placement in Set(drawn) { risks[placement] = Self.risk(of: Self.placing(model, at: placement)) }
-            let highest = risks.values.max()
-            let worst = drawn.filter { risks[$0] == highest }
-            let chosen = worst.contains(today) ? today : worst[0]
-            probability = Double(worst.count) / Double(drawn.count)
-            moved = zip(today, chosen).count { $0 != $1 && $1 != nil }
-            findings = order.filter { today[$0] != nil && chosen[$0] == nil }.map { pod in
+            for placement in Set(trialPlacements) {
+                risks[placement] = Self.risk(of: Self.placing(model, at: placement))
+            }
+            let highestRisk = risks.values.max()
+            let worstPlacements = trialPlacements.filter { risks[$0] == highestRisk }
+            let chosen = worstPlacements.contains(currentPlacement) ? currentPlacement : worstPlacements[0]
+            probability = Double(worstPlacements.count) / Double(trialPlacements.count)
+            moved = zip(currentPlacement, chosen).count { oldWorker, newWorker in
+                oldWorker != newWorker && newWorker != nil
+            }
+            findings = order.filter { currentPlacement[$0] != nil && chosen[$0] == nil }.map { pod in
                 Self.stuckRollout(at: pod, of: deployment, chosen)
             }
             model = Self.placing(model, at: chosen)
@@ -57,18 +63,18 @@ package struct Rollout {
 
     /// The worker of each pod at the end of each trial. A rollout stops at the first pod that stays Pending.
     private static func placements(
-        after order: [Int], of deployment: KubernetesDeployment, from today: [String?]
+        after order: [Int], of deployment: KubernetesDeployment, from currentPlacement: [String?]
     ) -> [[String?]] {
         let names = deployment.objects.nodes.map(\.name)
         var scheduler = Rescheduler(objects: deployment.objects, roster: deployment.roster, version: deployment.version)
-        let volumes = scheduler.volumes(placedAt: today)
+        let volumes = scheduler.volumes(placedAt: currentPlacement)
         let isClosed = deployment.objects.nodes.map { !$0.ready }
         // Scheduling many pods is slow, so large clusters get fewer trials.
-        let trials = today.count > 24 ? 8 : 64
+        let trials = currentPlacement.count > 24 ? 8 : 64
         return (0..<trials).map { trial in
             var random = RandomStream(seed: 1, runNumber: UInt64(trial), purpose: .scheduler, entity: 0)
             // The index of each pod's node, or -1 for a Pending pod.
-            var nodes = today.map { $0.flatMap(names.firstIndex(of:)) ?? -1 }
+            var nodes = currentPlacement.map { $0.flatMap(names.firstIndex(of:)) ?? -1 }
             for pod in order where nodes[pod] >= 0 {
                 let node = scheduler.node(
                     for: pod, nodeOfPod: nodes, isClosed: isClosed, volumes: volumes, random: &random)
@@ -88,7 +94,8 @@ package struct Rollout {
         return model
     }
 
-    /// Orders placements: by their Pending pods, then by the verdict for a worker, then by that for a zone.
+    /// A score in which higher is worse. Pods that are down count most, then the verdict on losing a worker, and then
+    /// the verdict on losing a zone.
     private static func risk(of model: SystemModel) -> Int {
         let state = ClusterState(model)
         return 100 * model.servers.down.count + 10 * state.verdict(of: .loseWorker).severity

@@ -24,24 +24,26 @@ struct PossiblePlacements {
     /// The nodes among `usableWorkers`.
     var workers: [KubernetesNode] { deployment.objects.nodes.filter { usableWorkers.contains($0.name) } }
 
-    /// Exact if there are few random choices; else estimated from as many trials as keep `check` within a second or
-    /// two. A trial's cost grows with the square of the pods and with the nodes.
+    /// The distribution is exact for a small cluster. Otherwise it is estimated from as many trials as keep `rehearse
+    /// check` within a second or two.
     private static func distribution(of deployment: KubernetesDeployment) -> PlacementDistribution {
         let pods = max(deployment.roster.count, 1)
         let nodes = max(deployment.objects.nodes.count, 1)
         // Each scheduling decision looks at all running pods.
-        let others = deployment.objects.pods.count
-        if pods * nodes <= 60, others <= 200, let exact = deployment.placements(by: .exact(limit: 300)) { return exact }
-        let work = pods * (pods * nodes + others)
-        guard work <= maxWork else { return .untried }
-        let trials = min(max(trialWork / work, 10), 1000)
+        let existingPods = deployment.objects.pods.count
+        if pods * nodes <= 60, existingPods <= 200, let exact = deployment.placements(by: .exact(limit: 300)) {
+            return exact
+        }
+        let workPerTrial = pods * (pods * nodes + existingPods)
+        guard workPerTrial <= maxWorkPerTrial else { return .untried }
+        let trials = min(max(workOfAllTrials / workPerTrial, 10), 1000)
         return deployment.placements(by: .sampled(trials: trials)) ?? .untried
     }
 
-    /// Pods × pods × nodes of all trials together.
-    private static let trialWork = 200_000
-    /// Pods × pods × nodes of one trial. Beyond it no placement is tried: even ten trials would take too long.
-    private static let maxWork = 20_000_000
+    /// The target for all trials together. The work of one trial is about pods × pods × nodes.
+    private static let workOfAllTrials = 200_000
+    /// Beyond this, no placement is tried, because even ten trials would take too long.
+    private static let maxWorkPerTrial = 20_000_000
 
     var roster: PodRoster { deployment.roster }
     var shape: ClusterShape { model.shape }
@@ -56,7 +58,7 @@ struct PossiblePlacements {
         return "with probability \(percent) %"
     }
 
-    /// "cache-0 and cache-3", with all replicas of a master.
+    /// Names a master and its replicas in a message, such as "cache-0 and cache-3".
     func shard(_ master: Int) -> String {
         let replicas = model.shape.replicas(of: master).map(roster.name).joined(separator: ", ")
         return "\(roster.name(of: master)) and \(replicas)"
@@ -67,18 +69,18 @@ struct PossiblePlacements {
 
     // In the functions below, `domain` maps a worker's name to the name of its failure domain, such as its zone.
 
-    /// The first master that has all its replicas in one place, in any possible placement.
+    /// The first master that shares a domain with all its replicas in some possible placement.
     func exampleOfShard(in domain: (String) -> String?) -> Int? {
         (0..<model.shape.masters).first { master in
             distribution.probability { isTogether(master, $0, domain) } > 0
         }
     }
 
-    /// A master and all its replicas are in one place.
+    /// Whether a master and all its replicas are in one domain.
     func isTogether(_ master: Int, _ assignment: [Placement], _ domain: (String) -> String?) -> Bool {
         let replicas = model.shape.replicas(of: master)
-        guard !replicas.isEmpty, let here = assignment[master].node.flatMap(domain) else { return false }
-        return replicas.allSatisfy { assignment[$0].node.flatMap(domain) == here }
+        guard !replicas.isEmpty, let masterDomain = assignment[master].node.flatMap(domain) else { return false }
+        return replicas.allSatisfy { assignment[$0].node.flatMap(domain) == masterDomain }
     }
 
     var probabilityOfShardOnOneWorker: Double { probabilityOfWholeShard { worker in worker } }
@@ -97,7 +99,9 @@ struct PossiblePlacements {
         let quorum = Quorum(of: model.shape.masters)
         return distribution.probability { assignment in
             let domains = assignment.prefix(masters).compactMap { $0.node.flatMap(domain) }
-            return Set(domains).contains { here in !quorum.isKept(losing: domains.count { $0 == here }) }
+            return Set(domains).contains { lostDomain in
+                !quorum.isKept(losing: domains.count { $0 == lostDomain })
+            }
         }
     }
 }

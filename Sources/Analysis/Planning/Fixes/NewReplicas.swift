@@ -8,6 +8,7 @@ import SystemModel
 struct NewReplicas {
     /// The cluster with the new replicas, each on the emptiest worker that its affinity prefers.
     let model: SystemModel
+    /// The likeliest placement, with each new replica in the shard chosen for it.
     let situation: Situation
     /// The scheduler may still put a replica on its master's worker, or needlessly in its master's zone.
     let mayShareWithMasters: Bool
@@ -32,97 +33,103 @@ struct NewReplicas {
     /// - Parameter grown: the cluster `before` with one more pod for each master. The masters come first and stay in
     ///   place, so new replica `n` is pod `masters + n`.
     init?(of grown: SystemModel, beside before: SystemModel, domains: [FaultDomain]) {
-        let masters = before.shape.masters
-        guard before.shape.nodes == masters, case .kubernetes(let old) = before.deployment,
+        let masterCount = before.shape.masters
+        guard before.shape.nodes == masterCount, case .kubernetes(let old) = before.deployment,
             let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
         let (samples, cordons) = Self.samplesAndCordons(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
-        let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
-            zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
+        let zonesOfWorker = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zonesOfWorker, node in
+            zonesOfWorker[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
         }
-        func sharing(_ new: Int, _ master: Int, _ placements: [Placement]) -> (worker: Bool, zone: Bool) {
-            guard let one = placements[masters + new].node, let other = placements[master].node else {
+        func sharing(_ replica: Int, _ master: Int, _ placements: [Placement]) -> (worker: Bool, zone: Bool) {
+            guard let replicaWorker = placements[masterCount + replica].node, let masterWorker = placements[master].node
+            else {
                 return (false, false)
             }
-            return (one == other, !(zones[one] ?? []).isDisjoint(with: zones[other] ?? []))
+            return (
+                replicaWorker == masterWorker,
+                !(zonesOfWorker[replicaWorker] ?? []).isDisjoint(with: zonesOfWorker[masterWorker] ?? [])
+            )
         }
-        // A shared zone costs less than a shared worker, whatever the probabilities.
-        func sharingCost(_ new: Int, _ master: Int, _ placements: [Placement]) -> Int {
-            let shared = sharing(new, master, placements)
+        // Sharing a worker is much worse than sharing a zone.
+        func sharingCost(_ replica: Int, _ master: Int, _ placements: [Placement]) -> Int {
+            let shared = sharing(replica, master, placements)
             let workerCost = shared.worker ? 20 : 0
             let zoneCost = shared.zone ? 1 : 0
             return workerCost + zoneCost
         }
-        let costs = (0..<masters).map { new in
-            (0..<masters).map { master in
+        let costs = (0..<masterCount).map { replica in
+            (0..<masterCount).map { master in
                 samples.reduce(0) { sum, sample in
-                    sum + sample.weight * sharingCost(new, master, sample.placements)
+                    sum + sample.weight * sharingCost(replica, master, sample.placements)
                 }
             }
         }
         // If each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
-        let step = deployment.roster.sets.count == masters ? 0 : 1
-        let inTurn = (0..<masters).map { ($0 + step) % masters }
-        let masterOfReplica = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
+        let masterOffset = deployment.roster.sets.count == masterCount ? 0 : 1
+        let defaultMasters = (0..<masterCount).map { ($0 + masterOffset) % masterCount }
+        let masterOfReplica = cordons.isEmpty ? NewReplicas.cheapest(costs, from: defaultMasters) : defaultMasters
         // The advice reports the likeliest placement, not a lucky one.
         guard let likeliest = samples.first?.placements else { return nil }
-        let isApart = masterOfReplica.enumerated().allSatisfy { replica, master in
+        let isLikeliestApart = masterOfReplica.enumerated().allSatisfy { replica, master in
             sharingCost(replica, master, likeliest) == 0
         }
         mayShareWithMasters = samples.contains { sample in
             masterOfReplica.enumerated().contains { replica, master in
                 let shared = sharing(replica, master, sample.placements)
-                return shared.worker || (shared.zone && isApart)
+                return shared.worker || (shared.zone && isLikeliestApart)
             }
         }
-        model = grown.pinned(at: likeliest, beside: masters)
+        model = grown.pinned(at: likeliest, beside: masterCount)
         situation = Situation(
             workers: likeliest.map(\.node),
-            shards: (0..<masters).map { master in
-                [master] + masterOfReplica.indices.filter { masterOfReplica[$0] == master }.map { masters + $0 }
+            shards: (0..<masterCount).map { master in
+                [master] + masterOfReplica.indices.filter { masterOfReplica[$0] == master }.map { masterCount + $0 }
             })
     }
 
-    /// The new pods' possible places, with cordons if these help. The scheduler only prefers to spread a set, and a new
-    /// disk can tie a pod to its place permanently.
+    /// The possible placements of the new pods, and the cordons, if any, that keep each off its master's worker.
+    /// Cordons help because the scheduler only prefers to spread a set, and a new disk can tie a pod to its worker
+    /// permanently.
     private static func samplesAndCordons(
         _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel,
         on mastersWorkers: [String?]
     ) -> (samples: [Sample], cordons: [Cordon]) {
         let masters = mastersWorkers.indices
         let roster = deployment.roster
-        let freeSamples = placements(of: grown, beside: before, cordons: [])
+        let samplesWithoutCordons = placements(of: grown, beside: before, cordons: [])
         let isSetPerShard =
             roster.sets.count == masters.count
             && masters.allSatisfy { roster.seats[$0].set == roster.seats[masters.count + $0].set }
-        let mayShareWorker = freeSamples.contains { sample in
+        let mayShareWorker = samplesWithoutCordons.contains { sample in
             masters.contains { master in sample.placements[masters.count + master].node == mastersWorkers[master] }
         }
-        guard isSetPerShard, mayShareWorker else { return (freeSamples, []) }
+        guard isSetPerShard, mayShareWorker else { return (samplesWithoutCordons, []) }
         let occupied = Set(mastersWorkers.compactMap(\.self)).sorted()
         let usable = deployment.usableWorkers
         let mastersByWorker = occupied.map { worker in masters.filter { mastersWorkers[$0] == worker } }
-        // A worker that is cordoned already must stay so.
+        // The first choice cordons each master's own worker. A worker that is cordoned already is left out, so that the
+        // plan does not uncordon it.
         let cordoningOwnWorker = zip(occupied, mastersByWorker).map { worker, masters in
             Cordon(workers: [worker].filter(usable.contains), masters: masters)
         }
         // If the workers are nearly full, the first new pods could take the only places that suit the later ones. The
         // second choice prevents that: the replicas of each worker's masters can go only to the next worker.
-        let inTurn = mastersByWorker.indices.map { index in
+        let cordoningAllButNextWorker = mastersByWorker.indices.map { index in
             Cordon(
                 workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: mastersByWorker[index]
             )
         }
-        let choices = occupied.count > 1 ? [cordoningOwnWorker, inTurn] : [cordoningOwnWorker]
+        let choices = occupied.count > 1 ? [cordoningOwnWorker, cordoningAllButNextWorker] : [cordoningOwnWorker]
         for cordons in choices {
-            let steeredSamples = placements(of: grown, beside: before, cordons: cordons)
-            if steeredSamples.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) {
-                return (steeredSamples, cordons)
+            let samplesWithCordons = placements(of: grown, beside: before, cordons: cordons)
+            if samplesWithCordons.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) {
+                return (samplesWithCordons, cordons)
             }
         }
-        return (freeSamples, [])
+        return (samplesWithoutCordons, [])
     }
 
     /// Where the scheduler may put the new pods: first each on the emptiest worker that its affinity prefers, as if
@@ -130,13 +137,15 @@ struct NewReplicas {
     private static func placements(
         of grown: SystemModel, beside before: SystemModel, cordons: [Cordon]
     ) -> [Sample] {
-        let old = before.shape.nodes
+        let oldPodCount = before.shape.nodes
         // About 400 scheduling decisions in all, to bound the time in a large cluster.
-        let sampleCount = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
+        let sampleCount = max(4, min(24, 400 / max(1, grown.shape.nodes - oldPodCount)))
         var random = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
-        let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
+        let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { oldPodCount + $0 }
         let cordonedWorkers = Dictionary(
-            uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
+            uniqueKeysWithValues: cordons.flatMap { cordon in
+                cordon.masters.map { (oldPodCount + $0, cordon.workers) }
+            })
         func isOpen(_ worker: String, to pod: Int) -> Bool { cordonedWorkers[pod]?.contains(worker) != true }
         func emptiest(_ pod: Int, _ decision: Decision, _ placements: [Placement]) -> String? {
             var podCounts: [String: Int] = [:]
@@ -166,16 +175,16 @@ struct NewReplicas {
     /// - Parameter costs: indexed by replica, and then by master.
     private static func cheapest(_ costs: [[Int]], from start: [Int]) -> [Int] {
         var masterOfReplica = start
-        var isBetter = true
-        while isBetter {
-            isBetter = false
+        var hasImproved = true
+        while hasImproved {
+            hasImproved = false
             for one in masterOfReplica.indices {
                 for other in masterOfReplica.indices.dropFirst(one + 1) {
                     let current: Int = costs[one][masterOfReplica[one]] + costs[other][masterOfReplica[other]]
                     let swapped: Int = costs[one][masterOfReplica[other]] + costs[other][masterOfReplica[one]]
                     guard swapped < current else { continue }
                     masterOfReplica.swapAt(one, other)
-                    isBetter = true
+                    hasImproved = true
                 }
             }
         }

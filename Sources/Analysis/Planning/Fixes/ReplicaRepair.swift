@@ -4,41 +4,42 @@ import Runbook
 import SystemModel
 import Wording
 
-/// Makes working replicas of the servers that can't replace a master.
+/// Proposals that repair servers which can't take part in a failover: those that are down, and impaired replicas. Each
+/// has the steps for the user, and the model of the cluster after them.
 extension Proposals {
     /// Starts the servers that are down, except pods without a worker; nil if there is none.
     var runningServers: Proposal? {
         let placement = model.kubernetes?.placement
-        let broken = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
-        guard !broken.isEmpty else { return nil }
+        let downServers = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
+        guard !downServers.isEmpty else { return nil }
         var repaired = model
-        for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
+        for server in downServers { repaired.servers[server].health = Fact(.ready, .option) }
         let whenToContinue = "go on when all replicas are in sync"
         guard faults.isKubernetes else {
-            return running(
-                broken, in: repaired,
-                steps: [.manual("fix the errors logged by \(displayName(broken)); \(whenToContinue)")])
+            return startProposal(
+                downServers, in: repaired,
+                steps: [.manual("fix the errors logged by \(displayName(downServers)); \(whenToContinue)")])
         }
-        let recovery = WorkerRecovery(model, servers: broken)
-        if var pods = repaired.kubernetes {
-            for worker in recovery.names { pods.restart(worker: worker) }
-            repaired.deployment = .kubernetes(pods)
+        let recovery = WorkerRecovery(model, servers: downServers)
+        if var deployment = repaired.kubernetes {
+            for worker in recovery.names { deployment.restart(worker: worker) }
+            repaired.deployment = .kubernetes(deployment)
         }
-        let queries = broken.filter { !recovery.servers.contains($0) }.map {
+        let describeCommands = downServers.filter { !recovery.servers.contains($0) }.map {
             shell.command("describe pod", [faults.name(of: $0)])
         }
         var steps = recovery.steps
-        if !queries.isEmpty {
-            steps.append(.manual("fix the errors in the pod events; \(whenToContinue)", details: queries))
+        if !describeCommands.isEmpty {
+            steps.append(.manual("fix the errors in the pod events; \(whenToContinue)", details: describeCommands))
         }
         // A master and its replica that get new addresses together may not find each other.
-        if recovery.servers.count > 1, broken == model.servers.down { steps += shell.reconnection }
-        return running(broken, in: repaired, steps: steps)
+        if recovery.servers.count > 1, downServers == model.servers.down { steps += shell.reconnection }
+        return startProposal(downServers, in: repaired, steps: steps)
     }
 
     /// The proposal to start these servers. A master that was replaced meanwhile comes back as a replica. If it is
     /// unknown which replica took over, the one that leaves the most workers unsafe to lose is assumed.
-    private func running(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
+    private func startProposal(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
         let original = Situations(repaired).likeliest
         let outcomes = situations.all.map { possibility -> Situation in
             let promoted = possibility.situation.masters.filter { !original.masters.contains($0) }
@@ -48,11 +49,11 @@ extension Proposals {
             faults.workers.count { !situation.losing(worker: $0).recovers }
         }
         let worst = outcomes.max { fatalWorkers($0) < fatalWorkers($1) }
-        let after = worst == original ? nil : worst
+        let changedRoles = worst == original ? nil : worst
         return Proposal(
             kind: .connection, title: "Get \(displayName(servers)) running again",
-            layout: after.map(repaired.placed) ?? repaired,
-            steps: steps, names: after.map(names(in:))
+            layout: changedRoles.map(repaired.placed) ?? repaired,
+            steps: steps, names: changedRoles.map(names(in:))
         ).repairing(.down(servers: servers.map(faults.name(of:))))
     }
 
@@ -75,11 +76,12 @@ extension Proposals {
             repaired.servers[replica].health = Fact(.ready, .option)
             repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
-        // Servers that are not replicas yet were assigned a master regardless of their worker.
+        // The model gives servers that are not replicas yet an arbitrary master, so a safer one may be chosen.
         let notAdded = servers(.notAdded)
         let emptyMasters = servers(.emptyMaster)
         let situation = Situations(repaired).likeliest
         let mayChooseMasters = !(notAdded + emptyMasters).isEmpty && situations.isKnown
+        // The replica moves that keep each shard's servers apart; nil if none are proposed.
         let separation = mayChooseMasters ? model.separation(of: situation, domains: faults.domains) : nil
         func master(_ server: Int) -> Int {
             (separation?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0

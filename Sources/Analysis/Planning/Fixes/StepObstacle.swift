@@ -6,7 +6,7 @@ import Survival
 import SystemModel
 import Wording
 
-/// The reason why a step of a plan does not apply to a cluster. Each case has it as a clause.
+/// The reason why a step of a plan does not apply to a cluster. The text is a clause for a message to the user.
 package enum StepObstacle: Sendable, Equatable {
     /// The cluster has the step already, or the step would change nothing.
     case needless(String)
@@ -21,7 +21,8 @@ package enum StepObstacle: Sendable, Equatable {
 }
 
 extension Proposals {
-    /// Explains why there is no proposal of a kind.
+    /// Explains why there is no proposal of a kind. Call it only if there is none: it rules out the reasons that it can
+    /// test, and assumes the remaining one. Words such as `hook` in the texts are the IDs of other steps.
     func obstacle(to kind: Proposal.Kind) -> StepObstacle {
         if kind.needsReplicas, !model.shape.isReplicated { return .impossible("the masters have no replicas") }
         switch kind {
@@ -38,27 +39,31 @@ extension Proposals {
         case .failback: return .impossible("a server is unhealthy, or a slot is being migrated")
         case .anotherReplica: return obstacleToAnotherReplica
         case .replicasElsewhere, .mastersElsewhere: return obstacle(toRoleChange: kind)
-        case .anotherWorker: return forPods(obstacleToAnotherWorker)
+        case .anotherWorker: return requiringKubernetes(obstacleToAnotherWorker)
         case .spareWorker where situations.isKnown:
-            return forPods(.needless("every pod fits on another worker already"))
-        case .spareWorker: return forPods(Self.unknownPlacement)
-        case .requiredAntiAffinity, .workerPerPod: return forPods(obstacle(toOnePodPerWorker: kind))
-        case .shardSpread, .zoneSpread, .hostnameSpread: return forPods(obstacle(toSpread: kind))
-        case .safeRoles: return forPods(obstacleToSafeRoles)
-        case .ownClaims: return forPods(.needless("each pod keeps its files on a volume already"))
-        case .shutdownFailover: return forPods(obstacleToShutdownFailover)
-        case .handOver: return forPods(.needless("the pods have a preStop hook that fails over already"))
-        case .dataBeforeNext: return forPods(.needless("the readiness probe waits for a replica's sync already"))
-        case .disruptionBudget: return forPods(.needless("the pods have a PodDisruptionBudget already"))
-        case .announceAddress: return forPods(.needless("the input shows no server that keeps an old address"))
-        case .rejoin: return forPods(obstacleToRejoin)
-        case .moreProcessor: return forPods(.needless("no higher CPU limit or request would let a server load faster"))
+            return requiringKubernetes(.needless("every pod fits on another worker already"))
+        case .spareWorker: return requiringKubernetes(Self.unknownPlacement)
+        case .requiredAntiAffinity, .workerPerPod: return requiringKubernetes(obstacle(toOnePodPerWorker: kind))
+        case .shardSpread, .zoneSpread, .hostnameSpread: return requiringKubernetes(obstacle(toSpread: kind))
+        case .safeRoles: return requiringKubernetes(obstacleToSafeRoles)
+        case .ownClaims: return requiringKubernetes(.needless("each pod keeps its files on a volume already"))
+        case .shutdownFailover: return requiringKubernetes(obstacleToShutdownFailover)
+        case .handOver: return requiringKubernetes(.needless("the pods have a preStop hook that fails over already"))
+        case .dataBeforeNext:
+            return requiringKubernetes(.needless("the readiness probe waits for a replica's sync already"))
+        case .disruptionBudget: return requiringKubernetes(.needless("the pods have a PodDisruptionBudget already"))
+        case .announceAddress:
+            return requiringKubernetes(.needless("the input shows no server that keeps an old address"))
+        case .rejoin: return requiringKubernetes(obstacleToRejoin)
+        case .moreProcessor:
+            return requiringKubernetes(.needless("no higher CPU limit or request would let a server load faster"))
         }
     }
 
     private static let unknownPlacement: StepObstacle = .impossible("the input does not show where the pods run")
 
-    private func forPods(_ obstacle: StepObstacle) -> StepObstacle {
+    /// The given obstacle, unless the cluster does not run on Kubernetes, which is then the obstacle.
+    private func requiringKubernetes(_ obstacle: StepObstacle) -> StepObstacle {
         model.kubernetes == nil ? .impossible("it needs Kubernetes, and the input has no manifests") : obstacle
     }
 
@@ -90,8 +95,9 @@ extension Proposals {
     }
 
     private func obstacle(toOnePodPerWorker kind: Proposal.Kind) -> StepObstacle {
-        let hasRule: Bool = roster?.sets.contains { !$0.template.spec.affinity.podAnti.required.isEmpty } ?? false
-        if hasRule { return .needless("the pods have required anti-affinity already") }
+        let hasRequiredAntiAffinity: Bool =
+            roster?.sets.contains { !$0.template.spec.affinity.podAnti.required.isEmpty } ?? false
+        if hasRequiredAntiAffinity { return .needless("the pods have required anti-affinity already") }
         if hasWorkerForEachPod { return .needless("there is a worker for each pod already; use anti-affinity") }
         let pods: String = Self.spelled(model.shape.nodes)
         let shortage: String =
@@ -142,6 +148,7 @@ extension Proposals {
         return .impossible("the pods have no common label that a Service could select")
     }
 
+    /// A number below ten as a word, and any other in digits.
     private static func spelled(_ number: Int) -> String {
         let words: [String] = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]
         return words.indices.contains(number) ? words[number] : Digits.grouped(number)

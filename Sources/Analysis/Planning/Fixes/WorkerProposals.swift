@@ -5,31 +5,32 @@ import Survival
 import SystemModel
 import Wording
 
-/// More workers.
+/// Proposals that give the cluster another worker: `anotherWorker` to survive the loss of a worker or zone, and
+/// `spareWorker` to make room for displaced pods. Each is nil if it does not apply.
 extension Proposals {
     /// Adds a third worker or a worker in a third zone, or uses an empty worker, and moves replicas there.
     var anotherWorker: Proposal? {
         // With two zones, one always has at least half of the masters, so the new worker should open a third zone.
-        // `zone` is then one of the two, as an example of their label. It is nil if no new zone is needed.
+        // `exampleZone` is then one of the two, as an example of their label. It is nil if no new zone is needed.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
-        let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
+        let exampleZone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
         // An existing worker that is empty is cheaper than a new one.
-        if zones.count != 2, let empty = emptyWorker { return empty }
-        guard faults.isKubernetes, faults.workers.count < 3 || zone != nil else { return nil }
+        if zones.count != 2, let usingEmptyWorker = emptyWorker { return usingEmptyWorker }
+        guard faults.isKubernetes, faults.workers.count < 3 || exampleZone != nil else { return nil }
         let name = newWorker(besides: [])
-        let grown = model.withAnotherWorker(named: name, alone: zone?.key)
-        let zoneSuffix = zone.map { " in a third \($0.kind)" } ?? ""
+        let grown = model.withAnotherWorker(named: name, alone: exampleZone?.key)
+        let zoneSuffix = exampleZone.map { " in a third \($0.kind)" } ?? ""
         let joinStep = join(name, zoneSuffix)
         // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
             let withOneWorker = relocation(to: name, "Add worker \(name)\(zoneSuffix)", in: grown, [joinStep])
-            guard let zone, withOneWorker?.layout?.strandsPods == true else { return withOneWorker }
+            guard let exampleZone, withOneWorker?.layout?.strandsPods == true else { return withOneWorker }
             // If pods must be spread evenly, a new domain needs room for its share of them.
-            let second = newWorker(besides: [name])
-            let larger = grown.withAnotherWorker(named: second, alone: zone.key)
+            let secondName = newWorker(besides: [name])
+            let grownByTwo = grown.withAnotherWorker(named: secondName, alone: exampleZone.key)
             let withTwoWorkers = relocation(
-                to: name, "Add workers \(name) and \(second)\(zoneSuffix)", in: larger,
-                [joinStep, join(second, zoneSuffix)])
+                to: name, "Add workers \(name) and \(secondName)\(zoneSuffix)", in: grownByTwo,
+                [joinStep, join(secondName, zoneSuffix)])
             return withTwoWorkers ?? withOneWorker
         }
         return Proposal(
@@ -37,8 +38,8 @@ extension Proposals {
             steps: [joinStep])
     }
 
-    /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
-    /// worker in one would make it one.
+    /// The first worker's zone, if there are exactly two workers in separate zones. `faults.domains` omits such zones,
+    /// but the third worker must still not join either of them.
     private var zoneOfTwoWorkers: FaultDomain? {
         let workers = model.kubernetes?.objects.nodes.filter { faults.workers.contains($0.name) } ?? []
         guard workers.count == 2 else { return nil }
@@ -74,61 +75,62 @@ extension Proposals {
         guard let deployment = model.kubernetes, let placement = deployment.placement,
             state.survivalProbability(of: state.faults(of: .loseWorker) + state.domains.map(Fault.loseDomain)) < 1
         else { return nil }
-        let empty = deployment.objects.nodes.filter { node in
+        let emptyNodes = deployment.objects.nodes.filter { node in
             !placement.contains(node.name) && (node.unschedulable || faults.workers.contains(node.name))
         }
         // Only the first empty worker of each zone is tried.
         var tried: [KubernetesNode] = []
-        for node in empty {
+        for node in emptyNodes {
             if tried.contains(where: { $0.zone == node.zone && $0.unschedulable == node.unschedulable }) { continue }
             tried.append(node)
             let preparation: [Step] = node.unschedulable ? [shell.uncordon(node.name)] : []
             let title = "Use the \(node.unschedulable ? "cordoned" : "empty") worker \(node.name)"
-            if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
-                return found
+            if let proposal = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
+                return proposal
             }
         }
         return nil
     }
 
-    /// Nil if no move of replicas to that worker makes fewer losses fatal.
+    /// The proposal to move replicas to `worker`; nil if no such move makes fewer losses fatal.
     ///
-    /// - Parameter preparation: the steps that make the worker usable.
+    /// - Parameter grown: the model in which the worker is usable.
+    /// - Parameter preparation: the steps that make it usable.
     private func relocation(
         to worker: String, _ title: String, in grown: SystemModel, _ preparation: [Step]
     ) -> Proposal? {
         guard case .kubernetes(let deployment) = grown.deployment else { return nil }
-        let now = situations.likeliest
+        let current = situations.likeliest
         let study = deployment.placementStudy
-        let placement = now.workers.map { $0.map(Placement.node) ?? .notCreated }
-        let movable = now.replicas.filter { pod in
+        let placement = current.workers.map { $0.map(Placement.node) ?? .notCreated }
+        let movable = current.replicas.filter { pod in
             study.recreate(pod: pod, given: placement).nodes.contains { $0.node == worker && $0.feasible }
         }
         guard
             let plan = Relocation(
-                of: now, moving: movable, to: worker, among: state.occupiedWorkers + [worker],
+                of: current, moving: movable, to: worker, among: state.occupiedWorkers + [worker],
                 domains: deployment.faultDomains, keepsShards: model.hasFixedShards)
         else { return nil }
-        let others = StandardFaults(grown).workers.filter { $0 != worker }
+        let otherWorkers = StandardFaults(grown).workers.filter { $0 != worker }
         let pods = plan.moved.map(faults.name(of:))
         let hint = Step.hint("after each deletion, wait for master_link_status:up in that replica's INFO")
         var steps = preparation
         steps += shell.cordoning(
-            others, because: "cordon the other workers, so that deleted pods come back on \(worker)",
+            otherWorkers, because: "cordon the other workers, so that deleted pods come back on \(worker)",
             [hint] + plan.moved.map(shell.recreate))
         steps += shell.replicate(moves: plan.pairs)
         if !plan.promoted.isEmpty {
             steps +=
                 [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
         }
-        let named = pods.count > 4 ? "\(pods.count) replicas" : Phrase.list(pods)
+        let podsText = pods.count > 4 ? "\(pods.count) replicas" : Phrase.list(pods)
         return Proposal(
-            kind: .anotherWorker, title: "\(title) and move \(named) there", layout: grown.placed(plan.result),
+            kind: .anotherWorker, title: "\(title) and move \(podsText) there", layout: grown.placed(plan.result),
             steps: steps, names: names(in: plan.result))
     }
 
-    /// Adds a worker like the fullest one whose pods fit nowhere else, so that they can move when it is drained or
-    /// lost.
+    /// Among the workers with a pod that fits nowhere else, takes the one with the most pods and adds a copy of it. The
+    /// pods can then move when that worker is drained or lost.
     var spareWorker: Proposal? {
         guard let deployment = model.kubernetes, let placement = deployment.placement else { return nil }
         let study = deployment.placementStudy

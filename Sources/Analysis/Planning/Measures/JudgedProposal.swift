@@ -29,13 +29,13 @@ package struct JudgedProposal {
 }
 
 extension JudgedProposal.Verdict {
-    /// No gain makes up for surviving fewer faults.
+    /// Mixed effects are a trade-off, unless survival only gets worse: no other gain makes up for that.
     init(_ measures: [Measure]) {
         let effects = measures.map(\.effect)
         // The measures for which more is better are the survival and recovery rates.
-        let survival = measures.filter { !$0.isBetterWhenSmaller }.map(\.effect)
+        let survivalEffects = measures.filter { !$0.isBetterWhenSmaller }.map(\.effect)
         switch (effects.contains(.better), effects.contains(.worse)) {
-        case (true, true) where survival.contains(.worse) && !survival.contains(.better): self = .harms
+        case (true, true) where survivalEffects.contains(.worse) && !survivalEffects.contains(.better): self = .harms
         case (true, true): self = .costs
         case (true, false): self = .helps
         case (false, true): self = .harms
@@ -46,14 +46,15 @@ extension JudgedProposal.Verdict {
 
 /// A recipe is a set of fixes, and `pool[recipe]` is the cluster with these fixes applied.
 extension Planner {
-    /// A step of a plan: alone on today's cluster, and as the difference that it makes to the whole plan.
+    /// Judges one step twice: alone on today's cluster, and by comparing the whole plan with and without it.
     package func judge(step index: Int, of plan: Plan) throws(Interrupted) -> (
         alone: JudgedProposal, inPlan: JudgedProposal
     ) {
         let fix = plan.steps[index].fix
         let wholePlan = pool[plan.recipe]
         let unchanged = pool[Recipe()]
-        // All other steps build on the repairs, so those are judged without them.
+        // All other steps depend on the repairs, so a repair is always compared with today's cluster.
+        // Every repair has the kind `.connection`.
         let isRepair = fix.kind == .connection
         let withoutFix = isRepair ? unchanged : pool[plan.recipe.removing(fix.kind)]
         let alone = try judge(fix, from: unchanged, to: pool[plan.recipe.filter { $0 == fix.kind }])

@@ -5,17 +5,18 @@ import Survival
 import Synchronization
 import SystemModel
 
-/// A cluster with the patch of some fixes, read back from the changed files. Each part is computed when it is first
-/// asked for.
+/// One option in the search for a plan: today's cluster with a set of fixes (a `Recipe`). The fixes are applied to the
+/// input files and read back, so that the simulation judges the patch that the user gets. Each result is computed on
+/// first use and cached.
 final class Candidate: Sendable {
     let recipe: Recipe
     let sequence: FixSequence
     private unowned let pool: CandidatePool
-    private let knownPatch = Once<PatchedModel?>()
-    private let knownAssessment = Once<Assessment>()
-    private let knownYear = Once<YearOutlook?>()
-    private let knownFindings = Once<[String]>()
-    private let knownEvents = Memo<Sample, [OverviewEvent]>()
+    private let cachedPatch = Once<PatchedModel?>()
+    private let cachedAssessment = Once<Assessment>()
+    private let cachedYear = Once<YearOutlook?>()
+    private let cachedFindings = Once<[String]>()
+    private let cachedEvents = Memo<Sample, [OverviewEvent]>()
 
     fileprivate init(_ recipe: Recipe, _ sequence: FixSequence, _ pool: CandidatePool) {
         self.recipe = recipe
@@ -24,14 +25,15 @@ final class Candidate: Sendable {
     }
 
     /// Nil if the patch can't be read back.
-    var patched: PatchedModel? { knownPatch.value { pool.read(sequence) } }
+    var patched: PatchedModel? { cachedPatch.value { pool.read(sequence) } }
 
-    /// This and `year` share runs with the candidates that were asked before, so the first calls need a fixed order.
-    var assessment: Assessment { knownAssessment.value { pool.assessment(of: self) } }
+    /// `assessment` and `year` reuse the runs of candidates on which they were used earlier. For reproducible results,
+    /// the first use on each candidate must happen in a fixed order.
+    var assessment: Assessment { cachedAssessment.value { pool.assessment(of: self) } }
 
-    var year: YearOutlook? { knownYear.value { pool.outlook(of: self) } }
+    var year: YearOutlook? { cachedYear.value { pool.outlook(of: self) } }
 
-    var newFindings: [String] { knownFindings.value { patched?.newFindings() ?? [] } }
+    var newFindings: [String] { cachedFindings.value { patched?.newFindings() ?? [] } }
 
     /// A number of runs of one kind of event.
     struct Sample: Hashable {
@@ -40,9 +42,9 @@ final class Candidate: Sendable {
         let runs: Int?
     }
 
-    /// The worst first.
+    /// The simulated results of one kind of event, the worst first; empty if the overview does not show that kind.
     func events(_ sample: Sample) throws(Interrupted) -> [OverviewEvent] {
-        try knownEvents.value(for: sample) { () throws(Interrupted) in
+        try cachedEvents.value(for: sample) { () throws(Interrupted) in
             let grouping = EventGrouping(assessment: assessment)
             guard grouping.isShown(sample.kind) else { return [] }
             guard let runs = sample.runs else {
@@ -60,21 +62,21 @@ final class CandidatePool: Sendable {
     private let todaysYear: YearOutlook?
     private let reader: any PatchReader
     private let candidates = Memo<Recipe, Candidate>()
-    /// The first assessment with the fixes that matter for an event.
-    private let owners: Mutex<[FaultKind: [Recipe: Assessment]]>
-    /// The first outlook with the fixes that matter for drains.
-    private let outlooks: Mutex<[Recipe: YearOutlook]>
+    /// The assessment whose runs later candidates reuse, by kind of fault and then by the fixes that affect that kind.
+    private let firstAssessments: Mutex<[FaultKind: [Recipe: Assessment]]>
+    /// The yearly forecast whose drains later candidates reuse, by the fixes that affect drains.
+    private let firstOutlooks: Mutex<[Recipe: YearOutlook]>
 
     init(_ today: Assessment, year: YearOutlook?, _ reader: any PatchReader) {
         self.today = today
         todaysYear = year
         self.reader = reader
         builder = FixBuilder(today.state, reader)
-        owners = Mutex(Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, [Recipe(): today]) }))
-        outlooks = Mutex(year.map { [Recipe(): $0] } ?? [:])
+        firstAssessments = Mutex(Dictionary(uniqueKeysWithValues: FaultKind.allCases.map { ($0, [Recipe(): today]) }))
+        firstOutlooks = Mutex(year.map { [Recipe(): $0] } ?? [:])
     }
 
-    /// The fixes of the recipe that don't apply are left out.
+    /// The candidate for a recipe, without the fixes that don't apply. Equal recipes give the same object.
     subscript(wanted: Recipe) -> Candidate {
         let recipe = wanted.filter(builder.sequence(wanted).kinds.contains)
         return candidates.value(for: recipe) { Candidate(recipe, builder.sequence(wanted), self) }
@@ -90,25 +92,26 @@ final class CandidatePool: Sendable {
         guard !candidate.recipe.kinds.isEmpty, let patched = candidate.patched else { return today }
         var shared: [FaultKind: Assessment] = [:]
         for kind in FaultKind.allCases {
-            shared[kind] = owners.withLock { $0[kind]?[candidate.recipe.affecting(kind)] }
+            shared[kind] = firstAssessments.withLock { $0[kind]?[candidate.recipe.affecting(kind)] }
         }
         let assessment = today.assessing(patched.model, sharingRunsWith: shared)
         for kind in FaultKind.allCases where shared[kind] == nil {
-            owners.withLock { $0[kind]?[candidate.recipe.affecting(kind)] = assessment }
+            firstAssessments.withLock { $0[kind]?[candidate.recipe.affecting(kind)] = assessment }
         }
         return assessment
     }
 
     fileprivate func outlook(of candidate: Candidate) -> YearOutlook? {
         guard !candidate.recipe.kinds.isEmpty else { return todaysYear }
-        let relevant = candidate.recipe.affecting(.drain)
-        let first = outlooks.withLock { $0[relevant] }
-        let outlook = YearOutlook(candidate.assessment, drainingLike: first)
-        if first == nil { outlooks.withLock { $0[relevant] = outlook } }
+        let fixesAffectingDrains = candidate.recipe.affecting(.drain)
+        let earlierOutlook = firstOutlooks.withLock { $0[fixesAffectingDrains] }
+        let outlook = YearOutlook(candidate.assessment, drainingLike: earlierOutlook)
+        if earlierOutlook == nil { firstOutlooks.withLock { $0[fixesAffectingDrains] = outlook } }
         return outlook
     }
 }
 
 extension Recipe {
+    /// Only the fixes that can change the result of this event.
     fileprivate func affecting(_ event: FaultKind) -> Recipe { filter { $0.traits.affects?.contains(event) ?? true } }
 }

@@ -11,34 +11,40 @@ enum Check: Hashable {
     case year, findings
 }
 
-/// The result of a check.
+/// The result of one check of a candidate. A "miss" is a failure to meet the goal, and a "regression" is a result worse
+/// than that of the baseline. Each is nil if there is none.
 struct Grade {
     /// How far it misses the goal.
     var severity = Severity.none
     var miss: Deficit?
     /// The way in which it is worse than the cluster today.
     var regression: Deficit?
-    /// A small regression that is acceptable, because the candidate ends a DOWN.
+    /// A small regression that is accepted, because the candidate fixes an event whose status is DOWN today.
     var tradeOff: Deficit?
 
-    func isWorse(than other: Grade) -> Bool { missesMore(than: other) || regression != nil && other.regression == nil }
+    func isWorse(than other: Grade) -> Bool {
+        missesMore(than: other) || (regression != nil && other.regression == nil)
+    }
 
-    /// If a limit can't be met, a plan still keeps the steps that bring the downtime much closer to it.
+    /// Compares severities. Of two grades that both exceed a downtime limit, this one is worse if its downtime is more
+    /// than 1.5 times the other's plus 1 s. So a plan keeps steps that get much closer to a limit that it can't meet.
     func missesMore(than other: Grade) -> Bool {
-        guard severity == other.severity, case .event(_, .slow(let tail))? = miss else {
+        guard severity == other.severity, case .event(_, .slow(let tailDowntime))? = miss else {
             return severity > other.severity
         }
-        guard case .event(_, .slow(let otherTail))? = other.miss else { return false }
-        return tail > 1.5 * otherTail + 1e9
+        guard case .event(_, .slow(let otherTailDowntime))? = other.miss else { return false }
+        return tailDowntime > 1.5 * otherTailDowntime + 1e9
     }
 }
 
-/// Judges candidates against the goal, and against the cluster as it is.
+/// Grades the candidates of a `PlanSearch`, against the goal and against the baseline. Each candidate is checked for
+/// each kind of event, for its yearly downtime, and for new findings of `rehearse check`. "The rules" are the checks of
+/// `ClusterState` that need no simulation.
 struct Examiner {
     let goal: PlanGoal
     /// The cluster after its repairs and the steps that the user insists on. No plan may be worse than this.
     let baseline: Candidate
-    /// Events get few runs during the search. These kinds get all, because few have missed something.
+    /// The kinds of event that get the full number of runs. The others get only a few, to keep the search fast.
     let thorough: Set<FaultKind>
     let checks: [Check]
     private let size: SampleSize
@@ -72,17 +78,21 @@ struct Examiner {
         for (_, candidate) in questions where !candidates.contains(where: { $0 === candidate }) {
             candidates.append(candidate)
         }
+        // Fill the candidates' caches before the questions run in parallel.
         _ = try effort.concurrently(candidates) { $0.patched }
         // Later candidates take runs from earlier ones, so their order must not depend on the threads.
         for candidate in candidates { _ = candidate.assessment }
         let withYear = questions.filter { $0.check == .year }.map(\.candidate)
-        for candidate in withYear.isEmpty ? [] : [baseline] + others + withYear { _ = candidate.year }
-        // A year is the longest task that does not run in parallel, so it starts first.
-        let order = questions.indices.sorted {
-            (questions[$0].check == .year ? 0 : 1, $0) < (questions[$1].check == .year ? 0 : 1, $1)
+        if !withYear.isEmpty {
+            for candidate in [baseline] + others + withYear { _ = candidate.year }
         }
+        // A year is the longest task that does not run in parallel, so it starts first.
+        let yearIndices = questions.indices.filter { questions[$0].check == .year }
+        let otherIndices = questions.indices.filter { questions[$0].check != .year }
+        let order = yearIndices + otherIndices
         let answers = try effort.concurrently(order) { try answer(questions[$0]) }
-        return zip(order, answers).sorted { $0.0 < $1.0 }.map(\.1)
+        let indexedAnswers = zip(order, answers).map { (index: $0, answer: $1) }
+        return indexedAnswers.sorted { $0.index < $1.index }.map(\.answer)
     }
 
     func grades(_ questions: [Question]) throws(Interrupted) -> [Grade] {
@@ -103,7 +113,7 @@ struct Examiner {
             guard screened.regression != nil, let runs = sample(kind).runs, runs < size.comparisons else {
                 return screened
             }
-            // One run can differ from today's by chance, and a candidate that does harm is never considered again.
+            // Confirm the regression with more runs: it may be chance, and it would rule the candidate out for good.
             return try grade(kind, of: candidate, Candidate.Sample(kind: kind, runs: size.comparisons))
         case .year: return try gradeYear(of: candidate)
         case .findings:
@@ -124,12 +134,12 @@ struct Examiner {
         return try candidate.events(sample(kind)).contains { $0.result.aftermath.withoutKeys.value > 0 }
     }
 
-    /// The deficit that makes a candidate worse in one check than a grade; nil if it is not worse. The rules or the
-    /// first few runs often show that.
+    /// The reason why a candidate's grade in one check is worse than `other`; nil if it is not worse. To save time, the
+    /// rules and a few pilot runs are tried before the full check.
     func deficit(in check: Check, of candidate: Candidate, worseThan other: Grade) throws(Interrupted) -> Deficit? {
         if case .event(let kind) = check, goal.events.contains(kind) {
-            let ruled = candidate.sequence.layout.severity(byRulesOf: kind)
-            if ruled > other.severity { return Self.deficit(byRules: ruled, kind) }
+            let severityByRules = candidate.sequence.layout.severity(byRulesOf: kind)
+            if severityByRules > other.severity { return Self.deficit(byRules: severityByRules, kind) }
             if other.severity == .none, candidate.patched != nil {
                 let runs = min(size.pilotRuns, size.screeningRuns(of: kind))
                 let events = try candidate.events(Candidate.Sample(kind: kind, runs: runs))
@@ -161,16 +171,17 @@ struct Examiner {
             if problem == nil { problem = try gateProblem(kind, candidate) }
             grade.severity = problem.severity
             grade.miss = problem.map { .event(kind, $0) }
-            let ruled = events.isEmpty ? .none : candidate.assessment.state.severity(byRulesOf: kind)
-            if ruled > grade.severity {
-                grade.severity = ruled
-                grade.miss = Self.deficit(byRules: ruled, kind)
+            let severityByRules = events.isEmpty ? .none : candidate.assessment.state.severity(byRulesOf: kind)
+            if severityByRules > grade.severity {
+                grade.severity = severityByRules
+                grade.miss = Self.deficit(byRules: severityByRules, kind)
             }
         }
         guard candidate !== baseline, !events.isEmpty else { return grade }
         grade.regression = try regression(kind, events, of: candidate, sample)
+        // A slowdown can be a trade-off if the downtime at most doubles, or stays within the event's limit.
         guard case .slower(_, let old, let new)? = grade.regression, new <= max(2 * old, events[0].limit),
-            try endsDown(candidate)
+            try fixesDownEvent(candidate)
         else { return grade }
         // The check of the year rules the candidate out if the trade does not pay.
         grade.tradeOff = grade.regression
@@ -179,7 +190,7 @@ struct Examiner {
     }
 
     /// Whether some event of the goal is DOWN today, and is not with the candidate.
-    private func endsDown(_ candidate: Candidate) throws(Interrupted) -> Bool {
+    private func fixesDownEvent(_ candidate: Candidate) throws(Interrupted) -> Bool {
         func isDown(_ kind: FaultKind, _ cluster: Candidate) throws(Interrupted) -> Bool {
             try cluster.events(sample(kind)).contains { $0.status == .down }
         }
@@ -193,13 +204,13 @@ struct Examiner {
         problems.max { $0.severity < $1.severity }
     }
 
-    /// A gate takes hundreds of runs, so it is only asked once few have passed.
+    /// The problem that the CI gate finds in an event. That takes hundreds of runs, so only thorough checks do it.
     private func gateProblem(_ kind: FaultKind, _ candidate: Candidate) throws(Interrupted) -> OverviewEvent.Problem? {
         guard goal.gated.contains(kind), thorough.contains(kind) else { return nil }
         let result = try candidate.assessment.judgeForAnyOperator(kind, within: goal.limits[kind])
-        let tail = result.worst?.downtime.p99.value ?? result.limit
-        if let harm = result.verdict.harm { return OverviewEvent.Problem(harm, downtime: tail) }
-        if result.verdict.needs.contains(.moreRuns) { return .slow(tail) }
+        let tailDowntime = result.worst?.downtime.p99.value ?? result.limit
+        if let harm = result.verdict.harm { return OverviewEvent.Problem(harm, downtime: tailDowntime) }
+        if result.verdict.needs.contains(.moreRuns) { return .slow(tailDowntime) }
         return result.worst?.failureIfFull.map { OverviewEvent.Problem(ifFull: $0) }
     }
 
@@ -208,42 +219,43 @@ struct Examiner {
     )
         throws(Interrupted) -> Deficit?
     {
-        let before = try baseline.events(sample)
-        let now = Self.worst(of: before.compactMap { $0.problem() })
-        let then = Self.worst(of: events.compactMap { $0.problem() })
-        // Drift is compared as the exposure in a year, because a cluster whose layout is fatal already has none.
-        if let then, then.severity != .drifts,
-            then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true
-        {
-            return .event(kind, then)
+        let baselineEvents = try baseline.events(sample)
+        let oldProblem = Self.worst(of: baselineEvents.compactMap { $0.problem() })
+        let newProblem = Self.worst(of: events.compactMap { $0.problem() })
+        // Drift (roles that end in an unsafe layout) is left to the check of the year. A baseline that is unsafe from
+        // the start shows no drift, so it would look better here.
+        if let newProblem, newProblem.severity != .drifts {
+            let startsToHang = newProblem == .hangs && oldProblem != .hangs && oldProblem?.isDown != true
+            if newProblem.severity > oldProblem.severity || startsToHang { return .event(kind, newProblem) }
         }
-        if then == .losesKeys, now == .neverRecovers { return .event(kind, .losesKeys) }
-        if let domain = newlyFatal(kind, candidate), now?.isDown == true {
+        if newProblem == .losesKeys, oldProblem == .neverRecovers { return .event(kind, .losesKeys) }
+        if let domain = newlyFatal(kind, candidate), oldProblem?.isDown == true {
             return .finding("the loss of \(domain) is fatal")
         }
         // Work that hangs has no downtime yet, and writes that never resume have no figure to compare.
-        guard now?.isDown != true, now != .hangs, let old = before.first?.result.downtime.p50,
-            let new = events.first?.result.downtime.p50
+        guard oldProblem?.isDown != true, oldProblem != .hangs,
+            let oldMedian = baselineEvents.first?.result.downtime.p50,
+            let newMedian = events.first?.result.downtime.p50
         else { return nil }
-        let isSlower = SampledFigure(new, scale: 1e-9).isWorse(
-            than: SampledFigure(old, scale: 1e-9), as: .downtime(of: kind, limit: events[0].limit / 1e9))
-        return isSlower ? .slower(kind, from: old.value, to: new.value) : nil
+        let isSlower = SampledFigure(newMedian, scale: 1e-9).isWorse(
+            than: SampledFigure(oldMedian, scale: 1e-9), as: .downtime(of: kind, limit: events[0].limit / 1e9))
+        return isSlower ? .slower(kind, from: oldMedian.value, to: newMedian.value) : nil
     }
 
     /// A worker or zone that is safe to lose today, and is not with the candidate. It counts only if there are more
     /// fatal ones than before.
     private func newlyFatal(_ kind: FaultKind, _ candidate: Candidate) -> String? {
-        let now = baseline.assessment.state
-        let then = candidate.assessment.state
-        guard kind == .loseWorker || kind == .loseZone, now.situations.isKnown, then.situations.isKnown else {
+        let oldState = baseline.assessment.state
+        let newState = candidate.assessment.state
+        guard kind == .loseWorker || kind == .loseZone, oldState.situations.isKnown, newState.situations.isKnown else {
             return nil
         }
         func fatal(_ state: ClusterState) -> [String] {
             state.faults(of: kind).filter { state.likeliestHarm(of: $0) != nil }.map(\.domainName)
         }
-        let old = fatal(now)
-        let new = fatal(then)
-        return new.count > old.count ? new.first { !old.contains($0) } : nil
+        let fatalBefore = fatal(oldState)
+        let fatalAfter = fatal(newState)
+        return fatalAfter.count > fatalBefore.count ? fatalAfter.first { !fatalBefore.contains($0) } : nil
     }
 
     // MARK: The year

@@ -4,8 +4,11 @@ import Statistics
 import Survival
 import SystemModel
 
-/// Lists the layouts that are worth simulating, the cheapest first. Only the protocol's rules and the scheduler judge
-/// them, so this simulates no event.
+/// Supplies `PlanSearch` with the layouts that are worth simulating, the cheapest first. A layout is a set of fixes (a
+/// `Recipe`) that decide the workers, the placement and the roles.
+///
+/// It is a best-first search: `next()` takes the cheapest layout from `frontier`, and each layout taken adds those with
+/// one more fix. Only Redis Cluster's rules and the scheduler judge a layout, so no event is simulated.
 struct LayoutSearch {
     private let builder: FixBuilder
     private let goal: PlanGoal
@@ -14,14 +17,14 @@ struct LayoutSearch {
     private var frontier: [Recipe]
     private var seen: Set<Recipe>
     /// The layouts that were passed over, because some loss is fatal with them.
-    private var unsafe: [(recipe: Recipe, risk: Int)] = []
+    private var unsafeLayouts: [(recipe: Recipe, risk: Int)] = []
     /// The layout that was taken last. It is extended only when another is asked for, since the first is often enough.
-    private var latest: Recipe?
-    private var hasFoundOne = false
-    private var hasFoundSafeOne = false
+    private var lastTaken: Recipe?
+    private var hasReturnedLayout = false
+    private var hasFoundSafeLayout = false
     /// The probability that some pod is Pending before any change. No layout may raise it.
-    private let unplacedPods: Double
-    private let mostWorkers: Int
+    private let basePendingProbability: Double
+    private let maxWorkers: Int
 
     private static let kinds: [Proposal.Kind] = Proposal.Kind.all(in: .layout)
     /// A layout has at most one fix of each of these groups.
@@ -32,13 +35,13 @@ struct LayoutSearch {
     /// - Parameter start: the steps that every layout has, besides repairs.
     init(from start: Recipe, _ builder: FixBuilder, _ goal: PlanGoal, _ effort: Effort) {
         let base = start.adding(Proposal.Kind.all(in: .repair).filter { !goal.skipped.contains($0) })
-        mostWorkers = goal.maxNewWorkers.map { builder.sequence(base).cost.workers + $0 } ?? .max
+        maxWorkers = goal.maxNewWorkers.map { builder.sequence(base).cost.workers + $0 } ?? .max
         self.builder = builder
         self.goal = goal
         self.effort = effort
         frontier = [base]
         seen = [base]
-        unplacedPods = builder.sequence(base).layout.unplacedProbability
+        basePendingProbability = builder.sequence(base).layout.unplacedProbability
     }
 
     /// The first layout is the cheapest that survives as many losses as any. The later ones also stay that safe while
@@ -48,36 +51,37 @@ struct LayoutSearch {
             if effort.isInterrupted { throw Interrupted() }
             let (layout, risk) = withBestRoles(recipe)
             guard risk == 0 else {
-                unsafe.append((layout, risk))
+                unsafeLayouts.append((layout, risk))
                 continue
             }
             if try accept(layout) { return layout }
         }
-        // No layout survives every loss, so the least unsafe ones are next.
-        let least = hasFoundSafeOne ? 0 : unsafe.map(\.risk).min()
-        unsafe.removeAll { $0.risk != least }
-        while !unsafe.isEmpty {
-            let layout = unsafe.removeFirst().recipe
+        // The frontier is exhausted. Fall back to the least unsafe layouts, but only if no safe one was found.
+        let lowestRisk = hasFoundSafeLayout ? 0 : unsafeLayouts.map(\.risk).min()
+        unsafeLayouts.removeAll { $0.risk != lowestRisk }
+        while !unsafeLayouts.isEmpty {
+            let layout = unsafeLayouts.removeFirst().recipe
             if try accept(layout) { return layout }
         }
         return nil
     }
 
+    /// Whether `next()` returns this layout: always for the first, and later only if it stays safe over a year.
     private mutating func accept(_ layout: Recipe) throws(Interrupted) -> Bool {
         let state = builder.sequence(layout).layout
-        if risk(of: state) == 0 { hasFoundSafeOne = true }
-        if hasFoundOne { return try state.staysSafe(effort) }
-        hasFoundOne = true
+        if risk(of: state) == 0 { hasFoundSafeLayout = true }
+        if hasReturnedLayout { return try state.staysSafe(effort) }
+        hasReturnedLayout = true
         return true
     }
 
     private mutating func popCheapest() -> Recipe? {
-        if let latest { extend(latest) }
-        latest = nil
+        if let lastTaken { extend(lastTaken) }
+        lastTaken = nil
         let costs = frontier.map { builder.sequence($0).cost }
         guard let index = costs.indices.min(by: { costs[$0] < costs[$1] }) else { return nil }
-        latest = frontier.remove(at: index)
-        return latest
+        lastTaken = frontier.remove(at: index)
+        return lastTaken
     }
 
     /// Adds the layouts with one more fix to the frontier.
@@ -87,13 +91,16 @@ struct LayoutSearch {
             guard Self.alternatives.allSatisfy({ $0.intersection(child.kinds).count < 2 }), seen.insert(child).inserted
             else { continue }
             let sequence = builder.sequence(child)
-            let applies = child.kinds.intersection(Self.kinds).subtracting(goal.forced).isSubset(of: sequence.kinds)
-            guard sequence.cost.workers <= mostWorkers else { continue }
-            if applies, sequence.layout.unplacedProbability <= unplacedPods + 1e-9 { frontier.append(child) }
+            let chosenFixes = child.kinds.intersection(Self.kinds).subtracting(goal.forced)
+            let allFixesApply = chosenFixes.isSubset(of: sequence.kinds)
+            guard sequence.cost.workers <= maxWorkers else { continue }
+            if allFixesApply, sequence.layout.unplacedProbability <= basePendingProbability + 1e-9 {
+                frontier.append(child)
+            }
         }
     }
 
-    /// Adds the fewest commands with which the fewest losses are fatal.
+    /// Adds the smallest change of roles that gives the lowest risk.
     private func withBestRoles(_ recipe: Recipe) -> (recipe: Recipe, risk: Int) {
         var best = (recipe: recipe, risk: risk(of: builder.sequence(recipe).layout))
         let choices: [[Proposal.Kind]] = [
@@ -101,8 +108,8 @@ struct LayoutSearch {
         ]
         for commands in choices where best.risk > 0 && goal.skipped.isDisjoint(with: commands) {
             let changed = recipe.adding(commands)
-            let left = risk(of: builder.sequence(changed).layout)
-            if left < best.risk { best = (changed, left) }
+            let remainingRisk = risk(of: builder.sequence(changed).layout)
+            if remainingRisk < best.risk { best = (changed, remainingRisk) }
         }
         return best
     }
@@ -150,7 +157,7 @@ extension ClusterState {
         return domains.allSatisfy { best.losing($0).recovers } ? .down : .downWithAnyRoles
     }
 
-    /// Exposure below this fraction of the year is not worth a change.
+    /// Exposure is the fraction of the year in which one loss would be fatal. Less than this is not worth a change.
     static let tolerableExposure = 0.1
 
     /// Whether the losses that are survived today stay so for most of a year, if a failback job runs.

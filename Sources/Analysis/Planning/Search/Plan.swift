@@ -10,15 +10,16 @@ import SystemModel
 package struct Plan: Sendable {
     package struct Step: Sendable {
         package let fix: Proposal
-        /// A deficit that the plan would have without it; nil for a repair, and for a step that the user insists on.
+        /// The problem that would remain without this step; nil for a repair, and for a step that the user insists on.
         package let reason: Deficit?
     }
 
     /// A condition of the goal that the plan does not meet.
     package struct Leftover: Sendable {
         package enum Cause: Sendable {
-            /// These further steps would meet it, but would also do this harm.
+            /// These further steps would meet the condition, but would also cause this regression.
             case harmful([Proposal.Kind], Deficit)
+            // The user has excluded these steps.
             case skipped([Proposal.Kind])
             /// The user has ruled out new workers.
             case needsWorkers
@@ -47,7 +48,7 @@ package struct Plan: Sendable {
     }
 
     package struct Saving: Sendable {
-        /// The consecutive steps that achieve it together, from 1.
+        /// The numbers, from 1, of the consecutive steps that achieve the saving together.
         package let steps: [Int]
         /// Downtime per year, on top of the earlier steps. It is negative if they add downtime.
         package let seconds: Double
@@ -67,24 +68,28 @@ package struct Plan: Sendable {
     package let after: Assessment
     /// Its quick forecast; nil if it has none.
     package let year: YearForecast?
+    /// The steps in the order of execution. `steps` has them in the order for display.
     package internal(set) var stepsAsApplied: [Step] = []
     /// The cluster before each step that adds workers or pods, unless that step is the first.
     var stages: [Stage] = []
-    /// The small regressions that the plan accepts in order to end a DOWN.
+    /// The small regressions that the plan accepts in order to fix an event whose status is DOWN.
     package internal(set) var trades: [Deficit] = []
     /// The events afterwards. The worst of each kind comes first.
     package internal(set) var events: [OverviewEvent] = []
+    /// The conditions of the goal that remain unmet.
     package internal(set) var left: [Leftover] = []
-    /// The misses of the best plan without new workers; nil if this plan adds none, or if it is brief.
+    /// The conditions that the best plan without new workers misses; nil if this plan adds none, or that search was
+    /// skipped.
     package internal(set) var withoutNewWorkers: [Deficit]?
     /// Changes of roles that make the loss of any worker safe today, if the plan needs new workers for more than that.
     package internal(set) var commandsFirst: [Proposal]?
     /// One more step that would make the cluster safer than the goal asks.
     @Indirect package internal(set) var safer: Proposal?
+    /// Optional changes that the goal does not need.
     package internal(set) var offers: [Proposal] = []
     /// Steps that the user insists on, but that don't apply to this cluster.
     package internal(set) var inapplicable: [(kind: Proposal.Kind, obstacle: StepObstacle)] = []
-    /// The harm that the steps which the user insists on do.
+    /// A regression caused by the steps that the user insists on.
     package internal(set) var tradeOff: Deficit?
 
     init(goal: PlanGoal, recipe: Recipe, after: Assessment, year: YearForecast?) {
@@ -97,12 +102,13 @@ package struct Plan: Sendable {
     /// In the order in which they are applied.
     package var fixes: [Proposal] { stepsAsApplied.map(\.fix) }
 
-    /// The free steps first. Those that add workers or pods follow, with the layout that depends on them.
+    /// The steps in the order for display: first those that need no new resources, then those that add workers or pods,
+    /// together with the layout changes that depend on them.
     package var steps: [Step] {
-        let first = stepsAsApplied.firstIndex { $0.fix.kind.addsResources } ?? stepsAsApplied.count
-        let later = stepsAsApplied[first...]
-        return Array(stepsAsApplied[..<first]) + later.filter { !$0.fix.kind.traits.changesLayout }
-            + later.filter(\.fix.kind.traits.changesLayout)
+        let firstCostlyStep = stepsAsApplied.firstIndex { $0.fix.kind.addsResources } ?? stepsAsApplied.count
+        let laterSteps = stepsAsApplied[firstCostlyStep...]
+        return Array(stepsAsApplied[..<firstCostlyStep]) + laterSteps.filter { !$0.fix.kind.traits.changesLayout }
+            + laterSteps.filter(\.fix.kind.traits.changesLayout)
     }
 
     /// The number of the step that helps most with an event, from 1.

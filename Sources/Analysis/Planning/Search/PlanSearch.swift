@@ -6,10 +6,12 @@ import SystemModel
 
 /// Finds the cheapest fixes that meet a goal and make nothing worse.
 ///
-/// Each layout that the rules allow is tried with all the settings that may help. The first that passes is then
-/// stripped of every step that it does not need.
+/// A `Recipe` is a set of fixes, and `pool[recipe]` is the `Candidate` cluster with them. A fix, or step, changes
+/// either the layout (workers, placement and roles) or a setting. A `Deficit` is a missed goal or a regression.
 ///
-/// To bound the run time, at most four layouts are simulated, or two with more than 24 servers.
+/// `bestCandidate` tries each layout from `LayoutSearch` with all settings that may help, and falls back to
+/// `bestCompromise` if none passes. `pruned` then removes every step that is not needed. To bound the run time, at most
+/// four layouts are simulated, or two with more than 24 servers.
 struct PlanSearch {
     let pool: CandidatePool
     let examiner: Examiner
@@ -48,13 +50,14 @@ struct PlanSearch {
         var layouts = LayoutSearch(from: baseline.recipe, pool.builder, goal, effort)
         var tried: [Candidate] = []
         var abandoned: [Candidate] = []
-        for _ in 0..<(SampleSize(baseline.assessment.model).isLarge ? 2 : 4) {
+        let maxLayouts = SampleSize(baseline.assessment.model).isLarge ? 2 : 4
+        for _ in 0..<maxLayouts {
             guard let layout = try layouts.next() else { break }
             let (candidate, isFinal) = try improve(pool[withSettings(layout)], keepsLayout: false, &tried)
             if isFinal { return (candidate, nil) }
             abandoned.append(candidate)
         }
-        // Every layout has a deficit, which must not keep other deficits from being cured.
+        // Every layout has a deficit. Accept those that depend on the layout, and still fix the others with settings.
         for candidate in abandoned {
             if try improve(candidate, keepsLayout: true, &tried).candidate === candidate { break }
         }
@@ -67,22 +70,25 @@ struct PlanSearch {
             baseline.recipe.kinds.contains(kind) || kind.traits.cures.contains(where: goal.events.contains)
         }
         let candidate = pool[recipe]
-        let wanted = FaultKind.quickestFirst.filter(goal.events.contains).map(Check.event)
-        let stages = [wanted, examiner.checks.filter { !wanted.contains($0) }]
+        let goalChecks = FaultKind.quickestFirst.filter(goal.events.contains).map(Check.event)
+        let stages = [goalChecks, examiner.checks.filter { !goalChecks.contains($0) }]
         return try firstDeficit(of: candidate, in: stages, worseThan: nil) == nil ? candidate : nil
     }
 
     /// Tries other settings against each deficit in turn. It gives up at a regression, and, unless `keepsLayout`, at a
     /// deficit that another layout could remove.
+    ///
+    /// - Parameter tried: collects every candidate that was examined.
+    /// - Returns: the last candidate, with `isFinal` set if it has no deficit left that could be fixed.
     private func improve(_ start: Candidate, keepsLayout: Bool, _ tried: inout [Candidate]) throws(Interrupted)
         -> (candidate: Candidate, isFinal: Bool)
     {
         var candidate = start
         // The checks that no other candidate would pass either.
-        var hopeless = Set<Check>()
+        var unfixableChecks = Set<Check>()
         while true {
             tried.append(candidate)
-            guard let (check, deficit) = try firstDeficit(of: candidate, except: hopeless) else {
+            guard let (check, deficit) = try firstDeficit(of: candidate, except: unfixableChecks) else {
                 return (candidate, true)
             }
             if let variant = variant(of: candidate, against: deficit), !tried.contains(where: { $0 === variant }) {
@@ -91,7 +97,7 @@ struct PlanSearch {
             }
             if !keepsLayout, try dependsOnLayout(deficit, candidate) { return (candidate, false) }
             if try examiner.grade(check, of: candidate).regression != nil { return (candidate, false) }
-            hopeless.insert(check)
+            unfixableChecks.insert(check)
         }
     }
 
@@ -109,20 +115,22 @@ struct PlanSearch {
     /// The same layout with other settings, which may remove a deficit.
     private func variant(of candidate: Candidate, against deficit: Deficit) -> Candidate? {
         let recipe = candidate.recipe
-        func isFree(_ kind: Proposal.Kind) -> Bool { !goal.skipped.contains(kind) && !goal.forced.contains(kind) }
+        func mayChange(_ kind: Proposal.Kind) -> Bool { !goal.skipped.contains(kind) && !goal.forced.contains(kind) }
         var variants: [Recipe] = []
         switch deficit {
         case .event(let kind, .ifFull(let problem)): return variant(of: candidate, against: .event(kind, problem))
-        case .event(_, .losesKeys) where isFree(.appendOnly) && pool[recipe.adding([.appendOnly])] !== candidate:
+        case .event(_, .losesKeys) where mayChange(.appendOnly) && pool[recipe.adding([.appendOnly])] !== candidate:
             variants = [recipe.adding(goal.withCompanions([.appendOnly]))]
-        case .event(_, .hangs): if isFree(.disruptionBudget) { variants = [recipe.removing(.disruptionBudget)] }
+        case .event(_, .hangs): if mayChange(.disruptionBudget) { variants = [recipe.removing(.disruptionBudget)] }
         case .event(_, .drifts): break
         case .event(let kind, let problem):
-            if kind.isPlanned, recipe.kinds.contains(.shutdownFailover), isFree(.shutdownFailover), isFree(.handOver) {
+            if kind.isPlanned, recipe.kinds.contains(.shutdownFailover), mayChange(.shutdownFailover),
+                mayChange(.handOver)
+            {
                 variants.append(recipe.removing(.shutdownFailover).adding([.handOver]))
             }
             guard case .slow = problem else { break }
-            if Proposal.Kind.moreProcessor.traits.cures.contains(kind), isFree(.moreProcessor) {
+            if Proposal.Kind.moreProcessor.traits.cures.contains(kind), mayChange(.moreProcessor) {
                 variants.append(recipe.adding([.moreProcessor]))
             }
             // The default limits shrink with the node timeout, so only an explicit limit can gain from a shorter one.
@@ -134,10 +142,12 @@ struct PlanSearch {
         return variants.lazy.map { pool[$0] }.first { $0 !== candidate }
     }
 
+    /// The recipe with the next shorter node timeout that is below `limit` (ns), as a list of one; empty if there is
+    /// none.
     private func shorterTimeout(than candidate: Candidate, below limit: Double) -> [Recipe] {
-        let present = candidate.recipe.nodeTimeout ?? candidate.sequence.layout.model.conf.nodeTimeout
+        let currentTimeout = candidate.recipe.nodeTimeout ?? candidate.sequence.layout.model.conf.nodeTimeout
         guard !goal.skipped.contains(.nodeTimeout),
-            let timeout = Self.timeouts.first(where: { $0 < present && Double($0) * 1e6 < limit })
+            let timeout = Self.timeouts.first(where: { $0 < currentTimeout && Double($0) * 1e6 < limit })
         else { return [] }
         return [Recipe(kinds: candidate.recipe.kinds.union([.nodeTimeout]), nodeTimeout: timeout)]
     }
@@ -183,16 +193,17 @@ struct PlanSearch {
 
     // MARK: If no candidate meets the goal
 
-    /// The first of the harmless candidates that get furthest.
+    /// The candidate without regressions that misses the goal least. If one with a regression gets closer, that one and
+    /// its regression are returned too, so that the plan can explain why it was rejected.
     private func bestCompromise(among tried: [Candidate]) throws(Interrupted) -> (Candidate, (Candidate, Deficit)?) {
         var board = Scoreboard(examiner)
         _ = try board.score(of: baseline)
         let furthest = try board.best(of: [baseline] + tried, countingRegressions: false)
-        let reach = try board.score(of: furthest)
-        guard let regression = reach.regressions.first else { return (furthest, nil) }
+        let furthestScore = try board.score(of: furthest)
+        guard let regression = furthestScore.regressions.first else { return (furthest, nil) }
         let repaired = [try withoutRegressions(furthest, &board), try withoutRegressions(tried[0], &board)]
         let best = try board.best(of: [baseline] + tried + repaired, countingRegressions: true)
-        let getsFurther = try reach.misses < board.score(of: best).misses
+        let getsFurther = try furthestScore.misses < board.score(of: best).misses
         return (best, getsFurther ? (furthest, regression) : nil)
     }
 
@@ -209,7 +220,7 @@ struct PlanSearch {
 
     // MARK: Removing steps
 
-    /// The costliest first.
+    /// The steps that pruning may remove, the costliest first: layout changes, then the others in reverse order.
     private func optionalSteps(of candidate: Candidate) -> [Proposal.Kind] {
         let kinds = candidate.sequence.fixes.map(\.kind).filter { !baseline.recipe.kinds.contains($0) }
         return kinds.filter(\.traits.changesLayout) + kinds.filter { !$0.traits.changesLayout }.reversed()
@@ -218,9 +229,9 @@ struct PlanSearch {
     /// Removes steps until each of the others is needed, for the goal or to keep the plan from doing harm.
     func pruned(_ start: Candidate) throws(Interrupted) -> Result {
         var result = Result(candidate: start)
-        var isChanged = true
-        while isChanged {
-            isChanged = false
+        var needsAnotherPass = true
+        while needsAnotherPass {
+            needsAnotherPass = false
             result.reasons = [:]
             for kind in optionalSteps(of: result.candidate) where result.candidate.recipe.kinds.contains(kind) {
                 if let reason = try reason(for: kind, in: result.candidate) {
@@ -228,7 +239,7 @@ struct PlanSearch {
                 } else {
                     result.candidate = pool[result.candidate.recipe.removing(kind)]
                     // A step that was only needed because of this one may now go too.
-                    isChanged = isChanged || !result.reasons.isEmpty
+                    needsAnotherPass = needsAnotherPass || !result.reasons.isEmpty
                 }
             }
         }
@@ -237,12 +248,11 @@ struct PlanSearch {
 
     /// A deficit that the candidate would have without a step; nil if it does not need the step.
     private func reason(for kind: Proposal.Kind, in candidate: Candidate) throws(Interrupted) -> Deficit? {
-        let smaller = pool[candidate.recipe.removing(kind)]
-        let cured = kind.traits.cures.map(Check.event)
-        for case .event(let event) in cured
-        where !smaller.recipe.kinds.subtracting(baseline.recipe.kinds).contains(where: {
-            $0.traits.cures.contains(event)
-        }) {
+        let withoutStep = pool[candidate.recipe.removing(kind)]
+        let curedChecks = kind.traits.cures.map(Check.event)
+        let otherSteps = withoutStep.recipe.kinds.subtracting(baseline.recipe.kinds)
+        for case .event(let event) in curedChecks {
+            if otherSteps.contains(where: { $0.traits.cures.contains(event) }) { continue }
             // No other step helps with this event, so it would stay as it is today.
             let today = try examiner.grade(.event(event), of: baseline)
             // The failback job cures no event in particular, but it repairs the roles after any of them.
@@ -250,8 +260,11 @@ struct PlanSearch {
             if today.missesMore(than: try examiner.grade(.event(event), of: candidate)) { return today.miss }
         }
         // A step that is needed usually shows that in the first event that it cures.
-        let stages = [Array(cured.prefix(1)), Array(cured.dropFirst()), examiner.checks.filter { !cured.contains($0) }]
-        if let (_, deficit) = try firstDeficit(of: smaller, in: stages, worseThan: candidate) { return deficit }
+        let stages = [
+            Array(curedChecks.prefix(1)), Array(curedChecks.dropFirst()),
+            examiner.checks.filter { !curedChecks.contains($0) },
+        ]
+        if let (_, deficit) = try firstDeficit(of: withoutStep, in: stages, worseThan: candidate) { return deficit }
         // With worker-spread, pods that are evicted together sometimes cost minutes, which a few upgrades can miss.
         let layout = candidate.sequence.layout
         if kind == .disruptionBudget, candidate.recipe.kinds.contains(.hostnameSpread),
@@ -260,7 +273,8 @@ struct PlanSearch {
             return .finding("a drain can evict two masters, or a whole shard, at once")
         }
         for event in kind.traits.cures where !kind.traits.changesLayout && kind != .moreMemory {
-            if try examiner.losesAcceptedKeys(event, in: smaller), try !examiner.losesAcceptedKeys(event, in: candidate)
+            if try examiner.losesAcceptedKeys(event, in: withoutStep),
+                try !examiner.losesAcceptedKeys(event, in: candidate)
             {
                 return .event(event, .losesKeys)
             }

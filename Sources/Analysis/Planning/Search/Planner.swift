@@ -7,7 +7,10 @@ import Studies
 package import Survival
 import SystemModel
 
-/// Makes the plan for a cluster. Every command that recommends a fix asks it.
+/// Makes the plan of fixes for a cluster, for every command that recommends one.
+///
+/// `PlanSearch` chooses the steps from a few runs, `confirmed` checks the choice with more runs, and `plan(of:)` adds
+/// the explanations. A `Recipe` is a set of fixes, and `pool[recipe]` is the `Candidate` cluster with them.
 package final class Planner: Sendable {
     package let today: Assessment
     let goal: PlanGoal
@@ -29,10 +32,9 @@ package final class Planner: Sendable {
         plan.safer = try saferStep(than: choice.result.candidate)
         // Later candidates share the runs of earlier ones, so the optional search comes last.
         plan.stages = stages(of: plan)
-        guard choice.result.candidate.sequence.cost.workers > choice.search.examiner.baseline.sequence.cost.workers
-        else {
-            return plan
-        }
+        let baselineWorkers = choice.search.examiner.baseline.sequence.cost.workers
+        let addsWorkers = choice.result.candidate.sequence.cost.workers > baselineWorkers
+        guard addsWorkers else { return plan }
         plan.commandsFirst = rolesThatSurviveWorkerLoss
         if !isBrief { plan.withoutNewWorkers = try missesWithoutNewWorkers(choice) }
         return plan
@@ -40,14 +42,16 @@ package final class Planner: Sendable {
 
     /// The steps of the plan that some events need.
     package func plan(for events: Set<FaultKind>) throws(Interrupted) -> Plan {
-        var narrow = goal
-        narrow.events = goal.events.intersection(events)
-        narrow.availability = nil
-        if let plan = try planWithSettingsAlone(for: narrow) { return plan }
+        var narrowGoal = goal
+        narrowGoal.events = goal.events.intersection(events)
+        narrowGoal.availability = nil
+        if let plan = try planWithSettingsAlone(for: narrowGoal) { return plan }
         let choice = try choose()
-        let whole = choice.search
+        let fullSearch = choice.search
         let result = choice.result
-        let (search, pruned) = try confirmed(narrow, from: whole.examiner.baseline, thorough: whole.examiner.thorough) {
+        let (search, pruned) = try confirmed(
+            narrowGoal, from: fullSearch.examiner.baseline, thorough: fullSearch.examiner.thorough
+        ) {
             search throws(Interrupted) in try search.pruned(result.candidate)
         }
         return try plan(of: pruned, search, offer: choice.offer, helpsClients: false)
@@ -55,10 +59,10 @@ package final class Planner: Sendable {
 
     /// Every plan starts with the settings. If those cure a single event without harm, the search for a layout, which
     /// takes most of the time, can add nothing for that event.
-    private func planWithSettingsAlone(for narrow: PlanGoal) throws(Interrupted) -> Plan? {
-        guard narrow.events.count == 1, goal.forced.isEmpty else { return nil }
+    private func planWithSettingsAlone(for narrowGoal: PlanGoal) throws(Interrupted) -> Plan? {
+        guard narrowGoal.events.count == 1, goal.forced.isEmpty else { return nil }
         let baseline = pool[try baseRecipe(goal)]
-        let examiner = Examiner(narrow, baseline: baseline, thorough: Set(FaultKind.allCases))
+        let examiner = Examiner(narrowGoal, baseline: baseline, thorough: Set(FaultKind.allCases))
         let search = PlanSearch(pool: pool, examiner: examiner)
         guard let cure = try search.cureBySettings() else { return nil }
         return try plan(of: search.pruned(cure), search, offer: nil, helpsClients: false)
@@ -87,26 +91,29 @@ package final class Planner: Sendable {
         }
     }
 
-    /// A search judges by few runs. Its result is confirmed with as many as the overview takes, and the search is
-    /// repeated with these for each event that they judge differently.
+    /// Runs `find` with few runs per event, and checks its result with the full number. If an event then looks worse,
+    /// the search is repeated with the full number of runs for that event.
+    ///
+    /// - Parameter thorough: the kinds of event that get the full number from the start.
     private func confirmed(
         _ goal: PlanGoal, from baseline: Candidate, thorough: Set<FaultKind>,
         _ find: (PlanSearch) throws(Interrupted) -> PlanSearch.Result
     ) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
-        let careful = Examiner(goal, baseline: baseline, thorough: Set(FaultKind.allCases))
+        let thoroughExaminer = Examiner(goal, baseline: baseline, thorough: Set(FaultKind.allCases))
         var thorough = thorough
         while true {
-            let quick = Examiner(goal, baseline: baseline, thorough: thorough)
-            let search = PlanSearch(pool: pool, examiner: quick)
+            let quickExaminer = Examiner(goal, baseline: baseline, thorough: thorough)
+            let search = PlanSearch(pool: pool, examiner: quickExaminer)
             let result = try find(search)
             let kinds = FaultKind.allCases.filter { !thorough.contains($0) }
-            let isWorse = try quick.concurrently(kinds.map { (.event($0), result.candidate) }) { check, candidate in
-                let grade = try quick.grade(check, of: candidate)
-                return try careful.grade(check, of: candidate).isWorse(than: grade)
+            let isWorse = try quickExaminer.concurrently(kinds.map { (.event($0), result.candidate) }) {
+                check, candidate in
+                let grade = try quickExaminer.grade(check, of: candidate)
+                return try thoroughExaminer.grade(check, of: candidate).isWorse(than: grade)
             }
-            let surprises = zip(kinds, isWorse).filter(\.1).map(\.0)
-            guard !surprises.isEmpty else { return (search, result) }
-            thorough.formUnion(surprises)
+            let misjudgedKinds = kinds.indices.filter { isWorse[$0] }.map { kinds[$0] }
+            guard !misjudgedKinds.isEmpty else { return (search, result) }
+            thorough.formUnion(misjudgedKinds)
         }
     }
 
@@ -135,24 +142,25 @@ package final class Planner: Sendable {
     func addingStepsForClients(to candidate: Candidate) -> Candidate {
         guard candidate.sequence.fixes.contains(where: \.files.restartsPods) else { return candidate }
         let kinds = Set(Proposal.Kind.all(in: .alongRestart)).subtracting(goal.skipped)
-        let larger = pool[candidate.recipe.adding(kinds)]
-        let added = larger.sequence.fixes.filter { !candidate.recipe.kinds.contains($0.kind) }
+        let extended = pool[candidate.recipe.adding(kinds)]
+        let added = extended.sequence.fixes.filter { !candidate.recipe.kinds.contains($0.kind) }
         guard !added.isEmpty, added.allSatisfy(pool.builder.isPlainEdit),
-            larger.patched?.model.kubernetes?.clientEndpoint == .currentAddress
+            extended.patched?.model.kubernetes?.clientEndpoint == .currentAddress
         else { return candidate }
-        return larger
+        return extended
     }
 
     private func plan(of result: PlanSearch.Result, _ search: PlanSearch, offer: Plan.WorkerOffer?, helpsClients: Bool)
         throws(Interrupted) -> Plan
     {
         let candidate = result.candidate
-        let whole = helpsClients ? addingStepsForClients(to: candidate) : candidate
+        let finalCandidate = helpsClients ? addingStepsForClients(to: candidate) : candidate
         let examiner = Examiner(
             search.examiner.goal, baseline: search.examiner.baseline, thorough: Set(FaultKind.allCases))
         let year = try candidate.year?.forecast()
-        var plan = Plan(goal: examiner.goal, recipe: whole.recipe, after: whole.assessment, year: year)
-        plan.stepsAsApplied = whole.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
+        var plan = Plan(
+            goal: examiner.goal, recipe: finalCandidate.recipe, after: finalCandidate.assessment, year: year)
+        plan.stepsAsApplied = finalCandidate.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
         for (check, grade) in zip(examiner.checks, try examiner.grades(of: candidate)) {
             if case .event(let kind) = check { plan.events += try candidate.events(examiner.sample(kind)) }
             if let trade = grade.tradeOff { plan.trades.append(trade) }
@@ -165,10 +173,11 @@ package final class Planner: Sendable {
             (kind, explainAbsence(of: kind, from: search.examiner.baseline.recipe))
         }
         if !goal.forced.isEmpty { plan.tradeOff = try regression(ofForcedStepsIn: candidate) }
-        plan.offers = offers(besides: whole, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
+        plan.offers = offers(besides: finalCandidate, meetsGoalAlready: plan.steps.isEmpty && plan.left.isEmpty)
         return plan
     }
 
+    /// The cluster just before each step that adds workers or pods, so that the saving of each can be shown.
     private func stages(of plan: Plan) -> [Plan.Stage] {
         let kinds: [Proposal.Kind] = plan.steps.map(\.fix.kind)
         return kinds.indices.dropFirst().filter { kinds[$0].addsResources }.compactMap { count in
@@ -185,8 +194,8 @@ package final class Planner: Sendable {
     }
 
     /// Changes that the goal does not need, and that the user may want.
-    private func offers(besides candidate: Candidate, isGreen: Bool) -> [Proposal] {
-        var choices: Set<Proposal.Kind> = isGreen ? [.failoverFirst] : [.failoverFirst, .minReplicas]
+    private func offers(besides candidate: Candidate, meetsGoalAlready: Bool) -> [Proposal] {
+        var choices: Set<Proposal.Kind> = meetsGoalAlready ? [.failoverFirst] : [.failoverFirst, .minReplicas]
         // These guard against conditions that the input may not show: more data, and stale answers from DNS.
         if !candidate.recipe.kinds.isDisjoint(with: [.handOver, .shutdownFailover]) { choices.insert(.dataBeforeNext) }
         if today.state.kubernetes?.refreshesPeers == true { choices.insert(.rejoin) }
@@ -195,9 +204,7 @@ package final class Planner: Sendable {
         let exitsAtHandover = today.model.conf.failoverAtShutdown || candidate.recipe.kinds.contains(.shutdownFailover)
         if exitsAtHandover || today.state.kubernetes?.hasOutdatedHook == true { choices.insert(.handOver) }
         if FailoverHook.mayChooseStoppingReplica(in: today.model) { choices.insert(.handOver) }
-        let kinds =
-            choices
-            .subtracting(candidate.recipe.kinds).subtracting(goal.skipped)
+        let kinds = choices.subtracting(candidate.recipe.kinds).subtracting(goal.skipped)
         return pool.builder.sequence(candidate.recipe.adding(kinds)).fixes.filter { kinds.contains($0.kind) }
     }
 
@@ -217,14 +224,18 @@ package final class Planner: Sendable {
         guard let year = try candidate.year?.forecast() else { return nil }
         let zoneExposure = candidate.assessment.state.domains.isEmpty ? 0 : year.zoneExposure?.value ?? 0
         let isExposed = max(year.workerExposure.value, zoneExposure) > ClusterState.tolerableExposure
-        let apart: Set<Proposal.Kind> = [.requiredAntiAffinity, .workerPerPod]
-        let againstDrift: [Proposal.Kind] =
-            [.failback]
-            + (apart.isDisjoint(with: candidate.recipe.kinds) ? [.requiredAntiAffinity, .workerPerPod] : [])
-        for kind in (isExposed ? againstDrift : []) + (candidate.recipe.kinds.isEmpty ? [] : [.anotherReplica])
-        where !candidate.recipe.kinds.contains(kind) && !goal.skipped.contains(kind) {
-            let larger = pool.builder.sequence(candidate.recipe.adding([kind]))
-            if let fix = larger.fixes.first(where: { $0.kind == kind }) { return fix }
+        let onePodPerWorkerSteps: Set<Proposal.Kind> = [.requiredAntiAffinity, .workerPerPod]
+        var options: [Proposal.Kind] = []
+        if isExposed {
+            options.append(.failback)
+            if onePodPerWorkerSteps.isDisjoint(with: candidate.recipe.kinds) {
+                options += [.requiredAntiAffinity, .workerPerPod]
+            }
+        }
+        if !candidate.recipe.kinds.isEmpty { options.append(.anotherReplica) }
+        for kind in options where !candidate.recipe.kinds.contains(kind) && !goal.skipped.contains(kind) {
+            let extended = pool.builder.sequence(candidate.recipe.adding([kind]))
+            if let fix = extended.fixes.first(where: { $0.kind == kind }) { return fix }
         }
         return nil
     }

@@ -5,7 +5,8 @@ import Survival
 import Synchronization
 import SystemModel
 
-/// A choice of fixes. Their order is that of `Proposal.Kind`.
+/// The kinds of fix that a candidate plan consists of. `FixBuilder` turns a recipe into concrete fixes, a
+/// `FixSequence`, in the order of the cases of `Proposal.Kind`.
 struct Recipe: Hashable {
     var kinds: Set<Proposal.Kind> = []
     /// The value of the step that changes the node timeout, ms.
@@ -41,15 +42,16 @@ struct FixSequence {
             fix.steps = ([hint] + fix.steps).map { $0.as(.afterRollout) }
         }
         fixes.append(fix)
-        // Only the reader knows the workers that it assumes, and the settings with which fewer losses are fatal.
+        // Usually the fix brings its own model. The patched files must be read instead if the workers are only assumed,
+        // or if min-replicas-to-write changes, which decides whether a loss is fatal.
         let relaxesRules = fix.kind == .minReplicas && layout.servers.contains { $0.conf.value.minReplicasToWrite > 0 }
         let needsReader = relaxesRules || (fix.layout != nil && layout.assumesWorkers)
         guard let model = needsReader ? reader.read(fixes)?.model : fix.layout else { return }
-        let before = layout.kubernetes?.placement
+        let oldPlacement = layout.kubernetes?.placement
         layout = ClusterState(model, isStrict: layout.isStrict)
         let operatorAddsPods = fix.kind == .anotherReplica && layout.kubernetes?.resource != nil
         let schedulesPods = fix.files.restartsPods || operatorAddsPods
-        if schedulesPods, layout.kubernetes?.placement != before { followsRollout = true }
+        if schedulesPods, layout.kubernetes?.placement != oldPlacement { followsRollout = true }
     }
 
     var cost: PlanCost {
@@ -79,10 +81,10 @@ struct PlanCost: Comparable {
 final class FixBuilder: Sendable {
     private let today: ClusterState
     private let reader: any PatchReader
-    private let known = Mutex<[Recipe: FixSequence]>([:])
+    private let cachedSequences = Mutex<[Recipe: FixSequence]>([:])
     private let obstacles = Mutex<[Proposal.Kind: String]>([:])
 
-    /// A cluster has at most one repair of each sort.
+    /// The kind `.connection` covers all repairs, so it can yield several fixes: at most one for each sort of repair.
     private static let mostRepairs = 8
 
     init(_ today: ClusterState, _ reader: any PatchReader) {
@@ -97,55 +99,57 @@ final class FixBuilder: Sendable {
 
     /// Builds the sequence without the recipe's last kind, and appends that kind's fix.
     func sequence(_ recipe: Recipe) -> FixSequence {
-        if let sequence = known.withLock({ $0[recipe] }) { return sequence }
-        guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }
-        var sequence = sequence(recipe.removing(last))
-        if last.companions.contains(.moreMemory), recipe.kinds.contains(.moreMemory), today.model.defect == nil {
-            // The sizes are applied first, but must be those that the cluster needs afterwards.
-            let unsized = recipe.removing(.moreMemory)
-            sequence = self.sequence(unsized.removing(last))
-            let sizes = reader.sizes(after: self.sequence(unsized).fixes)
+        if let sequence = cachedSequences.withLock({ $0[recipe] }) { return sequence }
+        guard let lastKind = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else {
+            return FixSequence(today)
+        }
+        var sequence = sequence(recipe.removing(lastKind))
+        if lastKind.companions.contains(.moreMemory), recipe.kinds.contains(.moreMemory), today.model.defect == nil {
+            // The new memory sizes are applied before the last fix, but must be computed for the cluster after it.
+            let withoutSizing = recipe.removing(.moreMemory)
+            sequence = self.sequence(withoutSizing.removing(lastKind))
+            let sizes = reader.sizes(after: self.sequence(withoutSizing).fixes)
             if let sizes = sizes.flatMap(ifPossible) { sequence.append(sizes, reader) }
         }
-        let mostFixes = last == .connection ? Self.mostRepairs : 1
-        for _ in 0..<mostFixes {
-            let isFirstRepair = last == .connection && sequence.fixes.isEmpty
+        let maxFixes = lastKind == .connection ? Self.mostRepairs : 1
+        for _ in 0..<maxFixes {
+            let isFirstRepair = lastKind == .connection && sequence.fixes.isEmpty
             // Only a person can remove a defect from the files, and nothing else can be judged before that.
             guard today.model.defect == nil || isFirstRepair,
-                let fix = fix(last, after: sequence, nodeTimeout: recipe.nodeTimeout),
+                let fix = fix(lastKind, after: sequence, nodeTimeout: recipe.nodeTimeout),
                 !sequence.fixes.contains(where: fix.repeats)
             else { break }
             sequence.append(fix, reader)
         }
-        known.withLock { [sequence] in $0[recipe] = sequence }
+        cachedSequences.withLock { [sequence] in $0[recipe] = sequence }
         return sequence
     }
 
     private func fix(_ kind: Proposal.Kind, after sequence: FixSequence, nodeTimeout: Int64?) -> Proposal? {
         let proposals = Proposals(sequence.layout, homes: reader.homes, processor: reader.processor)
-        let found: Proposal? =
+        let proposal: Proposal? =
             switch kind {
             case .nodeTimeout: nodeTimeout.map(proposals.nodeTimeout)
             case .moreMemory: reader.sizes(after: [])
             default: proposals.proposal(kind)
             }
-        guard let found else { return nil }
-        guard found.layout.map(strandsFiles) != true else {
+        guard let proposal else { return nil }
+        guard proposal.layout.map(strandsFiles) != true else {
             let reason =
                 "the step \(kind.traits.id) is withheld, because it would move pods away from their hostPath files"
             obstacles.withLock { $0[kind] = reason }
             return nil
         }
-        return ifPossible(found)
+        return ifPossible(proposal)
     }
 
     /// Whether some pod has left the worker that has its nodes.conf.
     private func strandsFiles(_ layout: SystemModel) -> Bool {
-        guard let pods = layout.kubernetes, let placement = pods.placement else { return false }
+        guard let deployment = layout.kubernetes, let placement = deployment.placement else { return false }
         return placement.indices.contains { pod in
-            guard pods.files[pods.roster.seats[pod].set].identity == .worker else { return false }
-            let home = today.servers.first { $0.id == pods.roster.name(of: pod) }?.worker.value
-            return home != nil && home != placement[pod]
+            guard deployment.files[deployment.roster.seats[pod].set].identity == .worker else { return false }
+            let todaysWorker = today.servers.first { $0.id == deployment.roster.name(of: pod) }?.worker.value
+            return todaysWorker != nil && todaysWorker != placement[pod]
         }
     }
 
