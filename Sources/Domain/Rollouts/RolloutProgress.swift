@@ -1,8 +1,9 @@
 import RedisCluster
 
-/// The facts about a rollout that the cluster does not show: how it was before, and what the steps so far intend.
+/// The state of a rollout that can't be read from the cluster: the original state, and the goals of the steps so far.
 ///
-/// It is saved before each action, so after a crash it covers everything that may have happened. Times are s since
+/// `RolloutController` updates the progress, and `RolloutRunner` saves it before each action, so after a crash it
+/// covers everything that may have happened. Servers, workers and workloads are given by name. Times are seconds since
 /// 1970.
 package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The cluster before the plan changed it. The keys are names of servers, workloads or workers.
@@ -10,12 +11,15 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         package var roles: [String: ShardRole] = [:]
         /// The cluster would have survived the loss of any one worker.
         var survivesEachWorker: Bool = false
+        /// The `updateStrategy` of each StatefulSet that the rollout switches to OnDelete.
         package var strategies: [String: String] = [:]
         /// The `metadata.generation` of each workload, in the order of the observation.
         var generations: [Int] = []
+        /// The `spec.replicas` of each workload that the rollout scales.
         var replicas: [String: Int] = [:]
-        /// By server, and then by directive.
+        /// The values before CONFIG SET, by server and then by directive.
         package var settings: [String: [String: String]] = [:]
+        /// The `cluster-migration-barrier` of each server on which replica migration is suspended.
         package var migrationBarriers: [String: String] = [:]
         /// Workers that somebody else had cordoned.
         var cordoned: [String] = []
@@ -52,14 +56,17 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     var emptied: [String]?
     /// The servers that have a new node ID, which proves that they no longer use their old files.
     package internal(set) var rejoined: [String]?
-    /// The servers of the shards that are giving up their slots, and those whose pods are gone.
+    /// The servers of the shards that are giving up their slots.
     var draining: [String] = []
+    /// The servers whose pods are gone after scaling down.
     var removed: [String] = []
+    /// The batch of slots that is being migrated; nil between batches.
     var move: SlotMove?
     /// A server of the new revision has answered, so it has written its files.
     package internal(set) var hasStartedNewPod: Bool = false
-    /// The workers that must be cordoned now, and those that this rollout has cordoned.
+    /// The workers that must be cordoned now.
     var avoidedWorkers: [String] = []
+    /// The workers that this rollout has cordoned.
     package internal(set) var cordoned: [String] = []
     /// The replicas that may not run for election while they move, with the node IDs of their old masters.
     package internal(set) var barredReplicas: [String: String] = [:]
@@ -72,8 +79,10 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The plan has reached its change of objects.
     package internal(set) var hasBegunChange: Bool = false
 
-    /// These two are nil before the first observation.
+    /// Which restarted servers are confirmed to have the same settings and users as the others. Nil before the first
+    /// observation.
     package internal(set) var proofs: ServerProofs?
+    /// The counts of keys, evictions and failovers that verify the result. Nil before the first observation.
     package internal(set) var audit: RolloutAudit?
     /// The names of the objections that the user has accepted.
     package var accepted: [String]?
@@ -82,8 +91,9 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
 
     /// The masters at the last observation.
     var masters: [String] = []
-    /// When each server last ran for election, and when it last lost its slots.
+    /// When each server last ran for election.
     var elections: [String: Double] = [:]
+    /// When each server last lost its slots.
     var demotions: [String: Double] = [:]
 
     /// The progress before the first step.
@@ -96,7 +106,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         original.survivesEachWorker = plan.kubernetes != nil && RoleLayout(cluster, coversZones: false).isSafe
     }
 
-    /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
+    /// Whether temporary changes, such as cordons, are still in place. If so, this rollout must be finished or undone
+    /// before another plan may begin.
     package var needsEnding: Bool {
         isHolding || !original.migrationBarriers.isEmpty || !barredReplicas.isEmpty || !cordoned.isEmpty
             || isMovingSlots || proofs?.barred.isEmpty == false

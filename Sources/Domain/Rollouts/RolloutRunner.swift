@@ -15,6 +15,9 @@ package protocol RolloutDriver: AnyObject {
 }
 
 /// The loop of a rollout: observe, decide, save the progress, act.
+///
+/// `RolloutController` makes the decisions, and a `RolloutDriver` talks to the cluster. The runner adds retries and the
+/// timeout, and cleans up if the run ends early.
 package struct RolloutRunner {
     package enum Event: Sendable, Equatable {
         case section(number: Int, of: Int, title: String)
@@ -29,6 +32,7 @@ package struct RolloutRunner {
         case interrupted
     }
 
+    /// The history of one action within the current step.
     private struct Attempts {
         var successes = 0
         var failures = 0
@@ -36,21 +40,23 @@ package struct RolloutRunner {
     }
 
     package static let defaultPatience: Double = 600
-    /// An action that has succeeded gets this long to show its effect, before it is tried again; s.
-    private static let effectSeconds: Double = 15
+    /// A successful action is not repeated within this time.
+    private static let secondsToTakeEffect: Double = 15
     private static let maxAttempts = 4
     /// Enough to outlast the minute for which CLUSTER FORGET bans a server.
-    private static let maxMeetings: Int = 8
+    private static let maxMeetAttempts: Int = 8
 
     package private(set) var controller: RolloutController
     private let driver: any RolloutDriver
     private let patience: Double
-    private var saved: RolloutProgress?
+    private var savedProgress: RolloutProgress?
+    /// The index of the last section of the plan whose title was reported.
     private var reportedSection: Int
     /// The time of the last sign of progress, from which the timeout runs.
-    private var lastAdvance: Double
-    private var outdatedPods: Int = 0
-    /// The highest value of each server's counters since the last action. A resync that starts over does not advance.
+    private var timeoutStart: Double
+    private var lastOutdatedCount: Int = 0
+    /// The highest value of each resync counter since the last action, by server and counter name. Only a new maximum
+    /// restarts the timeout, so a resync that keeps starting over times out.
     private var highestResyncCounters: [String: [String: Int64]] = [:]
     /// The run has stopped because nothing advanced for `patience` seconds.
     package private(set) var hasTimedOut: Bool = false
@@ -62,7 +68,7 @@ package struct RolloutRunner {
         self.controller = controller
         self.driver = driver
         self.patience = patience
-        lastAdvance = driver.now
+        timeoutStart = driver.now
         reportedSection = controller.section - 1
     }
 
@@ -70,7 +76,7 @@ package struct RolloutRunner {
         let ending = loop()
         guard ending != .finished else { return ending }
         uncordonWorkers()
-        readmitReplicas()
+        allowFailoverOfSyncedReplicas()
         return ending
     }
 
@@ -91,7 +97,7 @@ package struct RolloutRunner {
                 reason = error.description
                 driver.report(.retrying(reason))
             }
-            hasTimedOut = driver.now - lastAdvance > patience
+            hasTimedOut = driver.now - timeoutStart > patience
             if hasTimedOut { return .stopped("gave up after \(Int(patience)) s: \(reason)") }
             driver.pause()
         }
@@ -100,19 +106,19 @@ package struct RolloutRunner {
 
     /// Restarts the timeout if a pod has been replaced or a resync has advanced.
     private mutating func noteAdvances(in observed: ObservedCluster) {
-        let outdated = observed.servers.count { $0.pod?.isOutdated == true }
+        let outdatedCount = observed.servers.count { $0.pod?.isOutdated == true }
         // If Kubernetes or an operator replaces the pods, the timeout applies to each pod.
-        if outdated < outdatedPods {
-            lastAdvance = driver.now
+        if outdatedCount < lastOutdatedCount {
+            timeoutStart = driver.now
             highestResyncCounters = [:]
         }
-        outdatedPods = outdated
+        lastOutdatedCount = outdatedCount
         for server in observed.servers {
             var counters = server.status?.resyncCounters ?? [:]
             if case .failure(let failure) = server.reply { counters["loaded"] = failure.loadedBytes }
             for (name, value) in counters where value > (highestResyncCounters[server.name]?[name] ?? 0) {
                 highestResyncCounters[server.name, default: [:]][name] = value
-                lastAdvance = driver.now
+                timeoutStart = driver.now
             }
         }
     }
@@ -122,27 +128,28 @@ package struct RolloutRunner {
     private mutating func runOnePass() throws(CallFailure) -> RolloutDecision {
         var observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
         noteAdvances(in: observed)
-        var advanced = controller
-        var decision = advanced.next(after: observed, at: driver.now)
+        var updatedController = controller
+        var decision = updatedController.next(after: observed, at: driver.now)
         while case .inspect(let inspection) = decision {
             observed.inspections[inspection] = try driver.inspect(inspection)
-            advanced = controller
-            decision = advanced.next(after: observed, at: driver.now)
+            updatedController = controller
+            decision = updatedController.next(after: observed, at: driver.now)
         }
-        let isNewStep = advanced.progress.step != controller.progress.step
+        let isNewStep = updatedController.progress.step != controller.progress.step
         if isNewStep { attempts = [:] }
-        if case .perform(let action) = decision, let replacement = try holdBack(action) { return replacement }
-        // The audit changes with each observation. A later run can catch up on it, so a wait does not save it.
-        if case .wait = decision { saved?.audit = advanced.progress.audit }
-        let needsSaving = advanced.progress != saved
-        if needsSaving { try driver.save(advanced.progress) }
-        controller = advanced
-        saved = advanced.progress
-        if isNewStep { lastAdvance = driver.now }
+        if case .perform(let action) = decision, let replacement = try decisionReplacing(action) { return replacement }
+        // The audit changes with each observation, and a later run can catch up on it. While waiting, treat it as
+        // saved, so that the audit alone causes no write.
+        if case .wait = decision { savedProgress?.audit = updatedController.progress.audit }
+        let needsSaving = updatedController.progress != savedProgress
+        if needsSaving { try driver.save(updatedController.progress) }
+        controller = updatedController
+        savedProgress = updatedController.progress
+        if isNewStep { timeoutStart = driver.now }
         reportNewSections()
         guard case .perform(let action) = decision, !driver.isInterrupted else { return decision }
         // Saving may have taken seconds, so check again that the action is safe.
-        if needsSaving, let replacement = try holdBack(action) { return replacement }
+        if needsSaving, let replacement = try decisionReplacing(action) { return replacement }
         try perform(action)
         return decision
     }
@@ -157,12 +164,12 @@ package struct RolloutRunner {
     }
 
     /// The decision that replaces an action that is unsafe by now, or was tried too recently or too often.
-    private func holdBack(_ action: RolloutAction) throws(CallFailure) -> RolloutDecision? {
+    private func decisionReplacing(_ action: RolloutAction) throws(CallFailure) -> RolloutDecision? {
         let earlier = attempts[action] ?? Attempts()
-        if driver.now < earlier.lastSuccess + Self.effectSeconds {
+        if driver.now < earlier.lastSuccess + Self.secondsToTakeEffect {
             return .wait("no effect yet of: \(action.summary)")
         }
-        let limit = if case .meet = action { Self.maxMeetings } else { Self.maxAttempts }
+        let limit = if case .meet = action { Self.maxMeetAttempts } else { Self.maxAttempts }
         if earlier.successes >= limit {
             return .stop("this had no lasting effect in \(limit) attempts: \(action.summary)")
         }
@@ -170,25 +177,28 @@ package struct RolloutRunner {
     }
 
     private mutating func perform(_ action: RolloutAction) throws(CallFailure) {
-        precondition(saved?.step == controller.progress.step, "a step is saved before its actions")
-        var count = attempts[action] ?? Attempts()
-        defer { attempts[action] = count }
+        precondition(savedProgress?.step == controller.progress.step, "a step is saved before its actions")
+        var history = attempts[action] ?? Attempts()
+        defer { attempts[action] = history }
         driver.report(.action(action))
         do {
             try driver.perform(action)
         } catch {
-            count.failures += 1
-            throw CallFailure(error.description, isFinal: error.isFinal || count.failures >= Self.maxAttempts)
+            history.failures += 1
+            throw CallFailure(error.description, isFinal: error.isFinal || history.failures >= Self.maxAttempts)
         }
         controller.succeeded(action)
         highestResyncCounters = [:]
-        count.successes += 1
-        count.lastSuccess = driver.now
-        lastAdvance = driver.now
+        history.successes += 1
+        history.lastSuccess = driver.now
+        timeoutStart = driver.now
     }
 
-    /// A replica that is in sync, with its old master or its new one, must be able to take over until the next run.
-    private mutating func readmitReplicas() {
+    /// Turns `cluster-replica-no-failover` off again for the replicas that are in sync, so that they can replace a
+    /// failed master while the rollout is stopped.
+    ///
+    /// A replica whose settings or users differ from those of the other servers stays barred.
+    private mutating func allowFailoverOfSyncedReplicas() {
         for replica in controller.progress.barredReplicas.keys.sorted() where !controller.differs(replica) {
             let action = RolloutAction.configure([replica], directive: RolloutController.noFailover, value: "no")
             guard (try? driver.status(of: replica))?.isInSync == true, (try? driver.perform(action)) != nil else {

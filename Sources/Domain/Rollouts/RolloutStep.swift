@@ -2,6 +2,7 @@
 ///
 /// The names of the cases and of their values are the format of saved plans.
 package enum RolloutStep: Sendable, Hashable, Codable {
+    /// A replica and the master that it should follow.
     package struct Pair: Sendable, Hashable, Codable {
         package var replica: String
         package var master: String
@@ -26,7 +27,7 @@ package enum RolloutStep: Sendable, Hashable, Codable {
         }
     }
 
-    // People
+    // Steps for the user
     case note(text: String)
     case manual(text: String, details: [String])
     /// A manual step, unless these workers are Ready already.
@@ -43,8 +44,8 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     /// With `coversZones`, it must also survive the loss of a zone. With `keepsShards`, no replica changes its shard.
     case secureLayout(coversZones: Bool, keepsShards: Bool)
 
-    // Servers
-    /// With `needsResize`, it is skipped until the restart if the pods could not get more memory in place.
+    /// Runs CONFIG SET. With `needsResize`, the step is skipped if the pods could not get more memory in place, and the
+    /// value takes effect at the restart.
     case configure(server: String, directive: String, value: String, needsResize: Bool)
     /// Sets `maxmemory` to 25 % more than the server uses.
     case raiseMaxmemory(server: String)
@@ -70,14 +71,13 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     /// Removes the last pods of a workload, and their servers from the cluster.
     case shrink(workload: String, replicas: Int)
 
-    // Shards
-    /// Makes a shard of new servers, after which there are `total`.
+    /// Forms a shard from new servers. `total` is the number of shards afterwards.
     case addShard(servers: [String], total: Int)
     case balanceSlots
-    /// Moves all slots to that many shards. It prefers to empty the shards of the servers that are leaving.
+    /// Moves slots until only `keeping` shards own any. Prefers to empty the shards of the `leaving` servers.
     case drainShards(keeping: Int, leaving: [String])
-    /// `without` lists the servers that are about to leave. Gives each shard an equal number of the servers that stay,
-    /// and one of those as its master.
+    /// Gives each shard an equal number of the servers that stay, and one of those as its master. `without` lists the
+    /// servers that are about to leave.
     case spreadServers(without: [String])
 
     /// Sets `updateStrategy: OnDelete`, which keeps the StatefulSets from replacing pods by themselves.
@@ -110,7 +110,7 @@ package enum RolloutStep: Sendable, Hashable, Codable {
 }
 
 extension RolloutStep {
-    /// The servers that it names.
+    /// The names of the servers in the step's arguments.
     package var servers: [String] {
         switch self {
         case .promote(let server), .configure(let server, _, _, _), .raiseMaxmemory(let server), .move(let server),
@@ -125,7 +125,7 @@ extension RolloutStep {
         }
     }
 
-    /// It was chosen for the roles that the servers had when the plan was made.
+    /// Whether the step was chosen for the roles that the servers had when the plan was made.
     var assumesRoles: Bool {
         switch self {
         case .promote, .reassign, .move: true
@@ -147,8 +147,8 @@ extension RolloutStep {
         }
     }
 
-    /// It writes pod templates or other contents of the plan's objects, not just a replica count or an update strategy.
-    /// If somebody else has changed the objects, a resumed run goes back to the latest such step.
+    /// Whether the step writes pod templates or other contents of the plan's objects, not just a replica count or an
+    /// update strategy. If somebody else has changed the objects, a resumed run goes back to the latest such step.
     var writesObjects: Bool {
         switch self {
         case .pinConfiguration, .applyChange, .revertChange: true
@@ -156,8 +156,7 @@ extension RolloutStep {
         }
     }
 
-    /// It deletes pods itself, so that they are created again. `shrink` doesn't count: it only lowers the replica
-    /// count.
+    /// Whether the step deletes pods so that they are created again. `shrink` only lowers the replica count.
     package var deletesPods: Bool {
         switch self {
         case .replacePods, .move: true
@@ -165,6 +164,7 @@ extension RolloutStep {
         }
     }
 
+    /// Whether the step needs the Kubernetes nodes in the observation of the cluster.
     package var readsWorkers: Bool {
         switch self {
         case .cordon, .uncordon, .move, .addWorkers, .requireWorkers, .assignRoles, .restoreCordons: true

@@ -1,7 +1,9 @@
 import RedisCluster
 import Wording
 
-/// Lists up to three names, and counts more.
+// The text that users read about a rollout: log lines for actions, and a plan's steps, warnings and cost.
+
+/// Lists up to three names. A longer list becomes a count, such as "4 servers".
 private func names(_ names: [String], _ noun: String) -> String {
     names.count > 3 ? "\(names.count) \(noun)s" : Phrase.list(names)
 }
@@ -70,7 +72,8 @@ extension RolloutStep {
         }
     }
 
-    /// Nil for a step that changes nothing, or that its section's title describes.
+    /// The step's line in the plan. If the step has `subjects`, the line ends in "on" or "of", and the caller appends
+    /// them. Nil for a step that changes nothing, or that its section's title describes.
     fileprivate var summary: String? {
         switch self {
         case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings,
@@ -157,12 +160,15 @@ extension RolloutCost {
 
     package var sentence: String {
         if let failure { return "WARNING: in the simulation, applying this did not succeed (\(failure))." }
+        let nanosecondsPerSecond = 1e9
         let minutes = Int((seconds / 60).rounded(.up))
-        let time = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
-        let downtimeText = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
-        let waits = ClientWaitText.sentence((clients ?? []).map { ($0.client, $0.seconds) }, downtime: downtime)
-        var text = "Applying this takes \(time), with \(downtimeText) of downtime on the servers."
-        if let waits { text += " \(waits)" }
+        let durationText = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
+        let downtimeText =
+            downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * nanosecondsPerSecond))"
+        let clientWaitSentence = ClientWaitText.sentence(
+            (clients ?? []).map { ($0.client, $0.seconds) }, downtime: downtime)
+        var text = "Applying this takes \(durationText), with \(downtimeText) of downtime on the servers."
+        if let clientWaitSentence { text += " \(clientWaitSentence)" }
         if losesKeys { text += " WARNING: a shard loses its keys." }
         return text
     }

@@ -38,7 +38,7 @@ package struct ShardContents: Sendable {
     package var slotCounts: [NodeName: Int] = [:]
     /// The slots that it is migrating or importing key by key.
     package var openSlots: [Int] = []
-    /// The server to which each of those is moving.
+    /// The node ID to which each open slot is moving, by slot.
     package var destinations: [Int: NodeName] = [:]
     /// The message of its last atomic migration that failed.
     package var migrationError: String?
@@ -47,18 +47,20 @@ package struct ShardContents: Sendable {
     package var dataBytes: Int64 = 0
     /// Nil if it has no limit.
     package var maxmemory: Int64?
-    /// These count from its start.
+    /// This counter and the following ones are totals since the server started.
     package var migrateCalls: Int64 = 0
     package var expiredKeys: Int64 = 0
     package var evictedKeys: Int64 = 0
-    /// The calls of commands that can delete a key, and those of CLUSTER FAILOVER.
+    /// The calls of commands that can delete a key.
     package var removalCalls: Int64 = 0
+    /// The calls of CLUSTER FAILOVER.
     package var handoverCalls: Int64 = 0
 
     package init() {}
 }
 
-/// A batch of slots that may be on its way, with the counts to verify it by.
+/// A batch of slots whose migration may have begun. It records the key counts of both shards beforehand, so that `loss`
+/// can check afterwards that the keys have arrived.
 struct SlotMove: Sendable, Equatable, Codable {
     /// One shard before the move. Any of its servers may be the master afterwards.
     struct Side: Sendable, Equatable, Codable {
@@ -85,7 +87,9 @@ struct SlotMove: Sendable, Equatable, Codable {
             now.master == master ? max(0, now.evictedKeys - evictedKeys) : 0
         }
 
-        /// The keys that it has gained, apart from those that have expired or were evicted.
+        /// The change in the shard's key count, not counting expiry and eviction; negative if keys have left.
+        ///
+        /// - Parameter now: nil if the shard no longer exists, so all its keys have left.
         fileprivate func gain(until now: Side?) -> Int64 {
             guard let now else { return -keys }
             let expired = now.master == master ? max(0, now.expiredKeys - expiredKeys) : 0
@@ -95,6 +99,7 @@ struct SlotMove: Sendable, Equatable, Codable {
 
     var source: Side
     var target: Side
+    /// The number of slots in the batch.
     var count: Int
     var method: MigrationMethod?
 
@@ -102,16 +107,20 @@ struct SlotMove: Sendable, Equatable, Codable {
     /// missing, whichever is more.
     ///
     /// - Parameter sourceNow: nil if the source has given up its last slot.
-    func loss(source sourceNow: Side?, target now: Side) -> String? {
-        let evicted = target.evictions(until: now)
-        if evicted > 0 { return "\(now.master) has evicted \(evicted) keys while it took slots; give it more memory" }
+    func loss(source sourceNow: Side?, target targetNow: Side) -> String? {
+        let evicted = target.evictions(until: targetNow)
+        if evicted > 0 {
+            return "\(targetNow.master) has evicted \(evicted) keys while it took slots; give it more memory"
+        }
         let departed = -source.gain(until: sourceNow)
-        let arrived = target.gain(until: now)
-        // The successor of a target may lack the last keys that were moved.
-        let hasFailedOver = now.master != target.master
+        let arrived = target.gain(until: targetNow)
+        // If the target has failed over, its new master may lack the last keys that were moved, so nothing is
+        // tolerated.
+        let hasFailedOver = targetNow.master != target.master
         let tolerance = hasFailedOver ? 0 : max(100, departed / 10)
         guard departed - arrived > tolerance else { return nil }
-        return "\(source.master) has \(departed) keys fewer after a move, but \(now.master) has only \(arrived) more; "
+        return "\(source.master) has \(departed) keys fewer after a move, "
+            + "but \(targetNow.master) has only \(arrived) more; "
             + "the others are lost, unless your clients have deleted them"
     }
 }
@@ -127,11 +136,11 @@ struct ObservedShard {
 
     init?(of server: ObservedCluster.Server, in cluster: ObservedCluster) {
         guard let status = server.status, status.master == nil else { return nil }
-        let all = [server] + cluster.servers.filter { $0.status?.master == status.id }
+        let members = [server] + cluster.servers.filter { $0.status?.master == status.id }
         master = server.name
         self.status = status
-        servers = all.map(\.name)
-        let limits = all.flatMap { [$0.status?.contents.maxmemory, $0.pod?.memoryLimit.wanted] }
+        servers = members.map(\.name)
+        let limits = members.flatMap { [$0.status?.contents.maxmemory, $0.pod?.memoryLimit.wanted] }
         capacity = limits.compactMap(\.self).min().map { Int64(Double($0) * RolloutPlan.fullestTarget) }
     }
 
@@ -139,12 +148,12 @@ struct ObservedShard {
 
     var bytesPerSlot: Int64 { status.contents.dataBytes / Int64(max(1, slotCount)) }
 
-    /// redis-cli takes a master's lowest slots, so all methods do.
+    /// The shard's `count` lowest slots. redis-cli always moves those, so the atomic methods choose the same ones.
     func lowestSlots(_ count: Int) -> [ClosedRange<Int>] {
-        var left = count
+        var remaining = count
         return status.slots.sorted { $0.lowerBound < $1.lowerBound }.compactMap { range in
-            let taken = min(left, range.count)
-            left -= taken
+            let taken = min(remaining, range.count)
+            remaining -= taken
             guard taken > 0 else { return nil }
             return range.lowerBound...(range.lowerBound + taken - 1)
         }
@@ -153,7 +162,8 @@ struct ObservedShard {
     /// Why it can't take this many more bytes; nil if it can.
     func shortage(for bytes: Int64) -> String? {
         guard let capacity, status.usedMemory + bytes > capacity else { return nil }
-        return "\(master) would need \((status.usedMemory + bytes) >> 20) MiB for its new slots, and may use "
+        let neededMiB = (status.usedMemory + bytes) >> 20
+        return "\(master) would need \(neededMiB) MiB for its new slots, and may use "
             + "\(capacity >> 20) MiB; raise maxmemory and the memory limit first"
     }
 }
@@ -167,7 +177,7 @@ extension ObservedCluster {
         servers.filter { $0.status?.ownsSlots == true }.compactMap { ObservedShard(of: $0, in: self) }
     }
 
-    /// The master comes first.
+    /// The server names of each shard that owns slots, with the master first.
     package var serversByShard: [[String]] { shards.map(\.servers) }
 
     /// The shards to give up so that `count` are left: those with the most servers that are leaving anyway.
@@ -181,10 +191,10 @@ extension ObservedCluster {
     /// Why `count` shards can't hold the data; nil if they can.
     func shortage(keeping count: Int, leaving: [String]) -> String? {
         let surplus = surplusShards(keeping: count, leaving: leaving)
-        guard let densest = surplus.map(\.bytesPerSlot).max() else { return nil }
+        guard let maxBytesPerSlot = surplus.map(\.bytesPerSlot).max() else { return nil }
         for shard in shards where !surplus.contains(where: { $0.master == shard.master }) {
             let newSlots = SlotLayout.slotCount / count - shard.slotCount
-            if newSlots > 0, let shortage = shard.shortage(for: densest * Int64(newSlots)) { return shortage }
+            if newSlots > 0, let shortage = shard.shortage(for: maxBytesPerSlot * Int64(newSlots)) { return shortage }
         }
         return nil
     }

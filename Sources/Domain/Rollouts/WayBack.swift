@@ -16,32 +16,36 @@ extension RolloutPlan {
 
     /// The steps that restore the Kubernetes objects, and replace the pods again if the plan did.
     private func objectRestoration(after progress: RolloutProgress) -> [RolloutStep] {
-        let mayHaveWritten = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
-        var objects: [RolloutStep] = mayHaveWritten ? [.revertChange] : []
-        if steps.contains(.hold), mayHaveWritten || !progress.original.strategies.isEmpty {
-            objects = [.hold] + objects + [.replacePods(newVolumes: replacesClaims)]
-        } else if progress.hasBegunChange, let end = steps.firstIndex(of: .awaitRollout) {
+        let mayHaveWrittenObjects = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
+        var undoSteps: [RolloutStep] = mayHaveWrittenObjects ? [.revertChange] : []
+        if steps.contains(.hold), mayHaveWrittenObjects || !progress.original.strategies.isEmpty {
+            undoSteps = [.hold] + undoSteps + [.replacePods(newVolumes: replacesClaims)]
+        } else if progress.hasBegunChange, let awaitIndex = steps.firstIndex(of: .awaitRollout) {
             // The steps that rolled out the change also roll out its reversal.
-            objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
+            let stepsAfterApply = steps[...awaitIndex].drop { $0 != .applyChange }.dropFirst()
+            undoSteps += stepsAfterApply
         }
-        return objects
+        return undoSteps
     }
 
+    /// The steps that restore the roles or the number of shards, remove added pods, and make the layout safe again.
     private func roleRestoration(_ original: RolloutProgress.Original) -> [RolloutStep] {
-        var roles: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
+        var undoSteps: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
         if movesSlots {
-            let added = servers.filter(\.isNew).map(\.name)
-            let shards = original.roles.values.count(where: \.isMaster)
-            roles = [.drainShards(keeping: shards, leaving: added), .spreadServers(without: added)]
+            let addedServers = servers.filter(\.isNew).map(\.name)
+            let originalShardCount = original.roles.values.count(where: \.isMaster)
+            undoSteps = [
+                .drainShards(keeping: originalShardCount, leaving: addedServers), .spreadServers(without: addedServers),
+            ]
         }
-        roles += original.replicas.sorted(by: <).map { .shrink(workload: $0.key, replicas: $0.value) }
+        undoSteps += original.replicas.sorted(by: <).map { .shrink(workload: $0.key, replicas: $0.value) }
         if original.survivesEachWorker {
             let keepsShards = steps.contains {
                 if case .secureLayout(_, keepsShards: true) = $0 { true } else { false }
             }
-            roles.append(.secureLayout(coversZones: false, keepsShards: keepsShards))
+            undoSteps.append(.secureLayout(coversZones: false, keepsShards: keepsShards))
         }
-        return roles
+        return undoSteps
     }
 
     /// A manual step to restore the configuration files, if the plan has turned the AOF on and the user edited them by
@@ -58,7 +62,7 @@ extension RolloutPlan {
 
     /// The effects that `--undo` leaves in place, as sentences.
     package var lastingEffects: [String] {
-        let scales = steps.contains { if case .scale = $0 { true } else { false } }
+        let scalesWorkload = steps.contains { if case .scale = $0 { true } else { false } }
         let effects = steps.compactMap { step -> String? in
             switch step {
             case .manual, .addWorkers: "Manual steps, such as new workers, are yours to undo."
@@ -67,7 +71,7 @@ extension RolloutPlan {
             case .resize: "A pod that was resized in place keeps its memory until it is replaced."
             case .balanceSlots: "The old shards get as many slots back, but not the same ones, and roles may differ."
             case .scale: "The claims of the added pods stay, unless the StatefulSet has whenScaled: Delete."
-            case .attach where !scales, .scaleResource: "Added replicas stay in the cluster."
+            case .attach where !scalesWorkload, .scaleResource: "Added replicas stay in the cluster."
             case .raiseMaxmemory, .finishMigrations, .reconnect: "Repairs stay."
             default: nil
             }
@@ -90,17 +94,20 @@ extension RolloutProgress {
         if let reason = plan.oneWay, hasStartedNewPod || (hasBegunChange && cluster.hasStartedRollout) {
             return "a new server has started, and \(reason)"
         }
-        let added = plan.servers.filter(\.isNew).map(\.name)
-        let shards = original.roles.values.count(where: \.isMaster)
-        if var room = plan.oldRoom {
+        let addedServers = plan.servers.filter(\.isNew).map(\.name)
+        let originalShardCount = original.roles.values.count(where: \.isMaster)
+        if var maxUsedMemory = plan.oldRoom {
             // The data of all present shards must fit into the original number of shards.
-            if plan.movesSlots { room *= Double(shards) / Double(max(1, cluster.shards.count)) }
-            if let overflow = cluster.overflow(beyond: room) { return overflow }
+            if plan.movesSlots { maxUsedMemory *= Double(originalShardCount) / Double(max(1, cluster.shards.count)) }
+            if let overflow = cluster.overflow(beyond: maxUsedMemory) { return overflow }
         }
-        if plan.movesSlots, let shortage = cluster.shortage(keeping: shards, leaving: added) { return shortage }
+        if plan.movesSlots, let shortage = cluster.shortage(keeping: originalShardCount, leaving: addedServers) {
+            return shortage
+        }
         for server in cluster.servers {
-            guard let old = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }), old > 0,
-                let used = server.status?.usedMemory, used > old
+            guard let oldMaxmemory = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }),
+                oldMaxmemory > 0,
+                let used = server.status?.usedMemory, used > oldMaxmemory
             else { continue }
             return "\(server.name) now uses more than its old maxmemory, so it would evict keys or refuse writes"
         }
@@ -108,6 +115,7 @@ extension RolloutProgress {
     }
 }
 
+/// The controller's handlers for the undo steps. Each returns the next decision, or nil once its step is complete.
 extension RolloutController {
     func restoreSettings() -> RolloutDecision? {
         for server in members {
@@ -120,10 +128,11 @@ extension RolloutController {
 
     mutating func restoreRoles() -> RolloutDecision? {
         if let decision = refillShardAtOnce() ?? awaitHealth() { return decision }
-        let old = progress.original.roles
-        if Set(old.values.map(\.shard)) == Set(cluster.roles.values.map(\.shard)) {
-            progress.roles = old
-        } else if !old.isEmpty {
+        let originalRoles = progress.original.roles
+        let hasSameShards = Set(originalRoles.values.map(\.shard)) == Set(cluster.roles.values.map(\.shard))
+        if hasSameShards {
+            progress.roles = originalRoles
+        } else if !originalRoles.isEmpty {
             return reachRoles() ?? once(.tell("slots have moved since the rollout, so the roles stay as they are"))
         }
         return reachRoles()

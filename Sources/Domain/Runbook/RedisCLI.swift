@@ -6,7 +6,7 @@ import Wording
 /// Builds every redis-cli call that Rehearse prints or writes: for hooks, scripts and screens. A password is never
 /// part of a call. It is read inside the server's container, and passed in the environment or on standard input.
 package struct RedisCLI: Sendable {
-    /// The port that a call needs. They differ only if the servers have both a plain port and a TLS port.
+    /// The use of a call, which selects its port. It matters only if the servers have both a plain port and a TLS port.
     package enum Purpose: Sendable {
         case client
         /// A replica at the address that INFO replication lists. The caller passes its port.
@@ -33,7 +33,7 @@ package struct RedisCLI: Sendable {
         }
         version = model.engine.version
         plainPort = model.conf.port
-        // The image decides, because `--set engine` may ask about a server that it does not contain.
+        // The image's name takes precedence, because `--set engine` may simulate a product that the image lacks.
         let isValkey = image.contains("valkey") || (!image.contains("redis") && version.product == .valkey)
         program = isValkey ? "valkey-cli" : "redis-cli"
         isRedis4 = version.product == .redis && version.major < 5
@@ -43,7 +43,7 @@ package struct RedisCLI: Sendable {
     package func name(ofDirective name: String) -> String {
         guard let directive = RedisDirective.named(name) else { return name }
         // The names with "replica" came with Redis 5. Models accept them for any version, to compare versions.
-        if isRedis4, let former = directive.alias { return former }
+        if isRedis4, let legacyName = directive.alias { return legacyName }
         return directive.names(knownTo: version).first ?? name
     }
 
@@ -70,10 +70,12 @@ package struct RedisCLI: Sendable {
         return options
     }
 
-    /// The same with `-p`, unless the port is redis-cli's default or the caller passes it.
+    /// `accessOptions` plus `-p PORT`, unless the port is redis-cli's default or the caller passes it.
     package func options(for purpose: Purpose = .client) -> [String] {
         let port = port(for: purpose)
-        return accessOptions(for: purpose) + (port == 6379 || purpose == .replica ? [] : ["-p", "\(port)"])
+        let defaultPort = 6379
+        let omitsPort = port == defaultPort || purpose == .replica
+        return accessOptions(for: purpose) + (omitsPort ? [] : ["-p", "\(port)"])
     }
 
     package var loginLine: String? { login.loginLine }
@@ -88,18 +90,20 @@ package struct RedisCLI: Sendable {
     package func call(_ command: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
         var client = ([program] + options(for: purpose)).joined(separator: " ")
         if let peer { client = "timeout 2 \(client) \(peer)" }
-        guard sendsAuth else { return "\(client) \(command)" }
+        guard sendsAuthOnStdin else { return "\(client) \(command)" }
         // On standard input, all arguments must be on one line.
         let inputLine = command == "\"$@\"" ? "$*" : command
         return "printf \"%s\\n\" \"AUTH \\\"$REDISCLI_AUTH\\\"\" \"\(inputLine)\" | \(client) | sed 1d"
     }
 
     /// Redis 4's client ignores REDISCLI_AUTH, so AUTH is sent on standard input, and `sed 1d` drops its reply.
-    private var sendsAuth: Bool { isRedis4 && login.password != nil }
+    private var sendsAuthOnStdin: Bool { isRedis4 && login.password != nil }
 
     /// The words after `kubectl exec POD --`, to which the command is appended.
     package func inContainer(for purpose: Purpose = .client) -> String {
-        guard loginLine != nil || sendsAuth else { return ([program] + options(for: purpose)).joined(separator: " ") }
+        guard loginLine != nil || sendsAuthOnStdin else {
+            return ([program] + options(for: purpose)).joined(separator: " ")
+        }
         return "sh -c \(Phrase.shellQuoted(afterLogin(call("\"$@\"", for: purpose)))) sh"
     }
 
@@ -108,11 +112,11 @@ package struct RedisCLI: Sendable {
     package func arguments(for purpose: Purpose) -> [String] {
         let commandLine = [program] + options(for: purpose)
         let hasOnlyPlainWords = commandLine.allSatisfy { Phrase.shellQuoted($0) == $0 }
-        let needsShell = loginLine != nil || sendsAuth || !hasOnlyPlainWords
+        let needsShell = loginLine != nil || sendsAuthOnStdin || !hasOnlyPlainWords
         guard needsShell else { return commandLine }
         let client = commandLine.joined(separator: " ")
         let withAuth = "{ printf 'AUTH \"%s\"\\n' \"$REDISCLI_AUTH\"; cat; } | \(client) | sed 1d"
-        return ["sh", "-c", afterLogin(sendsAuth ? withAuth : "exec \(client) \"$@\""), "sh"]
+        return ["sh", "-c", afterLogin(sendsAuthOnStdin ? withAuth : "exec \(client) \"$@\""), "sh"]
     }
 
     package func afterLogin(_ script: String) -> String { loginLine.map { "\($0); \(script)" } ?? script }
@@ -135,6 +139,7 @@ extension ServerLogin {
             // xargs removes the quotes.
             return "export REDISCLI_AUTH=\"$(sed -n \"s/^ *requirepass  *//p\" \(path) | tail -n 1 | xargs printf %s)\""
         case .rule(let path):
+            // Extracts PASSWORD from the ACL line `user NAME ... >PASSWORD`.
             let rule = "s/^ *user  *\(user ?? "default") .*>\\([^ ]*\\).*/\\1/p"
             return "export REDISCLI_AUTH=\"$(sed -n \"\(rule)\" \(path) | tail -n 1)\""
         }

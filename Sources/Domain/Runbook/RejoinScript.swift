@@ -6,10 +6,12 @@ package import SystemModel
 /// a start script that resolves names once, it outlasts a DNS cache. Unlike a DNS name in `cluster-announce-ip`, it
 /// keeps DNS out of the servers' event loop and out of the clients' redirections.
 package struct RejoinScript {
+    /// The hook's name and version, which appear as a comment in the script.
     private static let marker: String = "rejoin v1"
 
     private let cli: RedisCLI
     private let service: String
+    /// The port of the cluster bus; nil for the default.
     private let clusterPort: Int?
 
     /// - Parameter service: a headless Service that selects the servers' pods, including those that are not Ready.
@@ -45,8 +47,8 @@ package struct RejoinScript {
         let expectedLoop = loop(meetingAt: clusterPort(in: command)).map { unindented($0) }
         let expectedCode = withoutComments(expectedLoop) + [")", launcher]
         // The line after the definitions must call the hook.
-        guard let call = code.firstRange(of: expectedCode)?.upperBound, code.indices.contains(call),
-            code[call] == "rejoin" || code[call].hasPrefix("rejoin;")
+        guard let callIndex = code.firstRange(of: expectedCode)?.upperBound, code.indices.contains(callIndex),
+            code[callIndex] == "rejoin" || code[callIndex].hasPrefix("rejoin;")
         else { return nil }
         let assignment = code.lazy.compactMap { $0.prefixMatch(of: #/service=(?<name>[a-z0-9-]+) /#) }.first
         return assignment.map { String($0.name) }
@@ -64,6 +66,7 @@ package struct RejoinScript {
 
     private static let meetCommand: String = #"CLUSTER MEET "$ip" "$port" "#
 
+    /// The lines of `loop`, with the bus port added to CLUSTER MEET if one is given.
     private static func loop(meetingAt clusterPort: Int?) -> [String] {
         guard let clusterPort else { return loop }
         return loop.map { $0.replacing(meetCommand, with: "\(meetCommand)\(clusterPort) ") }
@@ -75,7 +78,8 @@ package struct RejoinScript {
         service(in: command) == nil ? command : Array(command.dropFirst(4))
     }
 
-    /// The kubelet waits for the hook until its output is closed, so the very process that `&` forks must close it.
+    /// Starts the loop in the background. The kubelet waits until the hook's output is closed, so the subshell
+    /// redirects its own streams with `exec`.
     private static let launcher = "rejoin() { (exec </dev/null >/dev/null 2>&1; keep_rejoining) & }"
 
     /// Runs every 2 s until all peers are connected, for about an hour at most.

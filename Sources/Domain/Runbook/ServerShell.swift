@@ -2,9 +2,12 @@ import Kubernetes
 package import SystemModel
 import Wording
 
-/// The commands that reach a model's servers: through kubectl, or at their addresses. Every name is quoted.
+/// Builds shell commands that reach a model's servers: through kubectl, or at their addresses.
+///
+/// A `server` parameter is the server's number in the model. Every name is quoted for the shell.
 package struct ServerShell: Sendable {
     let model: SystemModel
+    /// Nil if the servers run without Kubernetes.
     let deployment: KubernetesDeployment?
     package let cli: RedisCLI
 
@@ -43,12 +46,12 @@ package struct ServerShell: Sendable {
         return (isDeployment ? "deploy/" : "") + name(of: server)
     }
 
-    /// kubectl uses a pod's first container by default.
+    /// ` -c NAME` for kubectl exec; empty if the server is in the pod's first container, which is kubectl's default.
     private func containerOption(of server: Int) -> String {
         guard let deployment else { return "" }
         let name = deployment.container(of: server).name
-        let first = deployment.roster.set(of: server).template.spec.containers.first
-        return name.isEmpty || first?.name == name ? "" : " -c \(Phrase.shellQuoted(name))"
+        let firstContainer = deployment.roster.set(of: server).template.spec.containers.first
+        return name.isEmpty || firstContainer?.name == name ? "" : " -c \(Phrase.shellQuoted(name))"
     }
 
     // MARK: Addresses
@@ -102,8 +105,8 @@ package struct ServerShell: Sendable {
         guard let deployment else {
             return ["# if the servers have a password: \(cli.program) reads it from the variable REDISCLI_AUTH"]
         }
-        let isSet = deployment.containers.allSatisfy { $0.variables.contains { $0.name == "REDISCLI_AUTH" } }
-        guard !isSet, deployment.login.password == nil else { return [] }
+        let hasAuthVariable = deployment.containers.allSatisfy { $0.variables.contains { $0.name == "REDISCLI_AUTH" } }
+        guard !hasAuthVariable, deployment.login.password == nil else { return [] }
         return ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH"]
     }
 }

@@ -3,9 +3,11 @@ package import RedisCluster
 import Synchronization
 package import SystemModel
 
-/// Everything that decides whether a cluster survives a fault, with the origin of each fact.
+/// The facts that decide whether a cluster survives a fault. Each `Fact` pairs a value with its origin, such as a
+/// server's reply, a file or an assumption. The rules that use them are in Decision.swift and LossRule.swift.
 ///
-/// It never changes. It is a class because the rules use it in inner loops, where copies of the model are too slow.
+/// The state is immutable. It is a class because the rules use it in inner loops, where copies of the model are too
+/// slow.
 package final class ClusterState: Sendable {
     package struct Server: Sendable {
         /// The pod's name or the server's address. Unlike its number, it stays the same when roles change.
@@ -33,20 +35,20 @@ package final class ClusterState: Sendable {
     package let servers: [Server]
     /// The workers or hosts that have servers, or could get some.
     package let workers: [String]
-    /// The workers that can take a pod now; all hosts.
+    /// The workers that can take a pod now. Without Kubernetes, all hosts.
     package let usableWorkers: [String]
-    /// All zones, including a single one and those with one worker.
+    /// All zones, including those that `domains` omits.
     package let zones: [FaultDomain]
-    /// Zones and racks whose loss differs from that of one worker, or of all.
+    /// The zones and racks. A level is omitted if it has only one domain, or only one worker in each.
     package let domains: [FaultDomain]
     /// The placements and roles that the simulation begins with, and their probabilities.
     package let situations: Situations
-    /// Nil if the placement is known.
+    /// The constraints on where the scheduler may put the pods; nil if the placement is known.
     let placementRules: PlacementRules?
     /// The results of `likeliestHarm`, which may look at thousands of situations.
-    private let knownHarms = Mutex<[Fault: Harm?]>([:])
+    private let cachedHarms = Mutex<[Fault: Harm?]>([:])
     /// Caches `assumptions`. Each verdict asks for them, and a large cluster has thousands of verdicts.
-    private let knownAssumptions = Mutex<[MissingEvidence]?>(nil)
+    private let cachedAssumptions = Mutex<[MissingEvidence]?>(nil)
     /// Caches `presentHarm`. The outer nil means not computed yet, and the inner nil means no harm.
     let knownPresentHarm = Mutex<Harm??>(nil)
 
@@ -54,6 +56,7 @@ package final class ClusterState: Sendable {
         self.model = model
         self.isStrict = isStrict
         let evidence = model.evidence
+        // The worker of each server, by server number. The list is nil if the scheduler places the pods.
         let placement: [String?]?
         switch model.deployment {
         case .processes(let processes):
@@ -71,14 +74,14 @@ package final class ClusterState: Sendable {
         domains = model.faultDomains
         situations = Situations(model)
         placementRules = evidence.placement == .unknown ? PlacementRules(model) : nil
-        var zoneNames: [String: String] = [:]
+        var zoneNameByWorker: [String: String] = [:]
         for zone in zones {
-            for worker in zone.workers where zoneNames[worker] == nil { zoneNames[worker] = zone.name }
+            for worker in zone.workers where zoneNameByWorker[worker] == nil { zoneNameByWorker[worker] = zone.name }
         }
         servers = (0..<model.shape.nodes).map { number in
             let record = model.servers[number]
             let worker = placement?[number]
-            let zone = worker.flatMap { zoneNames[$0] }
+            let zone = worker.flatMap { zoneNameByWorker[$0] }
             let role = model.shape.master(of: number).map { Role.replica(of: model.name(ofProcess: $0)) } ?? .master
             let zoneOrigin: Origin = zone == nil ? .unknown : min(evidence.placement, evidence.workers)
             return Server(
@@ -95,15 +98,15 @@ package final class ClusterState: Sendable {
 
     /// The harm in the likeliest situation that has one.
     package func likeliestHarm(of fault: Fault) -> Harm? {
-        if let known = knownHarms.withLock({ $0[fault] }) { return known }
-        let found = situations.all.lazy.compactMap { self.harm(of: fault, in: $0.situation) }.first
-        knownHarms.withLock { $0[fault] = .some(found) }
-        return found
+        if let cached = cachedHarms.withLock({ $0[fault] }) { return cached }
+        let firstHarm = situations.all.lazy.compactMap { self.harm(of: fault, in: $0.situation) }.first
+        cachedHarms.withLock { $0[fault] = .some(firstHarm) }
+        return firstHarm
     }
 
     package var kubernetes: KubernetesDeployment? { model.kubernetes }
 
-    /// Without replicas every server is a master, so there is nothing to know.
+    /// Whether it is known which servers are masters. Without replicas, all of them are.
     package var knowsRoles: Bool { model.evidence.roles.origin.isKnown || !model.shape.isReplicated }
 
     package var knowsPlacement: Bool { placementRules == nil }
@@ -139,7 +142,7 @@ package final class ClusterState: Sendable {
 
     /// The facts that the input can't show, and that are assumed to be normal.
     package var assumptions: [MissingEvidence] {
-        if let known = knownAssumptions.withLock({ $0 }) { return known }
+        if let cached = cachedAssumptions.withLock({ $0 }) { return cached }
         let running = servers.filter { $0.health.value != .down }
         let replicas = running.filter { $0.role.value != .master }
         let masters = running.filter { $0.role.value == .master }
@@ -150,7 +153,7 @@ package final class ClusterState: Sendable {
         if running.contains(where: { $0.writeRefusal.origin == .assumed }) { assumed.append(.writeHealth) }
         if masters.contains(where: { $0.blockingImports.origin == .assumed }) { assumed.append(.slotMigrations) }
         if kubernetes?.resource?.release.isKnown == false { assumed.append(.clusterOperator) }
-        knownAssumptions.withLock { [assumed] in $0 = assumed }
+        cachedAssumptions.withLock { [assumed] in $0 = assumed }
         return assumed
     }
 

@@ -7,44 +7,46 @@ package import SystemModel
 /// Servers are given by their numbers, and a shard lists its master first. In a `Situation`, a server has no worker if
 /// it is down, unscheduled, or a replica that can't take over.
 extension ClusterState {
-    /// Nil if every slot accepts writes again and has all its keys.
+    /// The harm of losing the servers for which `isLost` is true; nil if every slot accepts writes again and has all
+    /// its keys.
     package func harm(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         let loss = situation.losing(isLost)
         if !loss.mastersLost.isEmpty, !loss.hasMajority { return .noQuorum }
         return harmToShards(in: situation, losing: isLost)
     }
 
-    /// The harm that remains if replicas need no votes to take over.
+    /// Like `harm(in:losing:)`, but ignores the quorum, as CLUSTER FAILOVER TAKEOVER does.
     func harmToShards(in situation: Situation, losing isLost: (Int) -> Bool) -> Harm? {
         var harms: [Harm] = []
         // Masters that accept writes again only if a spare replica migrates to them.
         var orphanedMasters = 0
         var spares = 0
         for (shardNumber, shard) in situation.shards.enumerated() {
-            let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
+            let linkedSurvivors = shard.filter { !isLost($0) && isLinked($0, in: situation) }
             let candidates = candidates(of: shard, in: situation, isLost)
             guard !candidates.isEmpty else {
                 let hasStaleCandidate = shard.contains { !isLost($0) && isElectableWithStaleData($0) }
                 harms.append(hasStaleCandidate ? .keysLost : .shardLost)
                 continue
             }
-            // Imports name the master that the input shows, which has the number of its shard. That is not `shard[0]`
-            // if the situation already includes a failover.
+            // In the input, the master of shard n is server n, and slot imports refer to that server. It differs from
+            // `shard[0]` if the situation already includes a failover.
             let originalMaster = shardNumber
             let replacesMaster = !candidates.contains(originalMaster)
             let mayRefuseWrites = candidates.contains { servers[$0].writeRefusal.value != nil }
             if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: shardNumber, isLost)) {
                 harms.append(.writesRefused)
             }
-            let replicas = members.count - 1
-            let needed = candidates.reduce(0) { max($0, replicasNeeded(by: $1)) }
+            let replicaCount = linkedSurvivors.count - 1
+            let requiredReplicas = candidates.reduce(0) { max($0, replicasNeeded(by: $1)) }
             // Only one replica migrates, and only to a master that has had replicas and has none left.
-            if replicas == 0, needed == 1, shard.count > 1 {
+            let needsOneMigratedReplica = replicaCount == 0 && requiredReplicas == 1 && shard.count > 1
+            if needsOneMigratedReplica {
                 orphanedMasters += 1
-            } else if replicas < needed {
+            } else if replicaCount < requiredReplicas {
                 harms.append(.writesRefused)
             }
-            spares += spareReplicas(among: members, keeping: needed)
+            spares += spareReplicas(among: linkedSurvivors, keeping: requiredReplicas)
         }
         if orphanedMasters > spares { harms.append(.writesRefused) }
         if model.evidence.acceptsLostKeys { harms.removeAll { $0 == .keysLost } }
@@ -85,11 +87,11 @@ extension ClusterState {
     }
 
     /// Replicas that can migrate to a master that has lost all of its own (clusterHandleSlaveMigration).
-    private func spareReplicas(among members: [Int], keeping needed: Int) -> Int {
-        guard members.allSatisfy({ servers[$0].conf.value.allowReplicaMigration }) else { return 0 }
-        let barrier = members.reduce(0) { max($0, servers[$1].conf.value.migrationBarrier) }
-        let replicas = members.count - 1
-        return max(0, replicas - max(barrier, needed))
+    private func spareReplicas(among linkedSurvivors: [Int], keeping requiredReplicas: Int) -> Int {
+        guard linkedSurvivors.allSatisfy({ servers[$0].conf.value.allowReplicaMigration }) else { return 0 }
+        let barrier = linkedSurvivors.reduce(0) { max($0, servers[$1].conf.value.migrationBarrier) }
+        let replicaCount = linkedSurvivors.count - 1
+        return max(0, replicaCount - max(barrier, requiredReplicas))
     }
 
     /// Masters that own slots and are unresponsive according to CLUSTER NODES.
@@ -100,7 +102,7 @@ extension ClusterState {
 
     /// The harm before any fault, with the roles and placement that the simulation uses.
     package var presentHarm: Harm? {
-        if let known = knownPresentHarm.withLock({ $0 }) { return known }
+        if let cached = knownPresentHarm.withLock({ $0 }) { return cached }
         let harm = findPresentHarm()
         knownPresentHarm.withLock { $0 = .some(harm) }
         return harm

@@ -1,9 +1,9 @@
 /// Whether a cluster survives a fault. Only `ClusterState.verdict` can create the `survives` case.
 package enum Verdict: Sendable, Equatable {
-    /// It survives in every state that the evidence allows.
+    /// The cluster survives, whatever the facts that the input lacks turn out to be.
     case survives(Proof)
     case fails(Harm)
-    /// The evidence allows states in which it survives and states in which it may not.
+    /// The result depends on facts that the input lacks. `needs` lists them, and is never empty.
     case undecided(needs: [MissingEvidence])
 
     package var isSurvival: Bool { if case .survives = self { true } else { false } }
@@ -28,6 +28,7 @@ package enum Verdict: Sendable, Equatable {
     }
 }
 
+/// The payload of `Verdict.survives`. Its initializer is internal, so other modules can't declare a survival.
 package struct Proof: Sendable, Equatable {
     /// The facts that the input can't show, and that are assumed to be normal.
     package let assumptions: [MissingEvidence]
@@ -66,7 +67,7 @@ package enum Harm: String, Sendable, CaseIterable {
 
 /// Something that the input does not show. The raw values appear in JSON.
 package enum MissingEvidence: String, Sendable, CaseIterable {
-    // Structure, which is never assumed.
+    // Never assumed: if one of these matters, the verdict is undecided.
 
     /// Which servers are masters, and which master each replica follows.
     case roles
@@ -96,6 +97,7 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
 
     /// The servers' settings, if the input has no configuration at all.
     case settings
+    /// Whether the replicas are in sync with their masters.
     case replicaSync
     /// Whether a server is over its `maxmemory` or can't save.
     case writeHealth
@@ -113,7 +115,7 @@ package enum SimulatedResult: Sendable, Equatable {
     case failed(Harm)
     /// The runs don't show whether the downtime is above or below its limit.
     case tooClose
-    /// It passes without data, but the size is unknown and it fails with as much as fits.
+    /// The dataset's size is unknown. The cluster survives when empty, but fails with the largest dataset that fits.
     case failsIfFull
     /// It passes, but the workload is beyond a limit that the runs did not reach.
     case mayNotFit

@@ -1,7 +1,7 @@
 /// The properties of a scenario's `Action`, kept in one place so that a new action defines them once.
 package struct ActionFacts: Sendable, Equatable {
     package enum Kind: Sendable {
-        /// Servers fail, or lose what they need.
+        /// Servers stop or freeze, or run out of memory or disk space, or lose their files.
         case serverFault
         /// A worker fails or is partitioned, along with the servers on it.
         case workerFault
@@ -21,6 +21,7 @@ package struct ActionFacts: Sendable, Equatable {
 
     /// The effect on the targeted servers, if the kind alone does not determine it.
     package enum Impact: Sendable, Equatable {
+        /// None of the effects below.
         case other
         /// A signal ends the process; it may come back at a new address.
         case ends(atNewAddress: Bool)
@@ -28,7 +29,9 @@ package struct ActionFacts: Sendable, Equatable {
         case silent
         /// Pods are told to stop, and their preStop hooks run.
         case gracefulStop
+        /// The worker loses power.
         case poweredOff
+        /// The worker keeps running, but loses its network.
         case cutOff
     }
 
@@ -55,12 +58,12 @@ package struct ActionFacts: Sendable, Equatable {
         self.duration = duration
     }
 
-    /// One line for each action.
+    /// The table of all actions. Each entry gives the kind, the noun and the targets.
     fileprivate init(_ action: Action) {
         self =
             switch action {
-            case .deletePod(let target, let grace):
-                Self(.serverFault, "the deletion of a pod", target).causing(grace == 0 ? .other : .gracefulStop)
+            case .deletePod(let target, let gracePeriod):
+                Self(.serverFault, "the deletion of a pod", target).causing(gracePeriod == 0 ? .other : .gracefulStop)
             case .kill(let target, let duration, let newAddress):
                 Self(.serverFault, "a SIGKILL", target, for: duration).causing(.ends(atNewAddress: newAddress))
             case .terminate(let target, let duration, let newAddress):

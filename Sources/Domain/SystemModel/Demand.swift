@@ -1,8 +1,10 @@
 package import DiscreteEvent
 import Glibc
 
-/// The applications' load on the cluster and the other inputs to sizing: the content of `demand.yaml`. Rates and keys
-/// are the whole cluster's; bytes and seconds unless a name says otherwise.
+/// The applications' load on the cluster and the other inputs to sizing: the content of `demand.yaml`.
+///
+/// Key counts and rates are totals for the whole cluster. Sizes are in bytes, times in seconds and rates per second,
+/// unless a name says otherwise.
 package struct Demand: Sendable {
     package var keys = Amount(0)
     /// Bytes of a key's name.
@@ -21,9 +23,9 @@ package struct Demand: Sendable {
     package var connections = Amount(0)
     /// Requests that a client sends before it reads a reply.
     package var pipelining = 1.0
-    /// The busiest shard's keys relative to the average shard's, at least 1; and the same ratio for load, if it
-    /// differs.
+    /// The key count of the fullest shard divided by that of the average shard; at least 1.
     package var hottestShard = 1.0
+    /// The same ratio for requests; nil means equal to `hottestShard`.
     package var hottestLoad: Double?
     /// The measured shards, in the order of their first slots. They replace the two ratios above as long as the cluster
     /// has that many shards.
@@ -137,24 +139,26 @@ package struct Demand: Sendable {
         package var connectionsAtHalf = 30_000.0
         /// Pause of fork() for each GiB of resident memory (redis.io, latency: 9 to 13 ms, physical and VMware).
         package var forkPerGibibyte = 0.012
-        /// Bytes of a dataset that a child writes in a second, and that a starting server loads.
+        /// Bytes per second that the forked child writes to a snapshot.
         package var snapshotRate = 60e6
+        /// Bytes per second that a starting server loads.
         package var loadRate = 100e6
         /// The source of either rate if nobody has stated or measured it.
         package static let defaultRateSource = "guess: a normal core; less with small keys or elements"
-        /// Both rates were measured on these servers, so their CPU limit does not lower them further. They also
-        /// include the margin on time, so the sizes add none.
+        /// True if `snapshotRate` and `loadRate` were measured on these servers. The CPU limit then does not lower them
+        /// further, and sizing adds no safety margin to the times, because the rates include one.
         package var ratesIncludeCPULimit = false
         /// Ratio of compressed to uncompressed snapshot size.
         package var compression = 1.0
         /// The allocator of redis-server's own build, as in the official image; false for the system's jemalloc.
         package var bundledAllocator = true
-        /// Measured on a live cluster in place of the formulas: bytes of memory for each key, bytes of the
-        /// replication stream for each write.
+        /// Measured memory per key. This and the following measurements replace the formulas; nil if not measured.
         package var bytesPerKey: Double?
+        /// Measured bytes of the replication stream per write.
         package var bytesPerWrite: Double?
-        /// Also measured: snapshot bytes per key, and the bytes that clients send and receive per read.
+        /// Measured snapshot bytes per key.
         package var snapshotPerKey: Double?
+        /// Measured bytes that a client sends, and receives, per read.
         package var bytesPerRequest: Double?
         package var bytesPerReply: Double?
 
@@ -182,7 +186,8 @@ package struct Demand: Sendable {
         package init() {}
     }
 
-    /// The number of keys with a TTL at which as many expire as are created; nil if either figure is unknown.
+    /// The steady-state number of keys with a TTL: creation rate times lifetime. Nil if either is unknown, or if no
+    /// keys expire.
     package var levelOfExpiringKeys: Double? {
         guard let lifetime, newKeys.value > 0, expiring > 0 else { return nil }
         return newKeys.value * lifetime
@@ -193,10 +198,10 @@ package struct Demand: Sendable {
 
     /// The same traffic on exactly this many keys.
     package func holding(keys count: Double) -> Demand {
-        var other = self
-        other.keys.value = count
-        other.newKeys.value = 0
-        return other
+        var adjusted = self
+        adjusted.keys.value = count
+        adjusted.newKeys.value = 0
+        return adjusted
     }
 
     /// The source of a setting; nil if it has its default value.
@@ -213,17 +218,17 @@ package struct Demand: Sendable {
             later[keyPath: amount].value = self[keyPath: amount].after(months: months)
         }
         // If all keys expire, their number stops growing once as many expire as are created.
-        if let level = later.levelOfExpiringKeys, expiring == 1 {
-            later.keys.value = min(later.keys.value, max(keys.value, level))
+        if let steadyStateKeys = later.levelOfExpiringKeys, expiring == 1 {
+            later.keys.value = min(later.keys.value, max(keys.value, steadyStateKeys))
         }
         return later
     }
 
     /// A copy with `factor` times the keys, reads and writes.
     package func scaled(by factor: Double) -> Demand {
-        var other = self
-        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes] { other[keyPath: amount].value *= factor }
-        return other
+        var adjusted = self
+        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes] { adjusted[keyPath: amount].value *= factor }
+        return adjusted
     }
 
     /// True if any amount grows.
@@ -241,6 +246,7 @@ package struct Demand: Sendable {
 /// A distribution of sizes in bytes.
 package struct ByteSizes: Sendable {
     package let distribution: Distribution
+    /// The distribution as it appears in output.
     package let text: String
     /// Sizes of equal probability that represent the distribution, ascending.
     package let points: [Double]
@@ -253,8 +259,9 @@ package struct ByteSizes: Sendable {
         if case .constant(let value) = distribution.form {
             points = [value]
         } else {
-            points = (0..<Self.pointCount).map {
-                distribution.quantile((Double($0) + 0.5) / Double(Self.pointCount)).rounded()
+            points = (0..<Self.pointCount).map { bin in
+                let midpoint = (Double(bin) + 0.5) / Double(Self.pointCount)
+                return distribution.quantile(midpoint).rounded()
             }
         }
     }
@@ -273,6 +280,7 @@ extension [Double] {
     /// The mean of `value` over the elements. It is evaluated once for each series of equal elements.
     package func mean(of value: (Double) -> Double) -> Double {
         var sum: Double = 0
+        // NaN equals nothing, so the first element is always evaluated.
         var last: (element: Double, value: Double) = (.nan, 0)
         for element in self {
             if element != last.element { last = (element, value(element)) }

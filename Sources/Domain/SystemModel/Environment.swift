@@ -18,6 +18,7 @@ package struct Environment: Sendable {
 
     package init() {}
 
+    /// The value and the source of one setting. `path` is its key path in the file, such as `network.withinHost`.
     package struct Provenance: Sendable, Equatable {
         package var path: String
         package var value: String
@@ -40,6 +41,10 @@ package struct Environment: Sendable {
         package static let defaultSource = "default"
     }
 
+    private func hasSource(_ source: String, at path: String) -> Bool {
+        provenance.contains { $0.path == path && $0.source == source }
+    }
+
     /// Replaces a duration that the file omits, and records its source.
     ///
     /// - Parameters:
@@ -49,7 +54,7 @@ package struct Environment: Sendable {
         _ path: String, _ setting: WritableKeyPath<Environment, Distribution>, _ value: Distribution,
         _ source: String, insteadOf omittedSource: String
     ) {
-        guard provenance.contains(where: { $0.path == path && $0.source == omittedSource }) else { return }
+        guard hasSource(omittedSource, at: path) else { return }
         self[keyPath: setting] = value
         recordDefault(path, value.description, source, insteadOf: omittedSource)
     }
@@ -72,7 +77,7 @@ package struct Environment: Sendable {
     /// - Parameter omittedSource: the source label that marks an omitted setting.
     package mutating func setPromptRemoval(insteadOf omittedSource: String) {
         let path = "kubernetesTimings.removal"
-        guard provenance.contains(where: { $0.path == path && $0.source == omittedSource }) else { return }
+        guard hasSource(omittedSource, at: path) else { return }
         kubernetes.removal = KubernetesTimings.promptRemoval
         recordDefault(
             path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: omittedSource)
@@ -81,7 +86,7 @@ package struct Environment: Sendable {
     /// Sets the default for delayed acknowledgements, which occur when bus messages fit in one segment.
     package mutating func setDelayedAcknowledgements(byDefault isDelayed: Bool) {
         let path = "network.delayedAcknowledgements"
-        guard provenance.contains(where: { $0.path == path && $0.source == Provenance.defaultSource }) else { return }
+        guard hasSource(Provenance.defaultSource, at: path) else { return }
         network.delayedAcknowledgements = isDelayed
         recordDefault(path, "\(isDelayed)", Provenance.defaultSource)
     }
@@ -93,8 +98,9 @@ package struct Environment: Sendable {
         let path = "network.linearSynTimeouts"
         let numbers = kernel.split(separator: ".").prefix(2).map { Int($0.prefix { $0.isASCII && $0.isNumber }) }
         guard numbers.count == 2, let major = numbers[0], let minor = numbers[1],
-            provenance.contains(where: { $0.path == path && $0.source == Provenance.defaultSource })
+            hasSource(Provenance.defaultSource, at: path)
         else { return }
+        // Linux 6.5 introduced `tcp_syn_linear_timeouts`, with a default of 4.
         network.linearSynTimeouts = (major, minor) < (6, 5) ? 0 : 4
         recordDefault(path, "\(network.linearSynTimeouts)", "Linux \(kernel) of the nodes")
     }
@@ -259,13 +265,16 @@ package struct Environment: Sendable {
         package var imagePull = Distribution.uniform(10e9, 25e9)
         /// How long a pod that moves to another worker waits for its disk to be detached from the old one.
         package var diskMove = Distribution.lognormal(p50: 15e9, p99: 60e9)
+        /// The interval at which a kubelet renews its node's Lease.
         package var leaseRenew = Distribution.constant(10e9)
         package var nodeMonitorPeriod = Distribution.constant(5e9)
         /// Nil means the release's default: 40 s before 1.32, 50 s since.
         package var nodeMonitorGrace: Distribution?
+        /// How long a pod tolerates an unreachable node before it is evicted.
         package var toleration = Distribution.constant(300e9)
         package var endpoints = Distribution.uniform(10e6, 500e6)
         package var kubeProxy = Distribution.uniform(0, 100e6)
+        /// How long the cluster's DNS keeps serving an outdated answer.
         package var dnsCache = Distribution.uniform(0, 30e9)
         /// Neither the user nor a Corefile states `dnsCache`.
         package var isDNSCacheAssumed = false

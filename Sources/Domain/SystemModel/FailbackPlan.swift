@@ -12,13 +12,15 @@ package struct FailbackPlan {
     private let workerOfServer: [Int]
     private let zoneOfWorker: [Int]
     /// The most masters that can be lost without losing the quorum.
-    private let tolerated: Int
+    private let maxLostMasters: Int
+    /// The master of each shard after `promotions`.
     private(set) var masters: [Int]
     private var mastersOnWorker: [Int]
     private var mastersInZone: [Int]
     private var cost = 0
 
-    /// Weights that keep the four parts of the cost apart for up to 1,000 masters.
+    /// The four parts of the cost are packed into one integer. With up to 1,000 masters, each part outweighs all later
+    /// ones. The last part, the sum of squares for workers, has weight 1.
     private static let weights = (workerExcess: 1 << 50, zoneExcess: 1 << 40, zoneSquares: 1 << 20)
 
     /// - Parameters:
@@ -31,7 +33,7 @@ package struct FailbackPlan {
         self.masters = masters
         self.workerOfServer = workerOfServer
         self.zoneOfWorker = zoneOfWorker
-        tolerated = Quorum(of: shards.count).tolerated
+        maxLostMasters = Quorum(of: shards.count).tolerated
         mastersOnWorker = Array(repeating: 0, count: zoneOfWorker.count)
         mastersInZone = Array(repeating: 0, count: (zoneOfWorker.max() ?? -1) + 1)
         for master in masters { adjustCounts(for: master, by: 1) }
@@ -46,7 +48,8 @@ package struct FailbackPlan {
     /// No set of masters costs less than one that is spread evenly over all workers and zones.
     private var isEven: Bool {
         func isEven(_ counts: [Int]) -> Bool { (counts.max() ?? 0) - (counts.min() ?? 0) <= 1 }
-        return isEven(mastersOnWorker) && isEven(mastersInZone) && (mastersInZone.isEmpty || !zoneOfWorker.contains(-1))
+        let allOrNoWorkersHaveZones = mastersInZone.isEmpty || !zoneOfWorker.contains(-1)
+        return isEven(mastersOnWorker) && isEven(mastersInZone) && allOrNoWorkersHaveZones
     }
 
     private typealias Move = (shard: Int, server: Int)
@@ -55,7 +58,7 @@ package struct FailbackPlan {
     private mutating func adjustCounts(for master: Int, by change: Int) {
         // A sum of squares is smallest if the masters are spread evenly.
         func domainCost(_ masters: Int, excess: Int, squares: Int) -> Int {
-            max(0, masters - tolerated) * excess + masters * masters * squares
+            max(0, masters - maxLostMasters) * excess + masters * masters * squares
         }
         let worker = workerOfServer[master]
         let weights = Self.weights
@@ -69,14 +72,14 @@ package struct FailbackPlan {
         cost += domainCost(mastersInZone[zone], excess: weights.zoneExcess, squares: weights.zoneSquares)
     }
 
-    /// Returns the move that undoes it.
+    /// Makes the server its shard's master, updates the cost, and returns the move that undoes this.
     @discardableResult
     private mutating func promote(_ move: Move) -> Move {
-        let old = masters[move.shard]
-        adjustCounts(for: old, by: -1)
+        let oldMaster = masters[move.shard]
+        adjustCounts(for: oldMaster, by: -1)
         masters[move.shard] = move.server
         adjustCounts(for: move.server, by: 1)
-        return (move.shard, old)
+        return (move.shard, oldMaster)
     }
 
     private mutating func cost(after move: Move) -> Int {
@@ -91,7 +94,8 @@ package struct FailbackPlan {
         return bestPair()
     }
 
-    /// The cheapest promotion among some shards, if it costs less than `limit`; by default, less than now.
+    /// The cheapest promotion in the shards from `firstShard` on; nil unless its cost is below `limit`, which defaults
+    /// to the current cost.
     private mutating func bestMove(from firstShard: Int = 0, below limit: Int? = nil) -> (move: Move, cost: Int)? {
         var best: (move: Move, cost: Int)?
         var lowestCost = limit ?? cost

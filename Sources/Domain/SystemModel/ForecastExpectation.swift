@@ -1,5 +1,8 @@
 package import Quantities
 
+// The parsed form of the conditions that users set on a forecast, such as `milestones.healed p99 < 12s`. A `Quantity`
+// is measured in each run, a `Statistic` summarises it over all runs, and an expectation compares that with a `Limit`.
+
 /// A comparison operator.
 package enum Comparison: String, Sendable, CaseIterable {
     case below = "<"
@@ -88,16 +91,17 @@ package enum Statistic: Sendable, Equatable, CustomStringConvertible {
             event.condition == .holds(true) && event.quantity.kind == .event
                 ? event.quantity.rawValue : "P(\(event))"
         case .mean(let quantity): "\(quantity.rawValue) mean"
-        case .quantile(let quantity, let p): "\(quantity.rawValue) p\(Statistic.percent(p))"
+        case .quantile(let quantity, let probability): "\(quantity.rawValue) p\(Statistic.percent(probability))"
         }
     }
 
     /// Formats a percentage without trailing zeros: 0.999 is `99.9`.
-    private static func percent(_ p: Double) -> String {
-        let thousandths = Int((p * 100_000).rounded())
-        let (whole, rest) = thousandths.quotientAndRemainder(dividingBy: 1000)
-        guard rest > 0 else { return "\(whole)" }
-        var digits = String(rest + 1000).dropFirst()
+    private static func percent(_ probability: Double) -> String {
+        let thousandths = Int((probability * 100_000).rounded())
+        let (whole, decimals) = thousandths.quotientAndRemainder(dividingBy: 1000)
+        guard decimals > 0 else { return "\(whole)" }
+        // Adding 1000 and dropping the leading 1 pads the decimals to three digits.
+        var digits = String(decimals + 1000).dropFirst()
         while digits.last == "0" { digits.removeLast() }
         return "\(whole).\(digits)"
     }

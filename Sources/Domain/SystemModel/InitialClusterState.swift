@@ -8,7 +8,7 @@ package import RedisCluster
 package struct InitialClusterState: Sendable, Equatable {
     /// Indexed by server number; nil draws them at random.
     package var nodeIDs: [NodeName]?
-    /// By pod. An address outside its worker's range is ignored.
+    /// The IP address of each pod, by server number. An address outside its worker's pod CIDR is ignored.
     package var addresses: [String]?
     /// Where each process listens, as CLUSTER NODES reported; nil means loopback addresses.
     package var endpoints: [Endpoint]?
@@ -87,14 +87,17 @@ package struct InitialClusterState: Sendable, Equatable {
         return SlotLayout(parts: slots.compactMap { $0 }.sorted { $0.lowerBound < $1.lowerBound })
     }
 
-    /// The part of the layout that master `index` owns; nil if it owns none.
+    /// The index of this master's range in `layout`; nil if it owns no slots.
     package func part(ofMaster index: Int) -> Int? {
         guard let slots, slots.indices.contains(index) else { return index }
-        guard let own = slots[index] else { return nil }
-        return slots.count { ($0?.lowerBound ?? .max) < own.lowerBound }
+        guard let ownedRange = slots[index] else { return nil }
+        return slots.count { range in
+            guard let range else { return false }
+            return range.lowerBound < ownedRange.lowerBound
+        }
     }
 
-    /// The masters of the layout's parts.
+    /// The numbers of the masters that own slots, in the order of their ranges.
     package func masters(_ shape: ClusterShape) -> [Int] {
         guard let slots else { return Array(0..<shape.masters) }
         return slots.indices.filter { slots[$0] != nil }.sorted {

@@ -37,7 +37,7 @@ package struct KubernetesDeployment: Sendable {
     /// Nil if a server starts without waiting for the other pods.
     package var peerLookup: PeerLookup?
     package var login = ServerLogin()
-    /// Nil if neither the nodes nor the environment state it.
+    /// The cluster's Kubernetes release; nil if neither the nodes nor environment.yaml state it.
     package var release: KubernetesRelease?
     /// True if the data volume of the pods is an NFS mount.
     package var dataOnNFS: Bool
@@ -50,7 +50,7 @@ package struct KubernetesDeployment: Sendable {
     /// The node of each pod at the start of a run, by pod number. If nil, the scheduler places the pods anew in each
     /// run.
     package var placement: [String?]?
-    /// Shared with copies.
+    /// Caches the scheduler's placement distributions. Copies of this deployment share the cache.
     fileprivate var placementCache = PlacementCache()
 
     /// Updates the objects so that their sets match the roster's.
@@ -93,7 +93,7 @@ package struct KubernetesDeployment: Sendable {
         PlacementStudy(objects: objects, roster: roster, version: version)
     }
 
-    /// The probability of each such placement.
+    /// The placements that the scheduler may choose for recreated pods, with their probabilities.
     package var likelyPlacements: PlacementDistribution { placements(by: .likely) ?? .untried }
 
     /// Nil if there are too many placements for an exact distribution.
@@ -119,17 +119,17 @@ package struct KubernetesDeployment: Sendable {
     }
 
     /// Adds a workload whose servers start and stop like those of an existing one.
-    mutating func add(_ set: StatefulSet, like other: Int) {
+    mutating func add(_ set: StatefulSet, like originalSet: Int) {
         let seats = (0..<set.replicas).map { PodRoster.Seat(set: roster.sets.count, ordinal: $0) }
         roster = PodRoster(roster.sets + [set], order: roster.seats + seats)
         objects.statefulSets.append(set)
-        var container = containers[other]
-        if container.name == roster.sets[other].name { container.name = set.name }
+        var container = containers[originalSet]
+        if container.name == roster.sets[originalSet].name { container.name = set.name }
         containers.append(container)
-        stops.append(stops[other])
-        files.append(files[other])
-        announced.append(announced[other])
-        ports = ports.map { $0 + [$0[other]] }
+        stops.append(stops[originalSet])
+        files.append(files[originalSet])
+        announced.append(announced[originalSet])
+        ports = ports.map { $0 + [$0[originalSet]] }
     }
 
     /// Changes the roster, and the sets among the objects with it.

@@ -17,25 +17,25 @@ package struct Rearrangement: Sendable, Equatable {
         let replicaPositions = shards.indices.flatMap { shard in
             shards[shard].indices.dropFirst().map { (shard: shard, position: $0) }
         }
-        // Each server's worker and its domain in each topology.
-        let faultDomains = situation.faultDomains(in: domains)
+        // Each server's location, by level (worker, zone, rack) and then by server number.
+        let locationsByLevel = situation.faultDomains(in: domains)
         // The number of levels (worker, zone, rack) at which all servers of the shard are in one place.
         func confinement(_ shard: [Int]) -> Int {
-            faultDomains.count { domain in shard.allSatisfy { domain[$0] == domain[shard[0]] } }
+            locationsByLevel.count { location in shard.allSatisfy { location[$0] == location[shard[0]] } }
         }
         var didSwap = true
         while didSwap {
             didSwap = false
             for (index, one) in replicaPositions.enumerated() {
                 for other in replicaPositions[(index + 1)...] where other.shard != one.shard {
-                    var left = shards[one.shard]
-                    var right = shards[other.shard]
-                    let before = confinement(left) + confinement(right)
+                    var oneShard = shards[one.shard]
+                    var otherShard = shards[other.shard]
+                    let before = confinement(oneShard) + confinement(otherShard)
                     guard before > 0 else { continue }
-                    (left[one.position], right[other.position]) = (right[other.position], left[one.position])
-                    guard confinement(left) + confinement(right) < before else { continue }
-                    shards[one.shard] = left
-                    shards[other.shard] = right
+                    swap(&oneShard[one.position], &otherShard[other.position])
+                    guard confinement(oneShard) + confinement(otherShard) < before else { continue }
+                    shards[one.shard] = oneShard
+                    shards[other.shard] = otherShard
                     didSwap = true
                 }
             }
@@ -62,12 +62,13 @@ extension Situation {
     /// Each server's location by topology, workers first. A server without a domain shares it with no other.
     fileprivate func faultDomains(in domains: [FaultDomain]) -> [[String]] {
         var faultDomains = [workers.map { $0 ?? "" }]
-        var keys: [String] = []
-        for key in domains.map(\.key) where !keys.contains(key) {
-            keys.append(key)
-            let ofKey = domains.filter { $0.key == key }
+        var seenKeys: [String] = []
+        for key in domains.map(\.key) where !seenKeys.contains(key) {
+            seenKeys.append(key)
+            let domainsOfLevel = domains.filter { $0.key == key }
             let domainNames = workers.enumerated().map { server, worker in
-                guard let worker, let domain = ofKey.first(where: { $0.workers.contains(worker) }) else {
+                guard let worker, let domain = domainsOfLevel.first(where: { $0.workers.contains(worker) }) else {
+                    // A placeholder that equals no other server's location.
                     return "#\(server)"
                 }
                 return domain.name
@@ -89,14 +90,15 @@ package struct Promotions: Sendable, Equatable {
 
     /// Nil if nothing improves.
     package init?(spreading situation: Situation, workers: [String], domains: [FaultDomain] = []) {
-        func after(_ promoted: [Int]) -> Situation { promoted.reduce(situation) { $0.promoting($1) } }
+        func situationAfter(_ promoted: [Int]) -> Situation { promoted.reduce(situation) { $0.promoting($1) } }
+        /// The names of the workers and domains whose loss is fatal after these promotions.
         func fatal(_ promoted: [Int]) -> Set<String> {
-            let reached = after(promoted)
+            let reached = situationAfter(promoted)
             return Set(workers.filter { !reached.losing(worker: $0).recovers })
                 .union(domains.filter { !reached.losing($0).recovers }.map(\.displayName))
         }
-        let before = fatal([])
-        guard !before.isEmpty else { return nil }
+        let fatalBefore = fatal([])
+        guard !fatalBefore.isEmpty else { return nil }
         // `FailbackPlan` knows only one level above the workers, so zones, racks and no such level are tried in turn.
         let topologies = Set(domains.map(\.key)).sorted().map { key in domains.filter { $0.key == key } }
         let choices = (topologies + [[]]).map { zones in
@@ -110,27 +112,29 @@ package struct Promotions: Sendable, Equatable {
             return (promoted: promoted, fatal: fatal(promoted))
         }
         // Prefer the fewest newly fatal losses, then the fewest fatal losses, then the fewest promotions.
-        let best = choices.filter { $0.fatal.count < before.count }.min { one, other in
-            (one.fatal.subtracting(before).count, one.fatal.count, one.promoted.count)
-                < (other.fatal.subtracting(before).count, other.fatal.count, other.promoted.count)
+        let best = choices.filter { $0.fatal.count < fatalBefore.count }.min { one, other in
+            (one.fatal.subtracting(fatalBefore).count, one.fatal.count, one.promoted.count)
+                < (other.fatal.subtracting(fatalBefore).count, other.fatal.count, other.promoted.count)
         }
         guard let best else { return nil }
         replicas = best.promoted
-        result = after(best.promoted)
-        newlyFatal = best.fatal.subtracting(before).sorted()
+        result = situationAfter(best.promoted)
+        newlyFatal = best.fatal.subtracting(fatalBefore).sorted()
     }
 }
 
 extension Situation {
     /// The masters that `FailbackPlan` chooses. A server without a worker is never chosen.
     fileprivate func spreadMasters(over zones: [FaultDomain]) -> [Int] {
-        let names = Set(workers.compactMap(\.self)).sorted()
+        let workerNames = Set(workers.compactMap(\.self)).sorted()
         // Among equal choices, the first shards keep their masters.
-        let running = shards.reversed().map { shard in shard.filter { workers[$0] != nil } }.filter { !$0.isEmpty }
+        let runningShards = shards.reversed().map { shard in shard.filter { workers[$0] != nil } }.filter {
+            !$0.isEmpty
+        }
         return FailbackPlan(
-            shards: running, masters: running.map { $0[0] },
-            workerOfServer: workers.map { $0.flatMap(names.firstIndex) ?? -1 },
-            zoneOfWorker: names.map { name in zones.firstIndex { $0.workers.contains(name) } ?? -1 }
+            shards: runningShards, masters: runningShards.map { $0[0] },
+            workerOfServer: workers.map { $0.flatMap(workerNames.firstIndex) ?? -1 },
+            zoneOfWorker: workerNames.map { name in zones.firstIndex { $0.workers.contains(name) } ?? -1 }
         ).masters.reversed()
     }
 }

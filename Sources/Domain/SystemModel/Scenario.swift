@@ -38,12 +38,14 @@ extension SystemModel {
     /// The default horizon, ns. Kubernetes needs minutes; the protocol needs up to two node timeouts to mark a master
     /// as FAIL, and four for each election that is lost or repeated.
     package var standardHorizon: Int64 {
-        let isKubernetes = if case .kubernetes = deployment { true } else { false }
-        return max(isKubernetes ? 600_000_000_000 : 60_000_000_000, 12 * longestNodeTimeout * 1_000_000)
+        let millisecond: Int64 = 1_000_000
+        let minute = 60_000 * millisecond
+        let minimum = kubernetes == nil ? minute : 10 * minute
+        return max(minimum, 12 * longestNodeTimeout * millisecond)
     }
 }
 
-/// A fault or an operation.
+/// A fault or an operation. Times are ns unless a name says otherwise. A fault with a nil duration never ends.
 package enum Action: Sendable, Equatable {
     /// `kubectl delete pod`, with the grace period in seconds if the scenario overrides the manifest's.
     case deletePod(Target, graceSeconds: Int64?)

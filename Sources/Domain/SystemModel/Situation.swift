@@ -1,8 +1,11 @@
 import Kubernetes
 
-/// One placement of the servers on workers, and which of them are masters.
+/// One placement of the servers on workers, and which of them are masters. Servers are given by their numbers.
+///
+/// `losing` computes the effect of a loss in one situation. `Situations` lists all that a model can be in.
 package struct Situation: Sendable, Equatable {
-    /// The worker of each server; nil for a pod that no node takes.
+    /// The worker of each server. Nil marks a server as unplaced, so that it counts as lost: its pod is unschedulable,
+    /// it is down, or it is a replica that can't be promoted.
     package let workers: [String?]
     /// For each shard its servers, the master first.
     package let shards: [[Int]]
@@ -52,8 +55,10 @@ package struct Situation: Sendable, Equatable {
             shards: Array(shards.prefix(shardsWithSlots)))
     }
 
-    /// Servers that are already down are unplaced. If the running masters form a quorum, any replica of such a master
-    /// may have replaced it. The result lists every possibility, all equally likely, and is never empty.
+    /// The possible situations after the servers in `down` have failed: all equally likely, and at least one.
+    ///
+    /// Those servers become unplaced. If the running masters form a quorum, any running replica of a failed master may
+    /// have replaced it.
     func afterFailovers(down: [Int]) -> [Situation] {
         guard !down.isEmpty else { return [self] }
         let workers = workers.enumerated().map { server, worker in down.contains(server) ? nil : worker }
@@ -62,8 +67,8 @@ package struct Situation: Sendable, Equatable {
         for shard in shards where down.contains(shard[0]) {
             let candidates = shard.dropFirst().filter { workers[$0] != nil }
             guard !candidates.isEmpty else { continue }
-            let tried = candidates.prefix(max(1, Self.maxCombinations / possibilities.count))
-            possibilities = possibilities.flatMap { possibility in tried.map(possibility.promoting) }
+            let consideredReplicas = candidates.prefix(max(1, Self.maxCombinations / possibilities.count))
+            possibilities = possibilities.flatMap { possibility in consideredReplicas.map(possibility.promoting) }
         }
         return possibilities
     }
@@ -172,8 +177,7 @@ package struct Situations: Sendable {
 }
 
 extension SystemModel {
-    /// The pods' situation, with only the servers that count; nil without Kubernetes, or if the scheduler places the
-    /// pods.
+    /// The likeliest situation of the pods; nil without Kubernetes, or if the input does not show their workers.
     package var placedPods: Situation? {
         guard case .kubernetes(let deployment) = deployment, deployment.placement != nil else { return nil }
         return Situations(self).likeliest

@@ -3,6 +3,8 @@ import Kubernetes
 package import RedisCluster
 
 /// A system to simulate: its components, timings and requirements. It is validated, and immutable during a run.
+///
+/// Servers, also called processes or nodes here, are numbered from 0 with the masters first: see `ClusterShape`.
 package struct SystemModel: Sendable {
     package var name: String
     package var engine: Engine
@@ -16,14 +18,17 @@ package struct SystemModel: Sendable {
     package var defect: Defect?
     /// The health and own configuration of each server.
     @Indirect package var servers = ServerRecords()
+    /// How much the input shows about roles, placement and workers.
     package var evidence = Evidence()
     package var formatOptions = DataFormat.Options()
     /// The pods that don't have their workload's current template, by name.
     package var outdatedPods: [String: PodRevision] = [:]
-    /// The values in the files of the directives that CONFIG SET has changed. A server gets them when it restarts.
+    /// For each directive that CONFIG SET has changed, its value in the configuration files. A server returns to that
+    /// value when it restarts.
     package var restartDirectives: [String: String] = [:]
     /// Nil if the user describes the dataset only by its loading time.
     @Indirect package var workload: Workload?
+    /// The data size and write rate with which each shard's replication is simulated.
     package var shardLoad = ShardLoad()
 
     package init(
@@ -45,8 +50,7 @@ package struct SystemModel: Sendable {
 package struct ClusterShape: Sendable, Equatable {
     package let masters: Int
     package private(set) var replicasPerMaster: Int
-    /// The master of each replica if not assigned round-robin: as redis-cli attaches them, as `cluster.follows` says,
-    /// or as a recorded cluster has it.
+    /// The master of each replica: entry `i` belongs to server `masters + i`. Nil if replicas are assigned round-robin.
     package private(set) var attachments: [Int]?
 
     package init(masters: Int, replicasPerMaster: Int) {
@@ -54,7 +58,7 @@ package struct ClusterShape: Sendable, Equatable {
         self.replicasPerMaster = replicasPerMaster
     }
 
-    /// A cluster whose replicas are spread as `attachments` says: a master below `masters` for each.
+    /// - Parameter attachments: the number of each replica's master, in `0..<masters`.
     package init(masters: Int, attachments: [Int]) {
         self.masters = masters
         // The minimum over all masters; some may have more.
@@ -62,6 +66,7 @@ package struct ClusterShape: Sendable, Equatable {
         self.attachments = attachments
     }
 
+    /// The number of servers, masters and replicas together.
     package var nodes: Int { masters + (attachments?.count ?? masters * replicasPerMaster) }
 
     /// The master that process `index` replicates at creation; nil for a master.

@@ -35,22 +35,23 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
     /// The next duration of the stream in ns, in 0 ... `longest`.
     @inlinable @inline(__always)
     public func sample(_ stream: inout RandomStream) -> Int64 {
-        // The result is a linear interpolation (a chord) between two neighbouring entries of the table.
-        // One multiplication yields both the cell's index and the position in it. Numbers are converted by placing
-        // bits, which is faster than the processor's conversions and needs no checks: 52 bits below an exponent of 0
-        // make a number in 1 ..< 2, and adding 1.5 * 2^52 leaves a rounded integer in the lower bits.
+        // The result is interpolated linearly between two neighbouring entries of the table. Numbers are converted by
+        // placing bits, which is faster than the processor's conversions and needs no checks.
         let bits = stream.next()
+        // The product's high word is the cell's index, and its low word is the position within the cell.
         let (cell, position) = bits.multipliedFullWidth(by: cells)
-        let point = quantiles + Int(truncatingIfNeeded: cell)
+        let cellStart = quantiles + Int(truncatingIfNeeded: cell)
+        // 52 bits under the exponent of 1.0 make a number in 1 ..< 2. The subtraction moves it into (0, 1).
         let fraction = Double(bitPattern: position >> 12 | 0x3FF0_0000_0000_0000) - (1 - 0x1p-53)
-        let chord = point[0] + (point[1] - point[0]) * fraction
-        if chord < 0x1p51 {
-            return Int64(bitPattern: (chord + 0x1.8p52).bitPattern) &- Int64(bitPattern: (0x1.8p52).bitPattern)
+        let interpolated = cellStart[0] + (cellStart[1] - cellStart[0]) * fraction
+        if interpolated < 0x1p51 {
+            // Adding 1.5 * 2^52 leaves the rounded integer in the low bits of the sum.
+            return Int64(bitPattern: (interpolated + 0x1.8p52).bitPattern) &- Int64(bitPattern: (0x1.8p52).bitPattern)
         }
         return slowPathSample(bits)
     }
 
-    /// A sample of more than 2^51 ns (26 days), or one whose chord is NaN.
+    /// A sample of more than 2^51 ns (26 days), or one in a cell that is marked with NaN.
     @usableFromInline @inline(never)
     func slowPathSample(_ bits: UInt64) -> Int64 {
         let uniform = (Double(Int64(bits >> 12)) + 0.5) * 0x1p-52
@@ -83,24 +84,26 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
 // MARK: Distributions written in code; invalid arguments trap
 
 extension Distribution {
-    public static func constant(_ value: Double) -> Distribution { known(.constant(value)) }
+    public static func constant(_ value: Double) -> Distribution { validated(.constant(value)) }
 
-    public static func uniform(_ low: Double, _ high: Double) -> Distribution { known(.uniform(low: low, high: high)) }
+    public static func uniform(_ low: Double, _ high: Double) -> Distribution {
+        validated(.uniform(low: low, high: high))
+    }
 
-    public static func exponential(mean: Double) -> Distribution { known(.exponential(mean: mean)) }
+    public static func exponential(mean: Double) -> Distribution { validated(.exponential(mean: mean)) }
 
-    public static func lognormal(p50: Double, p99: Double) -> Distribution { known(.lognormal(p50: p50, p99: p99)) }
+    public static func lognormal(p50: Double, p99: Double) -> Distribution { validated(.lognormal(p50: p50, p99: p99)) }
 
     /// `cv` is the standard deviation over the mean.
-    public static func gamma(mean: Double, cv: Double) -> Distribution { known(.gamma(mean: mean, cv: cv)) }
+    public static func gamma(mean: Double, cv: Double) -> Distribution { validated(.gamma(mean: mean, cv: cv)) }
 
     public static func weibull(shape: Double, mean: Double) -> Distribution {
-        known(.weibull(shape: shape, mean: mean))
+        validated(.weibull(shape: shape, mean: mean))
     }
 
     /// Linear in the probability between measured quantiles, and constant beyond the first and the last.
     public static func quantiles(_ points: [(p: Double, value: Double)]) -> Distribution {
-        known(.quantiles(points.map { Quantile(p: $0.p, value: $0.value) }))
+        validated(.quantiles(points.map { Quantile(p: $0.p, value: $0.value) }))
     }
 
     /// A copy with `nanoseconds` added to every duration.
@@ -116,7 +119,7 @@ extension Distribution {
         return try Distribution(form.scaled(by: factor), offset: offset * factor)
     }
 
-    private static func known(_ form: Form) -> Distribution {
+    private static func validated(_ form: Form) -> Distribution {
         do { return try Distribution(form) } catch { preconditionFailure("\(error.what): \(error.why)") }
     }
 }

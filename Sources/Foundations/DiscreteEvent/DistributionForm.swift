@@ -41,26 +41,28 @@ extension Distribution.Form {
     /// The quantile in ns at probability `p`. The caller also passes `q = 1 - p`, because a `p` near 1 has lost the
     /// precision that the upper tail needs.
     func quantile(p: Double, q: Double) -> Double {
-        let lower = p <= 0.5
+        let isLowerHalf = p <= 0.5
         switch self {
         case .constant(let value):
             return value
         case .uniform(let low, let high):
-            return lower ? low + (high - low) * p : high - (high - low) * q
+            return isLowerHalf ? low + (high - low) * p : high - (high - low) * q
         case .exponential(let mean):
             if mean == 0 { return 0 }
-            return lower ? exponential_quantile(p, mean) : exponential_upper_quantile(q, mean)
+            return isLowerHalf ? exponential_quantile(p, mean) : exponential_upper_quantile(q, mean)
         case .lognormal(let p50, _):
             if logSigma == 0 { return p50 }
-            return p50 * (lower ? lognormal_quantile(p, 0, logSigma) : lognormal_upper_quantile(q, 0, logSigma))
+            return p50 * (isLowerHalf ? lognormal_quantile(p, 0, logSigma) : lognormal_upper_quantile(q, 0, logSigma))
         case .gamma(let mean, let cv):
             if cv == 0 { return mean }
-            return mean * cv * cv * Self.standardGammaQuantile(lower ? p : q, shape: 1 / (cv * cv), lower: lower)
+            // A gamma distribution has shape 1 / cv^2 and scale mean * cv^2.
+            return mean * cv * cv
+                * Self.standardGammaQuantile(isLowerHalf ? p : q, shape: 1 / (cv * cv), lower: isLowerHalf)
         case .weibull(let shape, let mean):
             let scale = mean / exp(log_gamma(1 + 1 / shape))
-            return lower ? weibull_quantile(p, scale, shape) : weibull_upper_quantile(q, scale, shape)
+            return isLowerHalf ? weibull_quantile(p, scale, shape) : weibull_upper_quantile(q, scale, shape)
         case .quantiles(let points):
-            return Self.interpolated(points, at: lower ? p : 1 - q)
+            return Self.interpolated(points, at: isLowerHalf ? p : 1 - q)
         }
     }
 
@@ -104,9 +106,10 @@ extension Distribution.Form {
         func isTooLow(_ x: Double) -> Bool {
             lower ? gamma_probability(x, shape, 1) < probability : gamma_upper_probability(x, shape, 1) > probability
         }
-        let found = lower ? gamma_quantile(probability, shape, 1) : gamma_upper_quantile(probability, shape, 1)
-        let reached = lower ? gamma_probability(found, shape, 1) : gamma_upper_probability(found, shape, 1)
-        if (reached - probability).magnitude <= 1e-6 * probability { return found }
+        let gslQuantile = lower ? gamma_quantile(probability, shape, 1) : gamma_upper_quantile(probability, shape, 1)
+        let actualProbability =
+            lower ? gamma_probability(gslQuantile, shape, 1) : gamma_upper_probability(gslQuantile, shape, 1)
+        if (actualProbability - probability).magnitude <= 1e-6 * probability { return gslQuantile }
         var low = 0.0
         var high = shape + 1
         while isTooLow(high) { high *= 2 }
@@ -127,6 +130,7 @@ extension Distribution.Form {
         return low.value + (high.value - low.value) * ((p - low.p) / (high.p - low.p))
     }
 
+    /// The area under the quantile function: a rectangle at each end, and trapezoids between the points.
     private static func mean(of points: [Distribution.Quantile]) -> Double {
         guard let first = points.first, let last = points.last else { return .nan }
         var sum = first.value * first.p + last.value * (1 - last.p)

@@ -32,6 +32,8 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @usableFromInline var isFirstTaken = false
     @usableFromInline var clock: Int64 = 0
 
+    /// Sequence number 1, shifted above the 24 slot bits. It is also the step between sequence numbers, and the maximum
+    /// number of slots.
     @inlinable @inline(__always) static var firstSequence: UInt64 { 1 << 24 }
     @inlinable @inline(__always) static var slotMask: UInt64 { firstSequence - 1 }
 
@@ -71,6 +73,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
         precondition(time < 1 << 62, "event times end at 2^62 ns")
         let slot = isFirstTaken ? slotOfFirst : allocateSlot()
         isFirstTaken = false
+        // The stamp is the low half of the key: sequence and slot. It identifies the event for `cancel`.
         let stamp = sequence | UInt64(truncatingIfNeeded: slot)
         sequence += Self.firstSequence
         payloads[slot] = payload
@@ -107,6 +110,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @inlinable
     public mutating func cancel(_ token: EventToken) -> Bool {
         let slot = Int(truncatingIfNeeded: token.stamp & Self.slotMask)
+        // The event is pending if its slot still has its stamp, unless it was just taken and its key left in place.
         guard token.stamp != 0, slot < usedSlots, !isFirstTaken || slot != slotOfFirst,
             UInt64(truncatingIfNeeded: tournament[slot]) == token.stamp
         else { return false }
@@ -155,6 +159,7 @@ extension EventList {
     /// Prefetches the likely next event's data while this one is handled.
     @inlinable @inline(never)
     static func prefetchUpcoming(_ tournament: EventTournament, _ payloads: UnsafeMutablePointer<Payload>) {
+        // The mask keeps the index in bounds if no other event is pending.
         let slot = slot(tournament.likelyFirst(without: slot(tournament.first))) & (tournament.width &- 1)
         prefetch(payloads + slot)
         tournament.prefetchPath(from: slot)
@@ -191,10 +196,10 @@ extension EventList {
         let wider = EventTournament(widening: tournament)
         tournament.deallocate()
         tournament = wider
-        let more = UnsafeMutablePointer<Payload>.allocate(capacity: wider.width)
-        more.update(from: payloads, count: usedSlots)
+        let widerPayloads = UnsafeMutablePointer<Payload>.allocate(capacity: wider.width)
+        widerPayloads.update(from: payloads, count: usedSlots)
         payloads.deallocate()
-        payloads = more
+        payloads = widerPayloads
         // The free list is empty, or the list would not have to grow.
         freeSlots.deallocate()
         freeSlots = .allocate(capacity: wider.width)

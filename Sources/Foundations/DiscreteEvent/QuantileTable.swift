@@ -17,7 +17,8 @@ final class QuantileTable: @unchecked Sendable {
     /// The tilt for importance sampling; nil if draws are uniform over the quantiles.
     let tilt: TailTilt?
 
-    /// Quantiles at `cells` equal steps of probability from the near end of a tail, in immortal storage.
+    /// Quantiles at `cells` equal steps of probability, for the body or for a tail. A tail's grid starts at the extreme
+    /// end, so an upper tail's values descend.
     struct TailGrid: @unchecked Sendable {
         let values: UnsafeMutablePointer<Double>
         let cells: Int
@@ -38,9 +39,9 @@ final class QuantileTable: @unchecked Sendable {
     }
 
     private static let cells = 512
-    /// The fraction of a grid that the next finer one covers, and the number of grids for each tail.
-    private static let outer = 0x1p-5
-    private static let tails = 2
+    /// The fraction of a grid that the next finer grid covers.
+    private static let tailFraction = 0x1p-5
+    private static let gridsPerTail = 2
     private static let tables = Mutex<[Key: QuantileTable]>([:])
 
     private struct Key: Hashable {
@@ -54,7 +55,7 @@ final class QuantileTable: @unchecked Sendable {
         try Distribution.Form.checkDuration(offset, "the offset")
         let key = Key(form: form, offset: offset)
         return try tables.withLock { (tables) throws(DistributionError) in
-            if let known = tables[key] { return known }
+            if let cached = tables[key] { return cached }
             guard let table = QuantileTable(form, offset) else {
                 throw DistributionError(what: "\(form)", why: "its quantiles cannot be computed")
             }
@@ -68,9 +69,9 @@ final class QuantileTable: @unchecked Sendable {
         self.form = form
         self.offset = offset
         tilt = nil
-        let straight = form.isLinear
-        body = TailGrid(cells: straight ? 2 : Self.cells) { Self.quantile(form, offset, p: $0, q: 1 - $0) }
-        let widths = straight ? [] : (1...Self.tails).map { pow(Self.outer, Double($0)) }
+        let isLinear = form.isLinear
+        body = TailGrid(cells: isLinear ? 2 : Self.cells) { Self.quantile(form, offset, p: $0, q: 1 - $0) }
+        let widths = isLinear ? [] : (1...Self.gridsPerTail).map { pow(Self.tailFraction, Double($0)) }
         lowerTails = Self.immortal(
             widths.map { width in
                 TailGrid(cells: Self.cells) { Self.quantile(form, offset, p: $0 * width, q: 1 - $0 * width) }
@@ -82,7 +83,7 @@ final class QuantileTable: @unchecked Sendable {
         for grid in [body] + Array(lowerTails) + Array(upperTails) {
             for index in 0...grid.cells where grid.values[index].isNaN { return nil }
         }
-        if !straight { markSlowPathCells() }
+        if !isLinear { markSlowPathCells() }
     }
 
     /// Stores grids in memory that is never freed, like their values, so that reading them needs no reference counting.
@@ -116,12 +117,12 @@ final class QuantileTable: @unchecked Sendable {
         let fromBelow = p < 0.5
         let grids = fromBelow ? lowerTails : upperTails
         // The relative position in the grid; exact, since a grid's width is a power of two.
-        var position = (fromBelow ? p : 1 - p) * (1 / Self.outer)
+        var position = (fromBelow ? p : 1 - p) * (1 / Self.tailFraction)
         var index = 0
         while index < grids.count, position < 1 {
             let value = grids[index].interpolated(position)
             if !value.isNaN { return value }
-            position *= 1 / Self.outer
+            position *= 1 / Self.tailFraction
             index += 1
         }
         return exact(p)
@@ -130,7 +131,7 @@ final class QuantileTable: @unchecked Sendable {
     /// Sets the outer cells of each grid, and those with a corner, to NaN, so that a sample there takes the slow path.
     private func markSlowPathCells() {
         // For a piecewise linear distribution, interpolation fails only at the corners.
-        let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.outer) : 0
+        let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.tailFraction) : 0
         for index in 0..<outerCells {
             body.values[index] = .nan
             body.values[Self.cells - index] = .nan
@@ -139,15 +140,17 @@ final class QuantileTable: @unchecked Sendable {
         }
         for corner in form.corners {
             Self.markCorner(body, corner)
-            var width = Self.outer
+            var width = Self.tailFraction
             for (lower, upper) in zip(lowerTails, upperTails) {
                 Self.markCorner(lower, corner / width)
                 Self.markCorner(upper, (1 - corner) / width)
-                width *= Self.outer
+                width *= Self.tailFraction
             }
         }
     }
 
+    /// Marks the cell that contains a kink of the quantile function. `position` is relative to the grid. A kink outside
+    /// the grid, or exactly between two cells, needs no mark.
     private static func markCorner(_ grid: TailGrid, _ position: Double) {
         let scaled = position * Double(grid.cells)
         if scaled < Double(grid.cells) && scaled != scaled.rounded() { grid.values[Int(scaled)] = .nan }

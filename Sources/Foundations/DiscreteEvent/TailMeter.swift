@@ -13,7 +13,7 @@ public final class TailMeter {
     public struct Tally: Sendable, Equatable {
         /// Draws of the distribution.
         public var draws = 0
-        /// Draws whose tail probability was below the distribution's `extreme`.
+        /// Extreme draws in the lower and the upper tail: see the parameter `extreme` of `tilted`.
         public var lower = 0
         public var upper = 0
     }
@@ -25,6 +25,7 @@ public final class TailMeter {
     public private(set) var logWeight = 0.0
     /// By distribution, in the order in which they were made.
     public private(set) var tallies: [Tally] = []
+    /// Keeps the tables alive, because a `Distribution` does not retain its table.
     private var tables: [QuantileTable] = []
 
     public init() {}
@@ -62,7 +63,9 @@ public final class TailMeter {
 final class TailTilt: @unchecked Sendable {
     private let base: QuantileTable
     private unowned let meter: TailMeter
+    /// The distribution's index in the meter's `tallies`.
     private let index: Int
+    /// These three are the parameters of `TailMeter.tilted`.
     private let lower: Double
     private let upper: Double
     private let extreme: Double
@@ -82,31 +85,33 @@ final class TailTilt: @unchecked Sendable {
     /// The quantile in ns that is drawn for a uniform.
     func quantile(_ uniform: Double) -> Double {
         let probability = probability(uniform)
-        let chord = base.body.interpolated(probability)
-        return chord.isNaN ? base.interpolated(probability) : chord
+        let interpolated = base.body.interpolated(probability)
+        return interpolated.isNaN ? base.interpolated(probability) : interpolated
     }
 
-    /// The probability in (0, 1) whose quantile is drawn for a uniform.
+    /// Maps a uniform to the probability in (0, 1) whose quantile is drawn, and records the draw's weight in the meter.
+    /// The uniform's range is split in three: untilted draws, the lower tail and the upper tail.
     private func probability(_ uniform: Double) -> Double {
-        let body = 1 - lower - upper
-        var below: Double
-        var above: Double
-        if uniform < body {
-            below = uniform / body
-            above = 1 - below
-        } else if uniform < body + lower {
-            below = exp(TailTilt.logFloor * (uniform - body) / lower)
-            above = 1 - below
+        let untiltedFraction = 1 - lower - upper
+        var probabilityBelow: Double
+        var probabilityAbove: Double
+        if uniform < untiltedFraction {
+            probabilityBelow = uniform / untiltedFraction
+            probabilityAbove = 1 - probabilityBelow
+        } else if uniform < untiltedFraction + lower {
+            probabilityBelow = exp(TailTilt.logFloor * (uniform - untiltedFraction) / lower)
+            probabilityAbove = 1 - probabilityBelow
         } else {
-            above = exp(TailTilt.logFloor * (uniform - body - lower) / upper)
-            below = 1 - above
+            probabilityAbove = exp(TailTilt.logFloor * (uniform - untiltedFraction - lower) / upper)
+            probabilityBelow = 1 - probabilityAbove
         }
         // Exclude 0 and 1, which a continuous distribution never draws.
-        below = min(max(below, 0x1p-53), 1 - 0x1p-53)
-        above = min(max(above, 0x1p-53), 1 - 0x1p-53)
-        let density = body + lower * TailTilt.density(below) + upper * TailTilt.density(above)
-        meter.count(index, -log(density), isLow: below < extreme, isHigh: above < extreme)
-        return below
+        probabilityBelow = min(max(probabilityBelow, 0x1p-53), 1 - 0x1p-53)
+        probabilityAbove = min(max(probabilityAbove, 0x1p-53), 1 - 0x1p-53)
+        let density =
+            untiltedFraction + lower * TailTilt.density(probabilityBelow) + upper * TailTilt.density(probabilityAbove)
+        meter.count(index, -log(density), isLow: probabilityBelow < extreme, isHigh: probabilityAbove < extreme)
+        return probabilityBelow
     }
 
     /// The density of a probability that is log-uniform in `floor` ... 1.

@@ -34,11 +34,12 @@ package final class ChildProcess: Sendable {
 
     /// Valid until the process is reaped.
     package let pid: Int32
+    /// Whether the child leads its own process group, which `kill` addresses by the negative PID.
     private let leadsGroup: Bool
     private let state = Mutex(State())
 
     /// A process that waits for a dead NFS server may not even end when it is killed.
-    private static let timeToDie: Duration = .seconds(5)
+    private static let timeoutAfterKill: Duration = .seconds(5)
 
     init(pid: Int32, leadsGroup: Bool) {
         self.pid = pid
@@ -60,7 +61,7 @@ package final class ChildProcess: Sendable {
     package func wait(timeout: Duration, unless isCancelled: () -> Bool = { false }) -> Ending {
         if let ending = poll(for: timeout, unless: isCancelled) { return ending }
         send(SIGKILL)
-        _ = poll(for: Self.timeToDie) { false }
+        _ = poll(for: Self.timeoutAfterKill) { false }
         return isCancelled() ? .cancelled : .timedOut
     }
 
@@ -73,6 +74,7 @@ package final class ChildProcess: Sendable {
     /// The peak resident memory of a reaped process.
     package var peakKibibytes: Int { state.withLock { $0.usage.ru_maxrss } }
 
+    /// Nil if the process still runs at the timeout or on cancellation.
     private func poll(for timeout: Duration, unless isCancelled: () -> Bool) -> Ending? {
         // This clock stops while a laptop sleeps, as the child does.
         let start = SuspendingClock.now
@@ -85,6 +87,7 @@ package final class ChildProcess: Sendable {
         }
     }
 
+    /// Reaps the process if it has ended, without blocking. Nil while it runs.
     private func ending() -> Ending? {
         state.withLock { state in
             if let ending = state.ending { return ending }

@@ -18,10 +18,11 @@ package final class ThreadPool: Sendable {
         var resuming: [DispatchSemaphore] = []
     }
 
+    /// One call of `share`. The calling thread is the batch's owner, and the threads that run `work` are its members.
     private final class Batch: Sendable {
         /// Takes items until none is left.
         let work: @Sendable () -> Void
-        /// The threads that could still join, and those that are working. Only changed under the pool's lock.
+        /// How many more threads may join. The atomics only satisfy `Sendable`: they change under the pool's lock.
         let vacancies: Atomic<Int>
         let members = Atomic(0)
         /// The thread that started the batch has run out of items, and needs the core of the last member.
@@ -54,13 +55,13 @@ package final class ThreadPool: Sendable {
     /// - Parameter onWait: called about ten times a second, if the caller is not one of the pool's threads.
     func share(among count: Int, onWait: () -> Void, _ work: @escaping @Sendable () -> Void) {
         let batch = Batch(count: count, work: work)
-        let takesPart = Self.current === self
+        let isPoolThread = Self.current === self
         state.withLock { state in
             state.open.append(batch)
-            if takesPart { join(batch, &state) }
+            if isPoolThread { join(batch, &state) }
             assignCores(&state)
         }
-        guard takesPart else {
+        guard isPoolThread else {
             while batch.finished.wait(timeout: .now() + .milliseconds(100)) == .timedOut { onWait() }
             return
         }
@@ -79,12 +80,12 @@ package final class ThreadPool: Sendable {
         guard let pool = current else { return wait() }
         pool.state.withLock { pool.releaseCore(&$0) }
         wait()
-        let turn = DispatchSemaphore(value: 0)
+        let coreGranted = DispatchSemaphore(value: 0)
         pool.state.withLock { state in
-            state.resuming.append(turn)
+            state.resuming.append(coreGranted)
             pool.assignCores(&state)
         }
-        turn.wait()
+        coreGranted.wait()
     }
 
     // MARK: Cores
@@ -94,7 +95,7 @@ package final class ThreadPool: Sendable {
         if batch.vacancies.subtract(1, ordering: .relaxed).newValue == 0 { state.open.removeAll { $0 === batch } }
     }
 
-    /// Returns true for the last member.
+    /// Closes the batch, because a member leaves only when no items are left. Returns true for the last member.
     private func leave(_ batch: Batch, _ state: inout State) -> Bool {
         state.open.removeAll { $0 === batch }
         return batch.members.subtract(1, ordering: .relaxed).newValue == 0
@@ -105,6 +106,7 @@ package final class ThreadPool: Sendable {
         assignCores(&state)
     }
 
+    /// Gives each free core to a resuming thread, or else to a new thread for the oldest open batch.
     private func assignCores(_ state: inout State) {
         while state.freeCores > 0 {
             if !state.resuming.isEmpty {
@@ -127,7 +129,8 @@ package final class ThreadPool: Sendable {
             let isLast = leave(batch, &state)
             state.spareThreads += 1
             // The last member passes its core straight to the batch's owner, if that has given up its own.
-            if !isLast || !batch.ownerNeedsCore.load(ordering: .relaxed) { state.freeCores += 1 }
+            let passesCoreToOwner = isLast && batch.ownerNeedsCore.load(ordering: .relaxed)
+            if !passesCoreToOwner { state.freeCores += 1 }
             assignCores(&state)
             if isLast { batch.finished.signal() }
         }
@@ -146,6 +149,7 @@ package final class ThreadPool: Sendable {
         pthread_getspecific(poolKey).map { Unmanaged<ThreadPool>.fromOpaque($0).takeUnretainedValue() }
     }
 
+    /// Boxes a closure, so that it can pass through `pthread_create` as a pointer.
     private final class ThreadBody {
         let run: @Sendable () -> Void
 

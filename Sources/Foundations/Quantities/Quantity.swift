@@ -15,6 +15,7 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     case worstSlotUnserved
     /// When the milestone was reached, after the fault; infinite if it never was.
     case milestone(Milestone)
+    /// Any other measurement of a run, such as the number of promotions.
     case figure(Figure)
 
     package static let allCases: [Quantity] =
@@ -65,8 +66,8 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
     }
 
     package init?(rawValue: String) {
-        guard let found = Quantity.allCases.first(where: { $0.rawValue == rawValue }) else { return nil }
-        self = found
+        guard let quantity = Quantity.allCases.first(where: { $0.rawValue == rawValue }) else { return nil }
+        self = quantity
     }
 
     /// Aliases for the quantities: the names of a sample's fields.

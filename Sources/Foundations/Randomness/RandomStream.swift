@@ -23,7 +23,11 @@ public struct RandomStream: Sendable, Equatable {
     @inlinable
     public init(seed: UInt64, runNumber: UInt64, purpose: StreamPurpose, entity: UInt64) {
         // The constant is "Rehearse" in ASCII.
-        self.init(key: mixed(mixed(mixed(mixed(0x5265_6865_6172_7365, seed), runNumber), purpose.rawValue), entity))
+        var key = mixed(0x5265_6865_6172_7365, seed)
+        key = mixed(key, runNumber)
+        key = mixed(key, purpose.rawValue)
+        key = mixed(key, entity)
+        self.init(key: key)
     }
 
     /// The next 64 uniform bits.
@@ -101,6 +105,7 @@ public enum StreamPurpose: UInt64, Sendable {
 }
 
 @inlinable @inline(__always)
+/// One step of SplitMix64, the generator that xoshiro's authors recommend for seeding.
 func splitMix64(_ state: inout UInt64) -> UInt64 {
     state &+= 0x9E37_79B9_7F4A_7C15
     var z = state
@@ -110,6 +115,7 @@ func splitMix64(_ state: inout UInt64) -> UInt64 {
 }
 
 @inlinable @inline(__always)
+/// Hashes one more part of a stream's name into its key.
 func mixed(_ accumulated: UInt64, _ part: UInt64) -> UInt64 {
     var state = accumulated ^ (part &* 0xD6E8_FEB8_6659_FD93)
     return splitMix64(&state)

@@ -19,9 +19,9 @@ package struct Summary: Sendable, Equatable {
         let n = Double(samples.count)
         // Sum in ascending order, so that the order of the observations can't affect the last digit.
         let mean = sorted.reduce(0, +) / n
-        let squares = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) }
+        let squaredDeviations = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) }
         self.mean = mean
-        standardDeviation = samples.count < 2 ? 0 : (squares / (n - 1)).squareRoot()
+        standardDeviation = samples.count < 2 ? 0 : (squaredDeviations / (n - 1)).squareRoot()
     }
 
     /// The mean with Student's interval: exact for normal observations, good for many of any kind.
@@ -30,8 +30,8 @@ package struct Summary: Sendable, Equatable {
     package func meanEstimate(confidence: Double = 0.95, atLeast lowest: Double = -.infinity) -> Estimate {
         guard count > 1 else { return Estimate(value: mean, interval: Interval(low: -.infinity, high: .infinity)) }
         let t = student_quantile(0.5 + confidence / 2, Double(count - 1))
-        let half = t * standardDeviation / Double(count).squareRoot()
-        return Estimate(value: mean, interval: Interval(low: max(lowest, mean - half), high: mean + half))
+        let halfWidth = t * standardDeviation / Double(count).squareRoot()
+        return Estimate(value: mean, interval: Interval(low: max(lowest, mean - halfWidth), high: mean + halfWidth))
     }
 
     /// The quantile at p in 0 ... 1, linear between observations (Hyndman and Fan's type 7, as R and NumPy have it).
@@ -47,7 +47,7 @@ package struct Summary: Sendable, Equatable {
     /// The number of observations below the true quantile is binomial. The ends are the innermost observations that
     /// leave at most half of the error probability on each side, or infinite if even the outermost leaves more.
     package func quantileEstimate(_ p: Double, confidence: Double = 0.95) -> Estimate {
-        let error = (1 - confidence) / 2
+        let errorPerSide = (1 - confidence) / 2
         let n = count
         let probability = min(max(p, 0), 1)
         /// The chance that at least `k` observations lie below the quantile, falling in k.
@@ -58,15 +58,15 @@ package struct Summary: Sendable, Equatable {
             default: beta_probability(probability, Double(k), Double(n - k + 1))
             }
         }
-        // The lower end misses if fewer observations than its rank lie below the quantile, and the upper end if at
-        // least as many as its rank do.
-        let low = Self.count(in: n) { chance(atLeast: $0) >= 1 - error }
-        let high = Self.count(in: n) { chance(atLeast: $0) > error } + 1
+        // Ranks count from 1; 0 and n + 1 mean that no observation is far enough out. The lower end misses the quantile
+        // if fewer than `lowRank` observations lie below it, and the upper end if at least `highRank` do.
+        let lowRank = Self.count(in: n) { chance(atLeast: $0) >= 1 - errorPerSide }
+        let highRank = Self.count(in: n) { chance(atLeast: $0) > errorPerSide } + 1
         let value = quantile(probability)
         // In a very small sample the outermost observation may lie on the wrong side of the interpolated quantile.
         let interval = Interval(
-            low: low >= 1 ? min(sorted[low - 1], value) : -.infinity,
-            high: high <= n ? max(sorted[high - 1], value) : .infinity)
+            low: lowRank >= 1 ? min(sorted[lowRank - 1], value) : -.infinity,
+            high: highRank <= n ? max(sorted[highRank - 1], value) : .infinity)
         return Estimate(value: value, interval: interval)
     }
 
@@ -83,13 +83,13 @@ package struct Summary: Sendable, Equatable {
     /// The fraction of the distribution below the k-th of n values has a beta distribution. For even n, the two middle
     /// values bound the median from below and above.
     package func medianBand(ofTrials trials: Int, probability: Double) -> Interval {
-        let error = (1 - probability) / 2
+        let errorPerSide = (1 - probability) / 2
         let n = max(trials, 1)
         func end(_ rank: Int, _ p: Double) -> Double {
             let value = quantile(beta_quantile(p, Double(rank), Double(n - rank + 1)))
             return value.isNaN ? .infinity : value
         }
-        return Interval(low: end((n + 1) / 2, error), high: end(n / 2 + 1, 1 - error))
+        return Interval(low: end((n + 1) / 2, errorPerSide), high: end(n / 2 + 1, 1 - errorPerSide))
     }
 
     /// The fraction of observations at or below a value.

@@ -11,7 +11,7 @@ package enum Phrase {
     /// A duration in ns; infinite is "no end".
     package static func duration(_ nanoseconds: Double) -> String {
         guard nanoseconds.isFinite else { return "no end" }
-        let (number, unit) = scaled(nanoseconds)
+        let (number, unit) = numberAndUnit(nanoseconds)
         return unit.isEmpty ? number : "\(number) \(unit)"
     }
 
@@ -29,8 +29,8 @@ package enum Phrase {
     package static func interval(low: Double, high: Double) -> String {
         guard low.isFinite else { return high.isFinite ? "up to \(duration(high))" : "unknown" }
         guard high.isFinite else { return "\(duration(low)) or more" }
-        let first = scaled(low)
-        let last = scaled(high)
+        let first = numberAndUnit(low)
+        let last = numberAndUnit(high)
         guard first.unit == last.unit, !last.unit.isEmpty else { return "\(duration(low)) to \(duration(high))" }
         return "\(first.number) to \(last.number) \(last.unit)"
     }
@@ -38,24 +38,25 @@ package enum Phrase {
     /// A change in ns with its interval, all in the unit of the largest value, so that a tiny change does not look like
     /// a large number.
     package static func change(_ value: Double, low: Double, high: Double) -> String {
-        let ends = [low, high].filter(\.isFinite)
+        let finiteEnds = [low, high].filter(\.isFinite)
         guard value.isFinite else { return duration(value) }
-        let largest = ([value] + ends).map(\.magnitude).max() ?? 0
+        let largest = ([value] + finiteEnds).map(\.magnitude).max() ?? 0
         guard largest >= 0.5 else { return "0" }
         let unit = unit(for: largest)
         func number(_ value: Double) -> String { Digits.fixed(value / unit.scale, unit.decimals) }
         let sign = value > 0 ? "+" : ""
         let change = "\(sign)\(number(value)) \(unit.name)"
-        guard ends.count == 2 else { return change }
+        guard finiteEnds.count == 2 else { return change }
         return "\(change) (\(number(low)) to \(number(high)) \(unit.name))"
     }
 
-    private static func scaled(_ nanoseconds: Double) -> (number: String, unit: String) {
+    private static func numberAndUnit(_ nanoseconds: Double) -> (number: String, unit: String) {
         if nanoseconds.magnitude < 0.5 { return ("0", "") }
         let unit = unit(for: nanoseconds.magnitude)
         return (Digits.fixed(nanoseconds / unit.scale, unit.decimals), unit.name)
     }
 
+    /// The display unit for a duration. Limits such as 999.5 keep a value from being rounded up to "1000 ms".
     private static func unit(for nanoseconds: Double) -> (scale: Double, decimals: Int, name: String) {
         switch nanoseconds {
         case ..<999.5: (1, 0, "ns")
@@ -141,6 +142,7 @@ package enum Phrase {
     /// Bytes in powers of 1024, as the Mi of manifests and the mb of redis.conf are.
     package static func bytes(_ bytes: Double) -> String {
         guard bytes.isFinite else { return "no end" }
+        // The factor 0.9995 selects the larger unit for a value that is only just below it.
         for (name, scale) in [("TiB", 0x1p40), ("GiB", 0x1p30), ("MiB", 0x1p20), ("KiB", 0x1p10)]
         where bytes.magnitude >= scale * 0.9995 {
             let value = bytes / scale

@@ -6,11 +6,11 @@ package struct ClientCall {
     package private(set) var user: String?
     package private(set) var usesSocket = false
     package private(set) var hasCertificate = false
-    /// It names a CA, or does not verify the server.
+    /// The call has `--cacert`, `--cacertdir` or `--insecure`.
     package private(set) var trustsServer = false
     private(set) var password: String?
     package private(set) var asksForPassword = false
-    /// Only the pod knows the value of `-u`, which may have a password.
+    /// The value of `-u` is a variable that the manifests don't resolve. It may contain a password.
     package private(set) var hasUnknownURI = false
     /// It joins the password to its option, as in `--pass=VALUE`. redis-cli refuses that.
     package private(set) var hasJoinedPassword = false
@@ -19,6 +19,7 @@ package struct ClientCall {
     package private(set) var clusterArguments: [String] = []
     /// `--cluster-replicas`
     package private(set) var replicas: Int?
+    /// `--cluster-slave` or `--cluster-master-id`: the node is added as a replica.
     package private(set) var addsReplica = false
     package private(set) var masterID: String?
     /// The Redis commands that the call sends, each as a list of words.
@@ -47,7 +48,7 @@ package struct ClientCall {
             guard word.hasPrefix("-"), word.count > 1 else {
                 // redis-cli stops parsing options at the first other word, except in cluster manager mode.
                 if !isRedisTrib, clusterArguments.isEmpty {
-                    // `redis-cli $OPTIONS cluster failover`
+                    // An unresolved variable before the command is taken for options: `redis-cli $OPTIONS ping`.
                     if word.hasPrefix("$"), !rest.isEmpty {
                         hasUnknownOptions = true
                         continue
@@ -107,8 +108,9 @@ package struct ClientCall {
             user = login.count > 1 ? login[0] : nil
             password = login.last
         }
-        port = parts.last?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
-        host = parts.last.map { String($0.prefix { $0 != ":" && $0 != "/" }) }
+        let hostAndPort = parts.last
+        port = hostAndPort?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
+        host = hostAndPort.map { String($0.prefix { $0 != ":" && $0 != "/" }) }
     }
 
     /// The words of the first `CLUSTER FAILOVER` command, in lower case; nil if the call sends none.

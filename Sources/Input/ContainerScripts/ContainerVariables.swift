@@ -3,11 +3,12 @@ package import SavedText
 
 /// The environment variables of a container, as far as the manifests give them.
 package struct ContainerVariables: Sendable, Equatable {
+    /// The values that the manifests show, by variable name. `Labels` serves as a string dictionary here.
     private var values: Labels = [:]
     /// The variables that are set, whether their value is known or not.
-    private var names: Set<String> = []
+    private var definedNames: Set<String> = []
     /// The pod fields that variables take their value from: `metadata.name`, `status.podIP`.
-    private var fields: Labels = [:]
+    private var fieldPaths: Labels = [:]
     /// False if a Secret or ConfigMap that is missing from the manifests may set more variables.
     package private(set) var isComplete: Bool
 
@@ -35,7 +36,7 @@ package struct ContainerVariables: Sendable, Equatable {
             for name in container.variableMaps { add(configMap(name), prefix: "") }
         }
         for variable in container.variables {
-            names.insert(variable.name)
+            definedNames.insert(variable.name)
             switch variable.source {
             case .text(let text): values[variable.name] = substituted(text)
             case .configMap(let map, let key): values[variable.name] = configMap(map)?.data[key]
@@ -48,7 +49,7 @@ package struct ContainerVariables: Sendable, Equatable {
     private mutating func add(secretKeys: [String: Bool]?, prefix: String) {
         if secretKeys == nil { isComplete = false }
         for (key, isEmpty) in secretKeys ?? [:] {
-            names.insert(prefix + key)
+            definedNames.insert(prefix + key)
             values[prefix + key] = isEmpty ? "" : nil
         }
     }
@@ -59,7 +60,7 @@ package struct ContainerVariables: Sendable, Equatable {
             return
         }
         for entry in map.data.entries {
-            names.insert(prefix + entry.key)
+            definedNames.insert(prefix + entry.key)
             values[prefix + entry.key] = entry.value
         }
     }
@@ -67,9 +68,9 @@ package struct ContainerVariables: Sendable, Equatable {
     /// Reads `valueFrom`: records a reference to a pod field, or that the referenced key of a Secret is empty.
     private mutating func read(_ variable: YAMLNode, _ secret: (String) -> [String: Bool]?) {
         guard let name = variable["name"]?.text, let source = variable["valueFrom"] else { return }
-        fields[name] = source["fieldRef"]?["fieldPath"]?.text
+        fieldPaths[name] = source["fieldRef"]?["fieldPath"]?.text
         guard let reference = source["secretKeyRef"], let key = reference["key"]?.text,
-            let keys = reference["name"]?.text.flatMap(secret), keys[key] ?? false
+            let isEmptyByKey = reference["name"]?.text.flatMap(secret), isEmptyByKey[key] ?? false
         else { return }
         values[name] = ""
     }
@@ -78,7 +79,7 @@ package struct ContainerVariables: Sendable, Equatable {
     package func overridden(by assigned: [String: String]) -> ContainerVariables {
         var variables = self
         for (name, value) in assigned {
-            variables.names.insert(name)
+            variables.definedNames.insert(name)
             variables.values[name] = ShellText.isKnown(value) ? ShellText.plain(value) : nil
         }
         return variables
@@ -87,9 +88,9 @@ package struct ContainerVariables: Sendable, Equatable {
     package subscript(name: String) -> String? { values[name] }
 
     /// Whether the variable has a non-empty value, known or not.
-    package func isSet(_ name: String) -> Bool { names.contains(name) && values[name] != "" }
+    package func isSet(_ name: String) -> Bool { definedNames.contains(name) && values[name] != "" }
 
-    func isPodName(_ name: String) -> Bool { fields[name] == "metadata.name" }
+    func isPodName(_ name: String) -> Bool { fieldPaths[name] == "metadata.name" }
 
     /// Whether a text is the pod's own name or address: `$POD_IP`, `${POD_NAME}.redis`, `$(hostname -i)`.
     package func isPodItself(_ text: String) -> Bool {
@@ -100,7 +101,7 @@ package struct ContainerVariables: Sendable, Equatable {
 
     /// Whether a variable holds the pod's own name or address. Guessed from its name if the manifest doesn't say.
     private func holdsPodIdentity(_ name: String) -> Bool {
-        if let field = fields[name] { return ["metadata.name", "status.podIP", "status.podIPs"].contains(field) }
+        if let field = fieldPaths[name] { return ["metadata.name", "status.podIP", "status.podIPs"].contains(field) }
         return ["HOSTNAME", "POD_IP", "POD_NAME", "PODIP", "MY_POD_IP", "MY_POD_NAME"].contains(name)
     }
 
@@ -112,21 +113,22 @@ package struct ContainerVariables: Sendable, Equatable {
         var rest = text[...]
         while let dollar = rest.firstIndex(of: "$") {
             result += rest[..<dollar]
-            let after = rest[rest.index(after: dollar)...]
-            guard after.first == "(", let end = after.firstIndex(of: ")") else {
+            let afterDollar = rest[rest.index(after: dollar)...]
+            guard afterDollar.first == "(", let closingParenthesis = afterDollar.firstIndex(of: ")") else {
                 result += "$"
-                rest = after
+                rest = afterDollar
                 continue
             }
-            let next = after.index(after: end)
-            if let known = values[String(after[after.index(after: after.startIndex)..<end])] {
+            let afterReference = afterDollar.index(after: closingParenthesis)
+            let name = String(afterDollar[..<closingParenthesis].dropFirst())
+            if let known = values[name] {
                 addedBytes += known.utf8.count
                 guard addedBytes <= Self.maxGrowthBytes else { return text }
                 result += known
             } else {
-                result += rest[dollar..<next]
+                result += rest[dollar..<afterReference]
             }
-            rest = rest[next...]
+            rest = rest[afterReference...]
         }
         return result + rest
     }

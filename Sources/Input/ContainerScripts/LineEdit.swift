@@ -1,6 +1,8 @@
 import Glibc
 
 /// A line-by-line sed command: `s/PATTERN/TEXT/`, `d` or `c TEXT`, for all lines or for those that match `/PATTERN/`.
+///
+/// Start scripts often edit redis.conf with sed. `LineEditReader` parses such commands, and `apply` repeats them.
 package struct LineEdit: Equatable {
     fileprivate enum Command: Equatable {
         /// `isKnown` is false if the replacement has a variable whose value is unknown. `everywhere` is the flag `g`.
@@ -22,7 +24,7 @@ package struct LineEdit: Equatable {
     /// The most bytes that one command may add to a text.
     private static let maxGrowthBytes = 1 << 20
 
-    /// Deleted lines become nil.
+    /// Edits the lines in place. A deleted line becomes nil, so the others keep their indices.
     func apply(to lines: inout [WrittenFile.Line?]) {
         let address = address.map(CompiledPattern.init)
         var addedBytes = 0
@@ -82,40 +84,42 @@ private final class CompiledPattern {
     private func match(in line: ContiguousArray<CChar>, from start: Int) -> [Range<Int>]? {
         guard isValid, line.count <= Self.longestLine else { return nil }
         // The whole match, and the groups \1 to \9.
-        var found = [regmatch_t](repeating: regmatch_t(), count: 10)
+        var groups = [regmatch_t](repeating: regmatch_t(), count: 10)
         let result = line.withUnsafeBufferPointer { bytes in
-            regexec(&expression, bytes.baseAddress! + start, found.count, &found, start > 0 ? REG_NOTBOL : 0)
+            regexec(&expression, bytes.baseAddress! + start, groups.count, &groups, start > 0 ? REG_NOTBOL : 0)
         }
         guard result == 0 else { return nil }
-        return found.map { $0.rm_so < 0 ? 0..<0 : (start + Int($0.rm_so))..<(start + Int($0.rm_eo)) }
+        // A group that took no part in the match has a negative offset, and becomes an empty range.
+        return groups.map { $0.rm_so < 0 ? 0..<0 : (start + Int($0.rm_so))..<(start + Int($0.rm_eo)) }
     }
 
     /// Nil if nothing matches.
     func replacing(in text: String, by pieces: [LineEdit.Piece], _ everywhere: Bool) -> String? {
         let line = text.utf8CString
+        // The C string's last element is its NUL terminator.
         let end = line.count - 1
         func bytes(_ range: Range<Int>) -> [UInt8] { line[range].map(UInt8.init(bitPattern:)) }
         var result: [UInt8] = []
-        var next = 0
+        var offset = 0
         var isChanged = false
-        while next <= end, let found = match(in: line, from: next) {
-            result += bytes(next..<found[0].lowerBound)
+        while offset <= end, let groups = match(in: line, from: offset) {
+            result += bytes(offset..<groups[0].lowerBound)
             for piece in pieces {
                 switch piece {
                 case .text(let text): result += text.utf8
-                case .group(let number): result += bytes(found[number])
+                case .group(let number): result += bytes(groups[number])
                 }
             }
             isChanged = true
-            next = found[0].upperBound
+            offset = groups[0].upperBound
             // After an empty match, continue after the next character.
-            if found[0].isEmpty {
-                result += bytes(next..<min(next + 1, end))
-                next += 1
+            if groups[0].isEmpty {
+                result += bytes(offset..<min(offset + 1, end))
+                offset += 1
             }
-            guard everywhere, next < end, result.count <= Self.longestLine else { break }
+            guard everywhere, offset < end, result.count <= Self.longestLine else { break }
         }
-        return isChanged ? String(decoding: result + bytes(min(next, end)..<end), as: UTF8.self) : nil
+        return isChanged ? String(decoding: result + bytes(min(offset, end)..<end), as: UTF8.self) : nil
     }
 }
 
@@ -152,7 +156,7 @@ struct LineEditReader {
         }
         switch rest.popFirst() {
         case "s": return substitution().map { LineEdit(address: address, action: $0) }
-        case "d": return endsHere ? LineEdit(address: address, action: .delete) : nil
+        case "d": return isAtEndOfCommand ? LineEdit(address: address, action: .delete) : nil
         case "c":
             guard skip(" \t\\\n") else { return nil }
             let text = rest.prefix { $0 != "\n" }
@@ -162,14 +166,14 @@ struct LineEditReader {
         }
     }
 
-    private var endsHere: Bool { rest.first.map { " \t;\n".unicodeScalars.contains($0) } ?? true }
+    private var isAtEndOfCommand: Bool { rest.first.map { " \t;\n".unicodeScalars.contains($0) } ?? true }
 
     private mutating func substitution() -> LineEdit.Command? {
         guard let delimiter = rest.popFirst(), let old = part(to: delimiter), let new = part(to: delimiter),
             var pattern = LinePattern(old, isExtended: isExtended), let pieces = Self.pieces(of: new)
         else { return nil }
         var everywhere = false
-        while !endsHere, let flag = rest.popFirst() {
+        while !isAtEndOfCommand, let flag = rest.popFirst() {
             switch flag {
             case "g": everywhere = true
             case "i", "I": pattern.ignoresCase = true
@@ -182,34 +186,34 @@ struct LineEditReader {
     /// The text up to the next delimiter. An escaped delimiter loses its backslash.
     private mutating func part(to delimiter: Unicode.Scalar) -> String? {
         var part = String.UnicodeScalarView()
-        while let next = rest.popFirst() {
-            if next == delimiter { return String(part) }
-            if next == "\\", let escaped = rest.popFirst() {
-                if escaped != delimiter { part.append(next) }
+        while let character = rest.popFirst() {
+            if character == delimiter { return String(part) }
+            if character == "\\", let escaped = rest.popFirst() {
+                if escaped != delimiter { part.append(character) }
                 part.append(escaped)
             } else {
-                part.append(next)
+                part.append(character)
             }
         }
         return nil
     }
 
-    /// Nil if the replacement converts letter case.
+    /// Splits a replacement at `&` and `\1` to `\9`. Nil if it converts letter case, as `\U` does.
     private static func pieces(of replacement: String) -> [LineEdit.Piece]? {
         var pieces: [LineEdit.Piece] = []
         var text = ""
         var rest = replacement[...]
-        while let next = rest.popFirst() {
-            let escaped = next == "\\" ? rest.popFirst() : nil
+        while let character = rest.popFirst() {
+            let escaped = character == "\\" ? rest.popFirst() : nil
             let digit = escaped.flatMap { Int(String($0)) }
-            if let group = next == "&" ? 0 : digit {
+            if let group = character == "&" ? 0 : digit {
                 pieces += [.text(ShellText.plain(text)), .group(group)]
                 text = ""
             } else if let escaped {
                 guard !"ULEul".contains(escaped) else { return nil }
                 text.append(escaped == "n" ? "\n" : escaped)
             } else {
-                text.append(next)
+                text.append(character)
             }
         }
         return pieces + [.text(ShellText.plain(text))]

@@ -88,6 +88,7 @@ package struct ServerStartReader {
         return start
     }
 
+    /// Interprets the container's command to find the server's command line. Sets `calls` to the redis-cli calls.
     private mutating func trace(_ container: Container, _ calls: inout [ClientCall]) -> ServerStart {
         files.enter(container, mounted: { [script] in script($0)?.text }, identity: identity)
         files.startsEmpty = startsEmpty
@@ -101,26 +102,27 @@ package struct ServerStartReader {
         var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
         calls = run.commands.compactMap(\.clientCall)
+        // Commands inside `$(...)`, and those that run in another pod, can't start this container's server.
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
-        let starts = commands.indices.filter { Self.server(in: commands[$0]) != nil }
-        let serverCommand = starts.last { !commands[$0].isInBackground } ?? starts.last
+        let serverIndices = commands.indices.filter { Self.server(in: commands[$0]) != nil }
+        let serverIndex = serverIndices.last { !commands[$0].isInBackground } ?? serverIndices.last
         // Earlier commands are traced for the files that they write.
-        for command in run.commands(before: serverCommand.map { commands[$0] }) {
+        for command in run.commands(before: serverIndex.map { commands[$0] }) {
             files.run(command, Shell(words[0], image: image) ?? .bash)
         }
-        guard let serverCommand, let serverWord = Self.server(in: commands[serverCommand]) else {
+        guard let serverIndex, let programIndex = Self.server(in: commands[serverIndex]) else {
             return startByUntracedCommand(commands, run)
         }
-        var start = Self.server(
-            commands[serverCommand].words[(serverWord + 1)...].map(ShellText.plain),
-            pid1Shell: commands[serverCommand].pid1Shell)
+        let serverCommand = commands[serverIndex]
+        let arguments = serverCommand.words[(programIndex + 1)...].map(ShellText.plain)
+        var start = Self.server(arguments, pid1Shell: serverCommand.pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.hasShell = !ServerStart.isServer(first)
         start.runsInBackground =
-            commands[serverCommand].isInBackground
-            && commands[serverCommand...].dropFirst().contains(where: Self.keepsRunning)
+            serverCommand.isInBackground
+            && commands[serverIndex...].dropFirst().contains(where: Self.keepsRunning)
         start.deleted = files.deletions
-        start.directory = ShellText.plain(commands[serverCommand].directory)
+        start.directory = ShellText.plain(serverCommand.directory)
         return start
     }
 
@@ -195,12 +197,12 @@ struct ShellCall {
 
     init(_ words: [String]) {
         var rest = words.dropFirst()
-        var isCommand = false
+        var hasInlineScript = false
         while let word = rest.first, word.hasPrefix("-") || word.hasPrefix("+") {
             rest = rest.dropFirst()
             if word == "--" { break }
             guard !word.hasPrefix("--") else { continue }
-            if word.contains("c") { isCommand = true }
+            if word.contains("c") { hasInlineScript = true }
             let turnsOn = word.first == "-"
             let longOption = word.hasSuffix("o") ? rest.first : nil
             if word.contains("e") || longOption == "errexit" { exitsOnError = turnsOn }
@@ -209,9 +211,9 @@ struct ShellCall {
             if word.hasSuffix("o") || word.hasSuffix("O") { rest = rest.dropFirst() }
         }
         let first = rest.first
-        if isCommand { script = first } else { file = first }
+        if hasInlineScript { script = first } else { file = first }
         // With `-c`, the word after the script is its `$0`.
-        arguments = Array(rest.dropFirst(isCommand ? 2 : 1))
+        arguments = Array(rest.dropFirst(hasInlineScript ? 2 : 1))
     }
 }
 

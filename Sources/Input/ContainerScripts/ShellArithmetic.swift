@@ -29,31 +29,32 @@ struct ShellArithmetic {
 
     private func isAhead(_ symbol: String) -> Bool { bytes[index...].starts(with: symbol.utf8) }
 
-    private mutating func take(_ symbol: String) -> Bool {
+    private mutating func consume(_ symbol: String) -> Bool {
         guard isAhead(symbol) else { return false }
         index += symbol.utf8.count
         return true
     }
 
+    /// Evaluates a whole expression, which may have the form `a ? b : c`.
     private mutating func conditional() -> Int? {
         depth += 1
         defer { depth -= 1 }
         guard depth < Self.maxDepth else { return nil }
-        let condition = operation(0)
-        guard take("?") else { return condition }
-        let first = conditional()
-        guard take(":") else { return nil }
-        let second = conditional()
-        return condition.flatMap { $0 != 0 ? first : second }
+        let condition = binaryExpression(0)
+        guard consume("?") else { return condition }
+        let valueIfTrue = conditional()
+        guard consume(":") else { return nil }
+        let valueIfFalse = conditional()
+        return condition.flatMap { $0 != 0 ? valueIfTrue : valueIfFalse }
     }
 
     /// Evaluates the operators of `binaryOperators[level]` and those that bind tighter.
-    private mutating func operation(_ level: Int) -> Int? {
+    private mutating func binaryExpression(_ level: Int) -> Int? {
         guard level < Self.binaryOperators.count else { return operand() }
-        var value = operation(level + 1)
+        var value = binaryExpression(level + 1)
         while let symbol = Self.binaryOperators[level].first(where: isAhead) {
             index += symbol.utf8.count
-            let right = operation(level + 1)
+            let right = binaryExpression(level + 1)
             value = value.flatMap { left in right.flatMap { Self.result(left, symbol, $0) } }
         }
         return value
@@ -81,29 +82,30 @@ struct ShellArithmetic {
         }
     }
 
+    /// Evaluates a number, a variable, an assignment, a unary operator or an expression in parentheses.
     private mutating func operand() -> Int? {
         depth += 1
         defer { depth -= 1 }
         guard depth < Self.maxDepth, index < bytes.count else { return nil }
-        if take("(") {
+        if consume("(") {
             let value = conditional()
-            return take(")") ? value : nil
+            return consume(")") ? value : nil
         }
-        for (symbol, step) in [("++", 1), ("--", -1)] where take(symbol) { return change(name(), by: step) }
-        if take("-") { return operand().flatMap { $0 == .min ? nil : -$0 } }
-        if take("+") { return operand() }
-        if take("!") { return operand().map { $0 == 0 ? 1 : 0 } }
+        for (symbol, step) in [("++", 1), ("--", -1)] where consume(symbol) { return increment(name(), by: step) }
+        if consume("-") { return operand().flatMap { $0 == .min ? nil : -$0 } }
+        if consume("+") { return operand() }
+        if consume("!") { return operand().map { $0 == 0 ? 1 : 0 } }
         let name = name()
         if let number = Int(name) { return number }
         guard !name.isEmpty else { return nil }
         let value = self[name]
-        if take("++") {
-            _ = change(name, by: 1)
-        } else if take("--") {
-            _ = change(name, by: -1)
-        } else if take("+=") {
+        if consume("++") {
+            _ = increment(name, by: 1)
+        } else if consume("--") {
+            _ = increment(name, by: -1)
+        } else if consume("+=") {
             return set(name, value.flatMap { left in conditional().flatMap { Self.result(left, "+", $0) } })
-        } else if take("-=") {
+        } else if consume("-=") {
             return set(name, value.flatMap { left in conditional().flatMap { Self.result(left, "-", $0) } })
         } else if isAhead("="), !isAhead("==") {
             index += 1
@@ -112,11 +114,12 @@ struct ShellArithmetic {
         return value
     }
 
+    /// A variable's value, including assignments made earlier in this expression.
     private subscript(name: String) -> Int? {
         assigned.last { $0.name == name }.map { $0.value } ?? variable(name)
     }
 
-    private mutating func change(_ name: String, by step: Int) -> Int? {
+    private mutating func increment(_ name: String, by step: Int) -> Int? {
         set(name, self[name].flatMap { Self.result($0, "+", step) })
     }
 
@@ -125,6 +128,7 @@ struct ShellArithmetic {
         return value
     }
 
+    /// Reads a variable's name or a decimal number; empty if neither comes next.
     private mutating func name() -> String {
         let start = index
         while index < bytes.count, ShellScript.isNameByte(bytes[index]) { index += 1 }

@@ -1,7 +1,10 @@
-/// Splits a script into words, redirections and command separators.
+/// Splits a script into words, redirections and command separators, for `ShellParser`.
+///
+/// Words lose their quotes, but expansions such as `$NAME` stay as written, for `ShellRun` to evaluate. The marker
+/// characters of `ShellText` record which `$` is literal, and which expansion was in double quotes.
 struct ShellLexer {
     enum Token {
-        /// An unquoted word may be a reserved word.
+        /// `isBare` means without quotes or backslashes. Only such a word can be a reserved word, such as `if`.
         case word(String, isBare: Bool)
         case redirection(ShellScript.Redirection)
         /// `((i++))`, without its brackets.
@@ -32,7 +35,7 @@ struct ShellLexer {
         switch current {
         case "\n":
             index += 1
-            readDocuments()
+            readHereDocuments()
             return .separator("\n")
         case "<", ">": return redirection()
         case "(" where isAhead("(("): return arithmetic() ?? separator()
@@ -81,18 +84,20 @@ struct ShellLexer {
     }
 
     /// Reads a redirection operator with its file or its here-document delimiter.
+    ///
+    /// - Parameter descriptor: the number before the operator. Only standard output, "1", is tracked.
     private mutating func redirection(of descriptor: String = "1") -> Token {
         let start = index
         while let current, "<>&|-".unicodeScalars.contains(current) { index += 1 }
         let symbol = String(String.UnicodeScalarView(text[start..<index]))
-        // `<(...)` is a file too.
+        // Skip a process substitution, `<(...)`.
         if current == "(" {
-            var inner = String.UnicodeScalarView()
-            copyGroup(to: &inner)
+            var discarded = String.UnicodeScalarView()
+            copyGroup(to: &discarded)
         }
         skipBlanks()
         guard let current, !"\n;&|()<>".unicodeScalars.contains(current) else { return .redirection(.other) }
-        let (target, isBare) = characters()
+        let (target, isBare) = readWordText()
         switch symbol {
         case "<<", "<<-":
             documents.append(
@@ -107,7 +112,8 @@ struct ShellLexer {
         }
     }
 
-    private mutating func readDocuments() {
+    /// Reads the bodies of the here-documents that were opened on the line that has just ended.
+    private mutating func readHereDocuments() {
         while documentsRead < documents.count {
             let document = documents[documentsRead]
             while index < text.count {
@@ -125,7 +131,7 @@ struct ShellLexer {
     }
 
     private mutating func word() -> Token {
-        let (word, isBare) = characters()
+        let (word, isBare) = readWordText()
         // The number before a redirection is its descriptor.
         if isBare, let current, current == "<" || current == ">", word.allSatisfy({ $0.isASCII && $0.isNumber }) {
             return redirection(of: word)
@@ -134,7 +140,7 @@ struct ShellLexer {
     }
 
     /// The text of a word, and whether it is unquoted.
-    private mutating func characters() -> (text: String, isBare: Bool) {
+    private mutating func readWordText() -> (text: String, isBare: Bool) {
         var word = String.UnicodeScalarView()
         var isBare = true
         while let current, !" \t\r\n;&|<>)".unicodeScalars.contains(current) {
@@ -148,7 +154,7 @@ struct ShellLexer {
                 copySingleQuoted(to: &word)
             case "\"":
                 isBare = false
-                copyQuoted(to: &word)
+                copyDoubleQuoted(to: &word)
             case "$" where isAhead("$("), "$" where isAhead("${"):
                 word.append(current)
                 index += 1
@@ -176,6 +182,7 @@ struct ShellLexer {
         scalar == "$" || scalar == "`" ? ShellText.inert(scalar) : scalar
     }
 
+    /// Copies a command substitution in backticks, with both backticks.
     private mutating func copyBackquoted(to word: inout String.UnicodeScalarView) {
         repeat {
             if text[index] == "\\", index + 1 < text.count, "`$\\".unicodeScalars.contains(text[index + 1]) {
@@ -219,13 +226,15 @@ struct ShellLexer {
     }
 
     /// Copies the content of double quotes. Expansions stay as written, after a marker.
-    private mutating func copyQuoted(to word: inout String.UnicodeScalarView) {
+    private mutating func copyDoubleQuoted(to word: inout String.UnicodeScalarView) {
         index += 1
         copy(upTo: "\"", to: &word)
         index += 1
     }
 
-    /// - Parameter end: nil for the end of the text.
+    /// Copies text by the rules for double quotes.
+    ///
+    /// - Parameter end: the character to stop at; nil for the end of the text.
     private mutating func copy(upTo end: Unicode.Scalar?, to word: inout String.UnicodeScalarView) {
         while let current, current != end {
             if current == "\\", index + 1 < text.count, "$`\"\\\n".unicodeScalars.contains(text[index + 1]) {

@@ -1,11 +1,15 @@
 /// Builds a script's statements from its tokens. It accepts any input, in linear time.
+///
+/// The grammar, from the outside in: a list of chains (`a && b`) of pipelines (`a | b`) of statements. A statement is
+/// compound, such as `if`, or a simple command. A missing keyword or bracket is ignored.
 struct ShellParser {
     private var lexer: ShellLexer
-    private var next: ShellLexer.Token?
+    private var lookahead: ShellLexer.Token?
     private var commandCount = 0
     private var depth = 0
     /// The number of line breaks since the last word or redirection.
     private(set) var linesAfterLast = 0
+    /// The words of each `trap` command.
     private(set) var traps: [[String]] = []
 
     /// Limits stack use; real scripts don't nest this deep.
@@ -20,7 +24,7 @@ struct ShellParser {
 
     mutating func script() -> [ShellScript.Statement] {
         var statements: [ShellScript.Statement] = []
-        while next != nil {
+        while lookahead != nil {
             statements += list(until: [])
             // Skip an unmatched closing token.
             advance()
@@ -31,21 +35,23 @@ struct ShellParser {
     // MARK: Tokens
 
     private mutating func advance() {
-        next = lexer.next()
-        switch next {
+        lookahead = lexer.next()
+        switch lookahead {
         case .separator("\n"): linesAfterLast += 1
         case .word, .redirection: linesAfterLast = 0
         default: break
         }
     }
 
+    /// The next token's text, if it is a separator.
     private var separator: String? {
-        guard case .separator(let mark) = next else { return nil }
+        guard case .separator(let mark) = lookahead else { return nil }
         return mark
     }
 
+    /// The next token's text, if it is an unquoted word.
     private var bareWord: String? {
-        guard case .word(let word, isBare: true) = next else { return nil }
+        guard case .word(let word, isBare: true) = lookahead else { return nil }
         return word
     }
 
@@ -58,13 +64,13 @@ struct ShellParser {
     // MARK: Statements
 
     /// Parses statements up to one of the reserved words, or to the end of a group.
-    private mutating func list(until ends: [String]) -> [ShellScript.Statement] {
+    private mutating func list(until terminators: [String]) -> [ShellScript.Statement] {
         var statements: [ShellScript.Statement] = []
-        while let token = next {
+        while let token = lookahead {
             switch token {
             case .separator(")"), .separator(";;"): return statements
             case .separator(let mark) where mark != "(": advance()
-            case .word(let word, isBare: true) where ends.contains(word): return statements
+            case .word(let word, isBare: true) where terminators.contains(word): return statements
             default:
                 let statement = chain()
                 let isInBackground = separator == "&"
@@ -88,7 +94,7 @@ struct ShellParser {
     private mutating func pipeline() -> ShellScript.Statement {
         var isNegated = false
         while let word = bareWord, word == "!" || word == "time" {
-            isNegated = isNegated != (word == "!")
+            if word == "!" { isNegated.toggle() }
             advance()
         }
         var parts = [statement()]
@@ -110,7 +116,7 @@ struct ShellParser {
         }
         guard let statement = compound() else { return command() }
         var redirections: [ShellScript.Redirection] = []
-        while case .redirection(let redirection) = next {
+        while case .redirection(let redirection) = lookahead {
             redirections.append(redirection)
             advance()
         }
@@ -119,7 +125,7 @@ struct ShellParser {
 
     /// Nil if a simple command begins here.
     private mutating func compound() -> ShellScript.Statement? {
-        switch next {
+        switch lookahead {
         case .separator("("):
             advance()
             let body = list(until: [])
@@ -180,7 +186,7 @@ struct ShellParser {
 
     private mutating func forLoop() -> ShellScript.Statement {
         advance()
-        if case .arithmetic(let header) = next {
+        if case .arithmetic(let header) = lookahead {
             advance()
             take(mark: ";")
             skipLines()
@@ -194,7 +200,7 @@ struct ShellParser {
         if bareWord == "in" {
             advance()
             words = []
-            while case .word(let word, let isBare) = next {
+            while case .word(let word, let isBare) = lookahead {
                 words?.append(ShellScript.Word(text: word, isBare: isBare))
                 advance()
             }
@@ -208,7 +214,7 @@ struct ShellParser {
     private mutating func caseStatement() -> ShellScript.Statement {
         advance()
         var subject = ShellScript.Word(text: "")
-        if case .word(let word, let isBare) = next { subject = ShellScript.Word(text: word, isBare: isBare) }
+        if case .word(let word, let isBare) = lookahead { subject = ShellScript.Word(text: word, isBare: isBare) }
         advance()
         skipLines()
         take(word: "in")
@@ -218,13 +224,13 @@ struct ShellParser {
             take(mark: "(")
             var patterns: [ShellScript.Word] = []
             if bareWord == "esac" { break }
-            while let token = next, separator != ")" {
+            while let token = lookahead, separator != ")" {
                 if case .word(let word, let isBare) = token {
                     patterns.append(ShellScript.Word(text: word, isBare: isBare))
                 }
                 advance()
             }
-            guard next != nil else { break }
+            guard lookahead != nil else { break }
             advance()
             arms.append((patterns, list(until: ["esac"])))
             // Skip an unmatched closing bracket.
@@ -239,18 +245,18 @@ struct ShellParser {
     private mutating func command() -> ShellScript.Statement {
         var command = ShellScript.Command(number: commandCount)
         commandCount += 1
-        while let token = next {
+        while let token = lookahead {
             // Between `[[` and `]]`, operators such as `&&` and `(` are ordinary words.
-            let isTest = command.words.first?.text == "[[" && command.words.last?.text != "]]"
+            let isInDoubleBrackets = command.words.first?.text == "[[" && command.words.last?.text != "]]"
             switch token {
             case .word(let word, let isBare): command.words.append(ShellScript.Word(text: word, isBare: isBare))
             case .redirection(let redirection): command.redirections.append(redirection)
-            case .separator("(") where command.words.count == 1 && !isTest:
+            case .separator("(") where command.words.count == 1 && !isInDoubleBrackets:
                 advance()
                 take(mark: ")")
                 skipLines()
                 return .function(name: command.words[0].text, body: statement())
-            case .separator(let mark) where isTest && mark != "\n" && mark != ";":
+            case .separator(let mark) where isInDoubleBrackets && mark != "\n" && mark != ";":
                 command.words.append(ShellScript.Word(text: mark))
             default:
                 if command.words.first?.text == "trap" { traps.append(command.words.map(\.text)) }

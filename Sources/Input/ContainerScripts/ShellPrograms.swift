@@ -40,6 +40,8 @@ enum ShellPrograms {
     static func isTest(_ name: String) -> Bool { searchCommands.contains(name) || testCommands.contains(name) }
 
     /// The output of a program; nil if it is unknown. Texts are in `ShellText` representation.
+    ///
+    /// - Parameter file: returns the text of the file at a path; nil if it is unknown.
     static func output(
         of words: ArraySlice<String>, input: String?, hostname: String?, file: (String) -> String?, _ shell: Shell
     ) -> String? {
@@ -47,7 +49,7 @@ enum ShellPrograms {
         switch ShellRun.name(of: words.first ?? "") {
         case "echo": return PrintedText.echo(arguments, shell)
         case "printf": return PrintedText.printf(arguments)
-        case "seq": return sequence(arguments)
+        case "seq": return seqOutput(arguments)
         case "hostname": return arguments.isEmpty || arguments == ["-s"] ? hostname.map { $0 + "\n" } : nil
         case "cat":
             if arguments.isEmpty || arguments == ["-"] { return input }
@@ -64,7 +66,7 @@ enum ShellPrograms {
     }
 
     /// `seq LAST`, `seq FIRST LAST`, `seq FIRST STEP LAST`, with `-s` and `-f`.
-    private static func sequence(_ arguments: [String]) -> String? {
+    private static func seqOutput(_ arguments: [String]) -> String? {
         var separator = "\n"
         var format = "%g"
         var numbers: [Int] = []
@@ -89,8 +91,10 @@ enum ShellPrograms {
         guard (1...3).contains(numbers.count), let last = numbers.last else { return nil }
         let first = numbers.count > 1 ? numbers[0] : 1
         let step = numbers.count > 2 ? numbers[1] : 1
+        let maxSteps = 5000
         let supportedRange = -1_000_000...1_000_000
-        guard [first, step, last].allSatisfy(supportedRange.contains), step != 0, abs(last - first) / abs(step) < 5000
+        guard [first, step, last].allSatisfy(supportedRange.contains), step != 0,
+            abs(last - first) / abs(step) < maxSteps
         else {
             return nil
         }
@@ -108,8 +112,9 @@ enum ShellPrograms {
         let rows = lines.last == "" ? lines.dropLast() : lines[...]
         func text(_ rows: some Collection<String>) -> String { rows.map { $0 + "\n" }.joined() }
         switch name {
-        case "tr": return translated(input, arguments)
+        case "tr": return trOutput(input, arguments)
         case "head", "tail":
+            // The line count is written as `-5`, `-n5` or `-n 5`.
             let option = arguments.last?.drop { $0 == "-" || $0 == "n" }
             guard let count = arguments.isEmpty ? 10 : option.flatMap({ Int($0) }), count >= 0 else { return nil }
             return text(name == "head" ? rows.prefix(count) : rows.suffix(count))
@@ -129,8 +134,8 @@ enum ShellPrograms {
         case "sort" where arguments.isEmpty: return text(rows.sorted())
         case "wc" where arguments == ["-l"]: return "\(rows.count)\n"
         case "wc" where arguments == ["-w"]: return "\(ShellText.split(input).count)\n"
-        case "cut": return columns(rows, arguments).map(text)
-        case "awk": return fields(rows, arguments).map(text)
+        case "cut": return cutOutput(rows, arguments).map(text)
+        case "awk": return awkOutput(rows, arguments).map(text)
         case "sed":
             let call = SedCall(arguments)
             guard let edits = call.edits, call.files.isEmpty else { return nil }
@@ -141,7 +146,7 @@ enum ShellPrograms {
     }
 
     /// `tr ',' ' '` and `tr -d '\r'`
-    private static func translated(_ input: String, _ arguments: [String]) -> String? {
+    private static func trOutput(_ input: String, _ arguments: [String]) -> String? {
         func set(_ word: String) -> [Character] {
             Array(word.replacing("\\n", with: "\n").replacing("\\r", with: "\r").replacing("\\t", with: "\t"))
         }
@@ -153,22 +158,23 @@ enum ShellPrograms {
             return String(input.filter { !set.contains($0) })
         }
         guard arguments.count == 2, !arguments[0].hasPrefix("-") else { return nil }
-        let old = set(arguments[0])
-        let new = set(arguments[1])
-        guard let last = new.last else { return nil }
+        let sourceCharacters = set(arguments[0])
+        let replacements = set(arguments[1])
+        guard let last = replacements.last else { return nil }
         return String(
             input.map { character in
-                guard let position = old.firstIndex(of: character) else { return character }
-                return position < new.count ? new[position] : last
+                guard let position = sourceCharacters.firstIndex(of: character) else { return character }
+                return position < replacements.count ? replacements[position] : last
             })
     }
 
     /// `cut -d: -f1`
-    private static func columns(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
+    private static func cutOutput(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
         // The arguments are joined by U+0001, so that one pattern matches both `-d:` and `-d :`.
+        // Group 1 is the separator, and group 2 the field number.
         let line = arguments.joined(separator: "\u{1}")
-        guard let found = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/), let column = Int(found.2),
-            let separator = found.1.first, column > 0
+        guard let match = line.wholeMatch(of: /-d\x01?(.)\x01-f\x01?(\d{1,3})/), let column = Int(match.2),
+            let separator = match.1.first, column > 0
         else { return nil }
         return rows.map { row in
             let parts = row.split(separator: separator, omittingEmptySubsequences: false)
@@ -178,15 +184,15 @@ enum ShellPrograms {
     }
 
     /// `awk -F- '{print $1}'`
-    private static func fields(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
-        // The arguments are joined as in `columns`.
+    private static func awkOutput(_ rows: some Collection<String>, _ arguments: [String]) -> [String]? {
+        // The arguments are joined as in `cutOutput`. Group 1 is the optional separator, and group 2 the field number.
         let line = ShellText.plain(arguments.joined(separator: "\u{1}"))
-        guard let found = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *;? *\}/),
-            let column = Int(found.2), column > 0
+        guard let match = line.wholeMatch(of: /(?:-F\x01?([^\x01 ])\x01)?\{ *print +\$(\d{1,3}) *;? *\}/),
+            let column = Int(match.2), column > 0
         else { return nil }
         return rows.map { row in
             let parts: [String]
-            if let separator = found.1?.first {
+            if let separator = match.1?.first {
                 parts = row.split(separator: separator, omittingEmptySubsequences: false).map(String.init)
             } else {
                 parts = ShellText.split(row)

@@ -11,8 +11,8 @@ extension ShellRun {
         var branches = BranchMerger(process)
         for arm in arms {
             lastConditionExcludesMaster = false
-            let test = { (run: inout Self) in run.testing { $0.run(arm.condition) } }
-            let exitStatus = branches.hasUncertainBranch ? conditionally(test) : belowTopLevel(test)
+            let runCondition = { (run: inout Self) in run.testing { $0.run(arm.condition) } }
+            let exitStatus = branches.hasUncertainBranch ? conditionally(runCondition) : belowTopLevel(runCondition)
             guard canContinue() else { return exitStatus }
             switch exitStatus {
             case .failure: continue
@@ -39,29 +39,30 @@ extension ShellRun {
 
     /// Merges the variables of several possible branches.
     struct BranchMerger {
-        private var before: [String: String]
-        private var ends: [[String: String]] = []
+        private var initialVariables: [String: String]
+        private var branchResults: [[String: String]] = []
 
-        init(_ process: Process) { before = process.variables }
+        init(_ process: Process) { initialVariables = process.variables }
 
-        var hasUncertainBranch: Bool { !ends.isEmpty }
+        var hasUncertainBranch: Bool { !branchResults.isEmpty }
 
         /// Saves the variables at the start of a branch, including those that its condition has set.
-        mutating func begin(_ process: Process) { before = process.variables }
+        mutating func begin(_ process: Process) { initialVariables = process.variables }
 
         /// Records the end of one branch and restores the variables for the next.
         mutating func nextBranch(_ process: inout Process) {
-            ends.append(process.variables)
-            process.variables = before
+            branchResults.append(process.variables)
+            process.variables = initialVariables
         }
 
-        /// A variable that only one branch sets keeps that value; one that branches set differently becomes unknown.
+        /// A variable that only one branch sets keeps that value; one that branches set differently becomes unknown,
+        /// which is represented by the unexpanded `$NAME`.
         mutating func end(_ process: inout Process) {
-            ends.append(process.variables)
-            var merged = before
-            for end in ends where end.count != before.count || end != before {
-                for (name, value) in end where value != before[name] {
-                    let hasNoConflict = merged[name] == before[name] || merged[name] == value
+            branchResults.append(process.variables)
+            var merged = initialVariables
+            for result in branchResults where result.count != initialVariables.count || result != initialVariables {
+                for (name, value) in result where value != initialVariables[name] {
+                    let hasNoConflict = merged[name] == initialVariables[name] || merged[name] == value
                     merged[name] = hasNoConflict ? value : "$\(name)"
                 }
             }
@@ -76,16 +77,16 @@ extension ShellRun {
         var branches = BranchMerger(process)
         for arm in arms {
             // Nil if the arm may or may not match.
-            var isMet: Bool? = false
-            for pattern in arm.patterns where isMet != true {
+            var armMatches: Bool? = false
+            for pattern in arm.patterns where armMatches != true {
                 let pattern = value(of: pattern.text)
                 let matches = pattern == "*" ? true : ShellPattern.matches(subject, pattern)
-                if matches != false { isMet = matches }
+                if matches != false { armMatches = matches }
             }
-            if isMet == false { continue }
-            if isMet == true, !branches.hasUncertainBranch { return belowTopLevel { $0.run(arm.body) } }
+            if armMatches == false { continue }
+            if armMatches == true, !branches.hasUncertainBranch { return belowTopLevel { $0.run(arm.body) } }
             _ = conditionally { $0.run(arm.body) }
-            if isMet == true { break }
+            if armMatches == true { break }
             branches.nextBranch(&process)
         }
         if branches.hasUncertainBranch { branches.end(&process) }
@@ -96,22 +97,25 @@ extension ShellRun {
 
     /// Runs one iteration; false if it was the last.
     mutating func runIteration(_ body: [ShellScript.Statement], isCountUnknown: Bool) -> Bool {
-        let before = context
-        defer { context = before }
+        let savedContext = context
+        defer { context = savedContext }
         context = inner(context)
         context.uncertain.loop = false
         if isCountUnknown { context.loops += 1 }
-        guard canContinue(10) else { return false }
+        let iterationCost = 10
+        guard canContinue(iterationCost) else { return false }
         _ = run(body)
         defer { if exit == .loop || exit == .iteration { exit = nil } }
         return exit == nil || exit == .iteration
     }
 
+    /// Traces each iteration while the condition can be evaluated. Otherwise traces the body once more, and marks its
+    /// commands as running an unknown number of times.
     mutating func runWhile(
         _ condition: [ShellScript.Statement], _ isUntil: Bool, _ body: [ShellScript.Statement]
     ) -> ExitStatus {
         if let names = Self.namesRead(by: condition) { return runWhileRead(names, body) }
-        let mayLeave = ShellScript.mayLeaveLoop(body)
+        let mayLeaveEarly = ShellScript.mayLeaveLoop(body)
         for _ in 0..<Self.maxIterations {
             let commandsBefore = commands.count
             let exitStatus = belowTopLevel { $0.testing { $0.run(condition) } }
@@ -119,7 +123,7 @@ extension ShellRun {
             let entersBody = isUntil ? exitStatus.inverted : exitStatus
             if entersBody == .failure { return .success }
             // The end of a loop can be determined only if its condition uses variables.
-            guard entersBody == .success, !mayLeave, ShellScript.hasVariables(condition) else {
+            guard entersBody == .success, !mayLeaveEarly, ShellScript.hasVariables(condition) else {
                 for index in commandsBefore..<commands.count { commands[index].loops += 1 }
                 break
             }
@@ -133,11 +137,11 @@ extension ShellRun {
         _ name: String, _ words: [ShellScript.Word]?, _ body: [ShellScript.Statement]
     ) -> ExitStatus {
         let values = words.map { words in words.flatMap { fields(of: $0) } } ?? process.arguments
-        let mayLeave = ShellScript.mayLeaveLoop(body)
+        let mayLeaveEarly = ShellScript.mayLeaveLoop(body)
         for value in values.prefix(Self.maxIterations) {
             assign(name, value)
             // An unknown value may expand to any number of words.
-            guard runIteration(body, isCountUnknown: mayLeave || value.hasPrefix("$")) else { break }
+            guard runIteration(body, isCountUnknown: mayLeaveEarly || value.hasPrefix("$")) else { break }
         }
         return .success
     }
@@ -145,15 +149,18 @@ extension ShellRun {
     mutating func runCountingFor(_ header: String, _ body: [ShellScript.Statement]) -> ExitStatus {
         let parts = header.split(separator: ";", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 3 else { return .other }
-        _ = evaluateArithmetic(parts[0])
-        let mayLeave = ShellScript.mayLeaveLoop(body)
+        let initialization = parts[0]
+        let test = parts[1]
+        let increment = parts[2]
+        _ = evaluateArithmetic(initialization)
+        let mayLeaveEarly = ShellScript.mayLeaveLoop(body)
         for _ in 0..<Self.maxIterations {
-            guard let condition = evaluateArithmetic(parts[1]) else {
+            guard let condition = evaluateArithmetic(test) else {
                 _ = runIteration(body, isCountUnknown: true)
                 break
             }
-            guard condition != 0, canContinue(), runIteration(body, isCountUnknown: mayLeave) else { break }
-            _ = evaluateArithmetic(parts[2])
+            guard condition != 0, canContinue(), runIteration(body, isCountUnknown: mayLeaveEarly) else { break }
+            _ = evaluateArithmetic(increment)
         }
         return .success
     }
@@ -166,23 +173,24 @@ extension ShellRun {
         return words.dropFirst().filter(ShellScript.isName)
     }
 
+    /// Runs the body for each line of standard input, or once with unknown values if the input is unknown.
     mutating func runWhileRead(_ names: [String], _ body: [ShellScript.Statement]) -> ExitStatus {
-        let before = context.input
-        defer { context.input = before }
+        let loopInput = context.input
+        defer { context.input = loopInput }
         context.input = nil
-        guard let text = before?.text else {
-            for name in names { assign(name, ShellText.unknown("$(\(before?.origin ?? name))")) }
+        guard let text = loopInput?.text else {
+            for name in names { assign(name, ShellText.unknown("$(\(loopInput?.origin ?? name))")) }
             _ = runIteration(body, isCountUnknown: true)
             return .success
         }
-        let mayLeave = ShellScript.mayLeaveLoop(body)
+        let mayLeaveEarly = ShellScript.mayLeaveLoop(body)
         for line in text.split(separator: "\n").prefix(Self.maxIterations) {
             var words = ShellText.split(String(line))[...]
             for (index, name) in names.enumerated() {
                 let isLast = index == names.count - 1
                 assign(name, isLast ? words.joined(separator: " ") : words.popFirst() ?? "")
             }
-            guard canContinue(), runIteration(body, isCountUnknown: mayLeave) else { break }
+            guard canContinue(), runIteration(body, isCountUnknown: mayLeaveEarly) else { break }
         }
         return .success
     }

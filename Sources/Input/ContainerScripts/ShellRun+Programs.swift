@@ -1,4 +1,5 @@
-/// Shell builtins, and programs that run other programs.
+/// Runs simple commands. `run` expands a command's words into a `Call`. `call` then tries, in this order: a shell
+/// function, a builtin, a wrapper such as `env`, a launcher such as `sh -c`, and an ordinary program.
 extension ShellRun {
     /// A command with its words expanded.
     struct Call {
@@ -15,6 +16,12 @@ extension ShellRun {
 
         var arguments: ArraySlice<String> { words.dropFirst() }
     }
+
+    private static let maxCallDepth: Int = 60
+    /// The steps that a call of a shell function takes from the budget.
+    private static let functionCallCost: Int = 20
+    private static let maxCapturedBytes: Int = 200_000
+    private static let maxOriginBytes: Int = 2000
 
     // MARK: Commands
 
@@ -38,21 +45,23 @@ extension ShellRun {
             return .failure
         }
         guard call.words.isEmpty else { return self.call(call) }
+        // Without a program, the assignments apply to the shell itself.
         for (name, value) in call.variables { assign(name, value) }
         if !call.redirections.isEmpty { record(call) }
+        // The exit status is that of a command substitution, if one could not be evaluated.
         return call.variables.contains { $0.value.contains("$(") } ? .other : .success
     }
 
     /// `NAME=VALUE`, `NAME+=VALUE`, `NAME=(WORDS)`; nil for another word.
     mutating func assignment(_ text: String) -> (name: String, value: String)? {
         guard let equals = text.utf8.firstIndex(of: UInt8(ascii: "=")) else { return nil }
-        let isAddition = text[..<equals].last == "+"
-        let name = String(isAddition ? text[..<equals].dropLast() : text[..<equals])
+        let appendsToValue = text[..<equals].last == "+"
+        let name = String(appendsToValue ? text[..<equals].dropLast() : text[..<equals])
         guard ShellScript.isName(name) else { return nil }
-        let written = String(text[text.index(after: equals)...])
+        let unexpandedValue = String(text[text.index(after: equals)...])
         var value: String
-        if written.first == "(", written.last == ")" {
-            value = ShellScript(String(written.dropFirst().dropLast())).statements.flatMap { statement in
+        if unexpandedValue.first == "(", unexpandedValue.last == ")" {
+            value = ShellScript(String(unexpandedValue.dropFirst().dropLast())).statements.flatMap { statement in
                 guard case .command(let list) = statement else { return [String]() }
                 return list.words.flatMap { fields(of: $0) }
             }.joined(separator: " ")
@@ -60,11 +69,11 @@ extension ShellRun {
             // In `HOSTS="$HOSTS $host"` an unset variable starts out empty.
             let isNew = isSet(name) == false && process.variables[name] == nil
             if isNew { process.variables[name] = "" }
-            value = self.value(of: written)
+            value = self.value(of: unexpandedValue)
             if isNew { process.variables[name] = nil }
         }
-        if isAddition {
-            let separator = written.first == "(" ? " " : ""
+        if appendsToValue {
+            let separator = unexpandedValue.first == "(" ? " " : ""
             value = (knownValue(name) ?? "") + separator + value
         }
         return (name, value)
@@ -92,9 +101,10 @@ extension ShellRun {
     mutating func call(_ call: Call) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
-        guard depth < 60, canContinue() else { return .other }
+        guard depth < Self.maxCallDepth, canContinue() else { return .other }
         var call = call
         guard call.variables.isEmpty else {
+            // `NAME=VALUE command`: export the variables for this call only.
             let saved = (process.variables, process.exported)
             for (name, value) in call.variables {
                 assign(name, value)
@@ -123,14 +133,14 @@ extension ShellRun {
     mutating func run(
         _ function: (body: ShellScript.Statement, documents: [ShellScript.HereDocument]), _ call: Call
     ) -> ExitStatus {
-        guard canContinue(20) else { return .other }
-        let before = (context, process.arguments, process.documents)
+        guard canContinue(Self.functionCallCost) else { return .other }
+        let saved = (context, process.arguments, process.documents)
         context = inner(context)
         context.uncertain.function = false
         redirectAll(call)
         process.arguments = Array(call.arguments)
         process.documents = function.documents
-        defer { (context, process.arguments, process.documents) = before }
+        defer { (context, process.arguments, process.documents) = saved }
         let exitStatus = run(function.body)
         if exit == .function { exit = nil }
         return exitStatus
@@ -150,7 +160,7 @@ extension ShellRun {
         }
     }
 
-    /// Takes an unconditional exit. A conditional exit only marks the following commands as doubtful.
+    /// Takes an unconditional exit. A conditional exit only marks the following commands as `mayNotRun`.
     mutating func leave(_ scope: Exit) {
         let mayNotRun =
             switch scope {
@@ -210,12 +220,12 @@ extension ShellRun {
             return runInCurrentShell(ShellText.plain(call.arguments.joined(separator: " ")))
         case ".", "source":
             guard let file = call.arguments.first.map(path), ShellText.isKnown(file),
-                let found = script(ShellText.plain(file))
+                let sourcedScript = script(ShellText.plain(file))
             else {
                 process.readsUnseenScripts = true
                 return nil
             }
-            return runInCurrentShell(found.text)
+            return runInCurrentShell(sourcedScript.text)
         default: return nil
         }
         return .success
@@ -225,20 +235,21 @@ extension ShellRun {
     mutating func runInCurrentShell(_ text: String) -> ExitStatus {
         guard canContinue(Self.parsingCost(of: text)) else { return .other }
         let script = ShellScript(text)
-        let before = (context, process.documents)
+        let saved = (context, process.documents)
         context = inner(context)
         process.documents = script.documents
-        defer { (context, process.documents) = before }
+        defer { (context, process.documents) = saved }
         return run(script.statements)
     }
 
+    /// Resolves a relative path against the directory of the last `cd`.
     func path(_ word: String) -> String {
         if word.hasPrefix("/") || process.directory.isEmpty { return word }
-        let below = word.hasPrefix("./") ? String(word.dropFirst(2)) : word
-        return process.directory + (process.directory.hasSuffix("/") ? "" : "/") + below
+        let relativePath = word.hasPrefix("./") ? String(word.dropFirst(2)) : word
+        return process.directory + (process.directory.hasSuffix("/") ? "" : "/") + relativePath
     }
 
-    /// True for a file of a ConfigMap; nil if only the pod knows.
+    /// Whether a file exists: true if a ConfigMap provides it, and nil if the manifests don't show.
     func exists(_ word: String) -> Bool? {
         guard ShellText.isKnown(word) else { return nil }
         let file = ShellText.plain(path(word))
@@ -285,6 +296,7 @@ extension ShellRun {
         }
     }
 
+    /// Appends the call to `commands`, with the context in which it runs.
     mutating func record(_ call: Call) {
         var command = Command(words: Array(call.words), redirections: call.redirections)
         if let output = context.output, command.output == nil, !call.isSilent, !context.isSilent {
@@ -307,8 +319,8 @@ extension ShellRun {
 
     /// A password in the options overrides one in the environment.
     func password(of command: Command) -> String? {
-        if let given = ClientCall(command.words[...], input: nil).password {
-            return isEmpty(given) == true ? nil : given
+        if let passwordOption = ClientCall(command.words[...], input: nil).password {
+            return isEmpty(passwordOption) == true ? nil : passwordOption
         }
         let names = command.name == "valkey-cli" ? ["VALKEYCLI_AUTH", "REDISCLI_AUTH"] : ["REDISCLI_AUTH"]
         return names.lazy.compactMap { password($0) }.first
@@ -337,13 +349,13 @@ extension ShellRun {
             file: { [self] in
                 ShellText.isKnown($0) ? script(ShellText.plain(path($0))).map { ShellText.literal($0.text) } : nil
             }, process.shell ?? .bash)
-        guard let text, (output?.text.utf8.count ?? 0) + text.utf8.count < 200_000 else {
+        guard let text, (output?.text.utf8.count ?? 0) + text.utf8.count < Self.maxCapturedBytes else {
             output?.isKnown = false
-            let before = output?.origin ?? ""
-            guard before.utf8.count < 2000 else { return }
-            let source = input.map { ($0.text ?? $0.origin).prefix(500) + " | " } ?? ""
-            let phrase = ShellText.plain(call.words.prefix(100).joined(separator: " ")).prefix(1000)
-            output?.origin = before + (before.isEmpty ? "" : "; ") + source + phrase
+            let earlierOrigin = output?.origin ?? ""
+            guard earlierOrigin.utf8.count < Self.maxOriginBytes else { return }
+            let pipedInput = input.map { ($0.text ?? $0.origin).prefix(500) + " | " } ?? ""
+            let commandText = ShellText.plain(call.words.prefix(100).joined(separator: " ")).prefix(1000)
+            output?.origin = earlierOrigin + (earlierOrigin.isEmpty ? "" : "; ") + pipedInput + commandText
             return
         }
         output?.text += text

@@ -5,6 +5,7 @@ package struct FileWrite {
         case file
         /// `mkdir` and `rm`, which may have nothing to do.
         case directory, removal
+        /// `chown`
         case owner
     }
 
@@ -63,7 +64,8 @@ extension ShellRun {
     }
 
     struct Refusals {
-        /// Nil traces the script as its author meant it: every write succeeds, and `set -e` has no effect.
+        /// Returns the reason why a write fails, or nil if it succeeds. Without this closure, refusals are not tracked:
+        /// every write succeeds, and `set -e` has no effect.
         var obstacle: ((FileWrite) -> WriteObstacle?)?
         var all: [Refusal] = []
         /// The exits with an error that the trace has reached, including conditional ones.
@@ -75,10 +77,10 @@ extension ShellRun {
         guard let obstacle = refusals.obstacle, process.pod == nil else { return false }
         for write in writes {
             let path = ShellText.plain(path(write.path))
-            guard let found = obstacle(FileWrite(kind: write.kind, path: path)) else { continue }
+            guard let cause = obstacle(FileWrite(kind: write.kind, path: path)) else { continue }
             // Some versions of sysctl ignore the error.
-            let isCertain = found.isCertain && ShellText.isKnown(path) && program != "sysctl"
-            refuse("\(program) can't write \(path) (\(found.clause))", path: path, isCertain: isCertain)
+            let isCertain = cause.isCertain && ShellText.isKnown(path) && program != "sysctl"
+            refuse("\(program) can't write \(path) (\(cause.clause))", path: path, isCertain: isCertain)
             return true
         }
         return false
@@ -86,14 +88,15 @@ extension ShellRun {
 
     mutating func refuse(_ clause: String, path: String?, isCertain: Bool) {
         guard refusals.obstacle != nil else { return }
-        let isReached = !context.isConditional && !process.mayHaveExited && context.loops == 0
-        refusals.all.append(Refusal(clause: clause, path: path, isCertain: isCertain && isReached))
+        let isCertainlyReached = !context.isConditional && !process.mayHaveExited && context.loops == 0
+        refusals.all.append(Refusal(clause: clause, path: path, isCertain: isCertain && isCertainlyReached))
     }
 
     /// Prefixes of the variables that the shell sets itself.
     private static let shellVariables = ["BASH", "IFS", "SECONDS", "UID", "EUID", "PPID", "LINENO", "OPT", "REPLY"]
 
-    /// The shell exits unless this variable is set. That is never certain, because the image may set it.
+    /// Records a refusal if a variable that `set -u` or `${NAME?}` requires is not set. The refusal is never certain,
+    /// because the image may set the variable.
     mutating func require(_ name: String) {
         guard refusals.obstacle != nil, !context.isConditional, ShellScript.isName(name), knownValue(name) == nil,
             isSet(name) == false, !Self.shellVariables.contains(where: name.hasPrefix)
@@ -104,14 +107,15 @@ extension ShellRun {
 
     /// Applies `set -e` to a command that fails because it was refused.
     mutating func exitingOnError(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let before = refusals.all.count
+        let earlierRefusals = refusals.all.count
         let exitStatus = body(&self)
-        if exitStatus == .failure, refusals.all.count > before, process.exitsOnError, !context.isTested {
+        if exitStatus == .failure, refusals.all.count > earlierRefusals, process.exitsOnError, !context.isTested {
             exitWithError()
         }
         return exitStatus
     }
 
+    /// - Parameter isCertain: false if the exit status may be 0, as for `exit` without an argument.
     mutating func exitWithError(isCertain: Bool = true) {
         refusals.errorExits += 1
         leave(.process)
@@ -120,9 +124,9 @@ extension ShellRun {
 
     /// Runs `body` as a condition, whose failure does not trigger `set -e`.
     mutating func testing(if isTested: Bool = true, _ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let before = context.isTested
-        context.isTested = before || isTested
-        defer { context.isTested = before }
+        let wasTested = context.isTested
+        context.isTested = wasTested || isTested
+        defer { context.isTested = wasTested }
         return body(&self)
     }
 }

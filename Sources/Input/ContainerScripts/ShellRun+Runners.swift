@@ -1,27 +1,28 @@
 /// Programs that launch scripts or other commands: shells, mounted scripts, `su`, `kubectl exec` and `xargs`.
 extension ShellRun {
-    /// Traces the script or command that the program `first` launches; nil if it launches nothing that can be traced.
-    mutating func runLauncher(_ first: String, _ call: Call) -> ExitStatus? {
-        if !context.isConditional, process.pod == nil, let denial = denial(of: first) {
+    /// Traces the script or command that the program `program` launches; nil if it launches nothing that can be traced.
+    mutating func runLauncher(_ program: String, _ call: Call) -> ExitStatus? {
+        if !context.isConditional, process.pod == nil, let denial = denial(of: program) {
             self.denial = self.denial ?? denial
             refuse("\(denial.program) can't be run (\(denial.why))", path: nil, isCertain: true)
             return .failure
         }
-        if let shell = Shell(first, image: image) {
-            let line = ShellCall(Array(call.words))
-            let name = ShellText.plain(line.file.map(path) ?? "")
-            if let text = line.script ?? (line.file == nil ? input(of: call)?.text : nil) {
-                return start(ShellText.plain(text), shell, line.arguments, call, isFile: false, options: line)
+        if let shell = Shell(program, image: image) {
+            let shellCall = ShellCall(Array(call.words))
+            let scriptPath = ShellText.plain(shellCall.file.map(path) ?? "")
+            if let text = shellCall.script ?? (shellCall.file == nil ? input(of: call)?.text : nil) {
+                return start(ShellText.plain(text), shell, shellCall.arguments, call, isFile: false, options: shellCall)
             }
-            guard line.file != nil, let found = script(name) else { return nil }
-            return start(found.text, shell, line.arguments, call, isFile: true, options: line)
+            guard shellCall.file != nil, let mountedScript = script(scriptPath) else { return nil }
+            return start(mountedScript.text, shell, shellCall.arguments, call, isFile: true, options: shellCall)
         }
-        if first.contains("/"), ShellText.isKnown(first), let found = script(ShellText.plain(path(first))) {
-            let shell = Shell(interpreterOf: found.text, image: image)
-            let options = ShellCall(shebangOf: found.text)
-            return start(found.text, shell, Array(call.arguments), call, isFile: true, options: options)
+        if program.contains("/"), ShellText.isKnown(program), let mountedScript = script(ShellText.plain(path(program)))
+        {
+            let shell = Shell(interpreterOf: mountedScript.text, image: image)
+            let options = ShellCall(shebangOf: mountedScript.text)
+            return start(mountedScript.text, shell, Array(call.arguments), call, isFile: true, options: options)
         }
-        switch Self.name(of: first) {
+        switch Self.name(of: program) {
         case "kubectl", "oc": return runInPod(call)
         case "xargs": return runWithInput(call)
         case "su":
@@ -32,26 +33,30 @@ extension ShellRun {
         }
     }
 
+    /// Why the program can't be run: bash is missing, or the mounted script is not executable. Nil otherwise.
     private func denial(of program: String) -> Denial? {
         if Self.name(of: program) == "bash", lacksBash {
             return Denial(program: program, why: "\(image) has no bash")
         }
-        guard program.contains("/"), ShellText.isKnown(program), let found = script(ShellText.plain(path(program))),
-            !found.isExecutable || needsMissingBash(found.text)
+        guard program.contains("/"), ShellText.isKnown(program),
+            let mountedScript = script(ShellText.plain(path(program))),
+            !mountedScript.isExecutable || needsMissingBash(mountedScript.text)
         else { return nil }
         return Denial(
             program: program,
-            why: found.isExecutable ? "\(image) has no bash" : "it is \(found.name), whose mode is not executable")
+            why: mountedScript.isExecutable
+                ? "\(image) has no bash" : "it is \(mountedScript.name), whose mode is not executable")
     }
 
-    /// Some scripts install bash first.
+    /// The image has no bash, and no earlier `apk` command may have installed it.
     private var lacksBash: Bool { Shell.lacksBash(image) && !commands.contains { $0.name == "apk" } }
 
     private func needsMissingBash(_ script: String) -> Bool {
         script.hasPrefix("#!") && script.prefix { $0 != "\n" }.contains("bash") && lacksBash
     }
 
-    /// The shell that is the container's first process by the time of the call.
+    /// The name of the shell that is PID 1 while the call runs, and so keeps SIGTERM from the program. Nil if there is
+    /// none, or if the shell execs the program or traps the signal.
     func pid1Shell(of call: Call) -> String? {
         guard let shell = process.shell else { return process.pid1Shell }
         if process.pid1Shell != nil || call.isExec || process.handlesTermination { return process.pid1Shell }
@@ -82,14 +87,14 @@ extension ShellRun {
         child.pod = process.pod
         child.readsUnseenScripts = process.readsUnseenScripts
         child.mayHaveExited = process.mayHaveExited
-        let outer = (process, context)
+        let parentState = (process, context)
         process = child
         context.isInner = false
         context.isTested = false
         context.uncertain = (process: false, function: false, loop: false)
         redirectAll(call)
         let exitStatus = run(script.statements)
-        defer { (process, context) = outer }
+        defer { (process, context) = parentState }
         exit = nil
         return process.hasFailed ? .failure : exitStatus
     }
@@ -108,11 +113,11 @@ extension ShellRun {
         }
         if rest.first == "--" { rest = rest.dropFirst() }
         guard let pod, !rest.isEmpty else { return nil }
-        let before = (process, context)
+        let saved = (process, context)
         context = inner(context)
         process.pod = pod
         process.shell = nil
-        defer { (process, context) = before }
+        defer { (process, context) = saved }
         return self.call(Call(words: rest, redirections: call.redirections, isSilent: call.isSilent))
     }
 
@@ -132,24 +137,24 @@ extension ShellRun {
         guard !rest.isEmpty else { return nil }
         let input = input(of: call)
         let text = input?.text ?? ShellText.unknown("$(\(input?.origin ?? "cat"))")
-        var inner = call
-        inner.redirections = call.redirections.filter { if case .output = $0 { true } else { false } }
-        let before = context
-        context = self.inner(context)
+        var launchedCall = call
+        launchedCall.redirections = call.redirections.filter { if case .output = $0 { true } else { false } }
+        let saved = context
+        context = inner(context)
         context.input = nil
-        defer { context = before }
+        defer { context = saved }
         if let placeholder {
             for line in text.split(separator: "\n") {
-                inner.words = rest.map { $0.replacing(placeholder, with: line) }[...]
-                _ = self.call(inner)
+                launchedCall.words = rest.map { $0.replacing(placeholder, with: line) }[...]
+                _ = self.call(launchedCall)
             }
             return .other
         }
         var words = ShellText.split(text)[...]
         repeat {
-            inner.words = rest + words.prefix(wordsPerCall)
+            launchedCall.words = rest + words.prefix(wordsPerCall)
             words = words.dropFirst(wordsPerCall)
-            _ = self.call(inner)
+            _ = self.call(launchedCall)
         } while !words.isEmpty && canContinue()
         return .other
     }

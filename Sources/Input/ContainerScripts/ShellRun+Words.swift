@@ -1,4 +1,7 @@
 /// Word expansion: variables, command substitution, arithmetic, braces.
+///
+/// An expansion whose value the manifests don't show stays in the word as source text, such as `$POD_IP`.
+/// `ShellText.isKnown` tells whether a text is free of such expansions.
 extension ShellRun {
     /// The most bytes that expansion may add to a word: `a=$a$a` forty times would exhaust memory.
     private static let maxGrowthBytes = 65_536
@@ -21,6 +24,9 @@ extension ShellRun {
     /// Expands a word without splitting it.
     mutating func value(of text: String) -> String { expand(text, splits: false, keepsEmpty: true).first ?? "" }
 
+    /// - Parameters:
+    ///   - splits: whether the results of unquoted expansions are split at `IFS`.
+    ///   - keepsEmpty: whether an empty result is an empty word, as for `""`, rather than no word.
     private mutating func expand(_ text: String, splits: Bool, keepsEmpty: Bool) -> [String] {
         if ShellText.isKnown(text) { return text.isEmpty && !keepsEmpty ? [] : [text] }
         let scalars = Array(text.unicodeScalars)
@@ -107,7 +113,7 @@ extension ShellRun {
 
     // MARK: Expansions
 
-    /// Advances the index past the expansion.
+    /// Evaluates the expansion that begins with the `$` or backtick at `index`, and advances `index` past it.
     private mutating func expansion(_ text: [Unicode.Scalar], _ index: inout Int) -> Expansion {
         let start = index
         index += 1
@@ -140,8 +146,9 @@ extension ShellRun {
             }
             // `$?`, `$@`
             if index == start + 1 { index += 1 }
-            if process.exitsOnUnset { require(part((start + 1)..<index)) }
-            return variable(part((start + 1)..<index)) ?? .text(ShellText.unknown(part(start..<index)))
+            let name = part((start + 1)..<index)
+            if process.exitsOnUnset { require(name) }
+            return variable(name) ?? .text(ShellText.unknown(part(start..<index)))
         }
     }
 
@@ -219,6 +226,7 @@ extension ShellRun {
             }
         }
         guard printed.isKnown else { return ShellText.unknown("$(\(printed.origin))") }
+        // The shell removes trailing line feeds.
         let end = printed.text.utf8.lastIndex { $0 != UInt8(ascii: "\n") }
         return end.map { String(printed.text[...$0]) } ?? ""
     }
@@ -228,16 +236,16 @@ extension ShellRun {
     /// Expands the text between the braces: a length (`#NAME`), an indirection (`!NAME`), an array element (`NAME[1]`),
     /// or a name with an optional operator.
     private mutating func parameter(_ text: String) -> Expansion {
-        let asWritten = Expansion.text(ShellText.unknown("${\(text)}"))
+        let unexpanded = Expansion.text(ShellText.unknown("${\(text)}"))
         if text.first == "#", text.count > 1 {
             guard case .text(let value) = variable(String(text.dropFirst())), ShellText.isKnown(value) else {
-                return asWritten
+                return unexpanded
             }
             return .text(String(ShellText.plain(value).count))
         }
         if text.first == "!" {
-            guard let name = knownValue(String(text.dropFirst())) else { return asWritten }
-            return variable(ShellText.plain(name)) ?? asWritten
+            guard let name = knownValue(String(text.dropFirst())) else { return unexpanded }
+            return variable(ShellText.plain(name)) ?? unexpanded
         }
         var rest = text[...]
         let isSpecial = rest.first.map { "@*?$-".contains($0) } ?? false
@@ -245,19 +253,19 @@ extension ShellRun {
         rest = rest.dropFirst(name.count)
         if rest.first == "[", let end = rest.firstIndex(of: "]") {
             let key = rest[rest.index(after: rest.startIndex)..<end]
-            guard let elements = knownValue(name).map({ ShellText.split($0) }) else { return asWritten }
+            guard let elements = knownValue(name).map({ ShellText.split($0) }) else { return unexpanded }
             if key == "@" || key == "*" { return .list(elements) }
             // An unknown element may expand to any number of them, and operators on elements are not followed.
             guard let index = evaluateArithmetic(String(key)), rest.index(after: end) == rest.endIndex,
                 elements.indices.contains(index) || elements.allSatisfy(ShellText.isKnown)
-            else { return asWritten }
+            else { return unexpanded }
             let position = index < 0 ? elements.count + index : index
             return .text(elements.indices.contains(position) ? elements[position] : "")
         }
         if rest.isEmpty, process.exitsOnUnset { require(name) }
-        guard let operation = rest.popFirst() else { return variable(name) ?? asWritten }
-        let found: String? = if case .text(let value) = variable(name) { value } else { nil }
-        return applyingOperator(operation, String(rest), name, found).map { .text($0) } ?? asWritten
+        guard let operation = rest.popFirst() else { return variable(name) ?? unexpanded }
+        let currentValue: String? = if case .text(let value) = variable(name) { value } else { nil }
+        return applyingOperator(operation, String(rest), name, currentValue).map { .text($0) } ?? unexpanded
     }
 
     /// Applies the operator of `${NAME:1:2}`, `${NAME:-WORD}`, `${NAME%PATTERN}`, `${NAME/OLD/NEW}` or `${NAME^^}`.
@@ -280,9 +288,9 @@ extension ShellRun {
         case "-", "=", "+", "?": return alternative(operation, rest, name, value)
         case "%", "#":
             let isLongest = rest.first == operation
-            let written = (isLongest ? rest.dropFirst() : rest[...]).filter { $0 != "\"" && $0 != "'" }
-            let pattern = self.value(of: ShellLexer.quoted(written))
-            return value.map { Self.cut($0, pattern, fromEnd: operation == "%", isLongest) }
+            let patternText = (isLongest ? rest.dropFirst() : rest[...]).filter { $0 != "\"" && $0 != "'" }
+            let pattern = self.value(of: ShellLexer.quoted(patternText))
+            return value.map { Self.removingPattern($0, pattern, fromEnd: operation == "%", isLongest) }
         case "/":
             let isEverywhere = rest.first == "/"
             let parts = rest.drop { $0 == "/" }.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
@@ -305,23 +313,25 @@ extension ShellRun {
     ///
     /// - Parameter value: nil if the variable is empty or not known.
     private mutating func alternative(_ kind: Character, _ rest: String, _ name: String, _ value: String?) -> String? {
-        let isThere = value != nil ? true : isSet(name)
+        let isVariableSet = value != nil ? true : isSet(name)
         let text = ShellLexer.quoted(rest.filter { $0 != "\"" && $0 != "'" })
         switch kind {
-        case "+": return isThere == true ? self.value(of: text) : ""
+        case "+": return isVariableSet == true ? self.value(of: text) : ""
         case "?":
             require(name)
             return value
         default:
-            if value != nil || isThere == true { return value }
-            let other = self.value(of: text)
-            if kind == "=" { assign(name, other) }
-            return other
+            if value != nil || isVariableSet == true { return value }
+            let defaultValue = self.value(of: text)
+            if kind == "=" { assign(name, defaultValue) }
+            return defaultValue
         }
     }
 
-    /// `${NAME%PATTERN}`. An unknown value is left unchanged.
-    private static func cut(_ value: String, _ pattern: String, fromEnd: Bool, _ isLongest: Bool) -> String {
+    /// Removes the shortest or longest suffix (`%`, `%%`) or prefix (`#`, `##`) that matches the pattern. An unknown or
+    /// very long value is left unchanged.
+    private static func removingPattern(_ value: String, _ pattern: String, fromEnd: Bool, _ isLongest: Bool) -> String
+    {
         guard ShellText.isKnown(value), value.utf8.count <= 1000 else { return value }
         let characters = Array(value)
         let lengths = isLongest ? Array((0...characters.count).reversed()) : Array(0...characters.count)

@@ -1,8 +1,11 @@
-/// Traces what a container runs: the commands that its scripts reach, in order, with their words as far as they are
-/// known. Comments, strings and printed text are not commands; functions run where they are called.
+/// Interprets a container's shell scripts without running anything, and lists the commands that they reach in
+/// `commands`. Variables are expanded as far as the manifests give their values.
 ///
-/// If a condition is known only in the pod, all branches run and their commands are marked. Time and memory are bounded
-/// for any script.
+/// Some values exist only at run time ("in the pod"). If a condition depends on one, all its branches are traced, and
+/// their commands are marked as conditional. Budgets bound the time and memory for any script.
+///
+/// This file has the state and the dispatch of statements. Extensions handle simple commands (+Programs), child shells
+/// (+Runners), branches and loops (+Conditions), expansion (+Words) and failing commands (+Refusals).
 package struct ShellRun {
     /// A program invocation.
     package struct Command: Sendable {
@@ -134,6 +137,7 @@ package struct ShellRun {
     struct Output {
         var text = ""
         var isKnown = true
+        /// The command lines whose output is unknown.
         var origin = ""
     }
 
@@ -165,6 +169,7 @@ package struct ShellRun {
     var context = Context()
     /// Set while `exit`, `return`, `break` or `continue` skips the rest of its scope.
     var exit: Exit?
+    /// The output that a pipe or `$(...)` is capturing; nil outside of those.
     var output: Output?
     /// The remaining budget of statements.
     var remainingSteps = 120_000
@@ -241,9 +246,9 @@ package struct ShellRun {
         case .chain(let first, let rest): return chain(first, rest)
         case .negation(let inner): return testing { $0.run(inner) }.inverted
         case .background(let inner):
-            let before = context.isInBackground
+            let saved = context.isInBackground
             context.isInBackground = true
-            defer { context.isInBackground = before }
+            defer { context.isInBackground = saved }
             return testing { $0.run(inner) }
         case .group(let body, isSubshell: true): return exitingOnError { $0.inSubshell { $0.run(body) } }
         case .group(let body, isSubshell: false): return belowTopLevel { $0.run(body) }
@@ -270,19 +275,19 @@ package struct ShellRun {
     }
 
     mutating func belowTopLevel(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let before = context
+        let saved = context
         context = inner(context)
-        defer { context = before }
+        defer { context = saved }
         return body(&self)
     }
 
     /// Runs in a subshell, whose state is discarded.
     mutating func inSubshell(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let before = (process, context)
+        let saved = (process, context)
         context = inner(context)
         context.uncertain.process = false
         defer {
-            (process, context) = before
+            (process, context) = saved
             exit = nil
         }
         return body(&self)
@@ -290,10 +295,10 @@ package struct ShellRun {
 
     /// Runs statements that may or may not run in the pod.
     mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
-        let before = context
+        let saved = context
         context.isConditional = true
         context.uncertain = (process: true, function: true, loop: true)
-        defer { context = before }
+        defer { context = saved }
         return body(&self)
     }
 
@@ -303,17 +308,18 @@ package struct ShellRun {
     ) -> ExitStatus {
         var exitStatus = testing(if: !rest.isEmpty) { $0.run(first) }
         for (index, (onSuccess, statement)) in rest.enumerated() {
-            let next = { (run: inout Self) in run.testing(if: index < rest.count - 1) { $0.run(statement) } }
+            let runStatement = { (run: inout Self) in run.testing(if: index < rest.count - 1) { $0.run(statement) } }
             guard canContinue() else { break }
             // `redis-cli ... && break` implies that the command may fail.
             if onSuccess, exitStatus == .likelySuccess || exitStatus == .other, ShellScript.isExitStatement(statement) {
                 exitStatus = .undecided
             }
             switch (exitStatus, onSuccess) {
-            case (.success, true), (.likelySuccess, true), (.other, true), (.failure, false): exitStatus = next(&self)
+            case (.success, true), (.likelySuccess, true), (.other, true), (.failure, false):
+                exitStatus = runStatement(&self)
             case (.success, false), (.likelySuccess, false), (.failure, true): continue
             case (.undecided, _), (.other, false):
-                _ = conditionally(next)
+                _ = conditionally(runStatement)
                 exitStatus = .undecided
             }
         }
@@ -322,13 +328,15 @@ package struct ShellRun {
 
     /// Runs a pipeline: each command reads the output of the previous one.
     mutating func pipe(_ parts: [ShellScript.Statement]) -> ExitStatus {
-        let before = context
-        defer { context = before }
+        let saved = context
+        defer { context = saved }
         for part in parts.dropLast() {
-            let first = commands.count
+            let firstCommandIndex = commands.count
             let printed = captured { $0.inSubshell { $0.run(part) } }
             var isCommandOutput = false
-            if case .command = part { isCommandOutput = commands[first...].count { !$0.isSubstituted } == 1 }
+            if case .command = part {
+                isCommandOutput = commands[firstCommandIndex...].count { !$0.isSubstituted } == 1
+            }
             context.input = Input(
                 text: printed.isKnown ? printed.text : nil, origin: printed.isKnown ? printed.text : printed.origin,
                 isCommandOutput: isCommandOutput)
@@ -336,12 +344,13 @@ package struct ShellRun {
         return parts.last.map { last in belowTopLevel { $0.run(last) } } ?? .success
     }
 
+    /// Runs `body`, and returns its standard output.
     mutating func captured(_ body: (inout Self) -> ExitStatus) -> Output {
-        let before = (output, context.output, context.isSilent)
+        let saved = (output, context.output, context.isSilent)
         output = Output()
         context.output = nil
         context.isSilent = false
-        defer { (output, context.output, context.isSilent) = before }
+        defer { (output, context.output, context.isSilent) = saved }
         _ = body(&self)
         return output ?? Output()
     }
@@ -350,14 +359,14 @@ package struct ShellRun {
     mutating func redirect(
         _ statement: ShellScript.Statement, _ redirections: [ShellScript.Redirection]
     ) -> ExitStatus {
-        let before = context
-        defer { context = before }
+        let saved = context
+        defer { context = saved }
         for redirection in redirections.map({ expanded($0) }) {
             switch redirection {
             case .output(let file, let appends):
-                let opening = exitingOnError { $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }
-                if opening == .failure { return .failure }
-                // Later output is appended to the file.
+                let openStatus = exitingOnError { $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }
+                if openStatus == .failure { return .failure }
+                // Record the truncation as `: > FILE`. The commands inside the statement then append to the file.
                 if !appends { add(Command(words: [":"], redirections: [redirection])) }
                 context.output = file
             case .text(let lines): context.input = Input(text: lines.map { $0.text + "\n" }.joined())

@@ -82,7 +82,7 @@ struct ShellScript {
         traps.contains { $0.contains(where: ["TERM", "SIGTERM", "15", "EXIT", "0"].contains) }
     }
 
-    /// The command at the end of a script.
+    /// The command at the end of a script, with the facts that decide whether the shell execs it instead of forking.
     struct Last {
         var command: Command
         /// It is inside an `if`, a loop or a group.
@@ -101,27 +101,26 @@ struct ShellScript {
         case .command(let command): return Last(command: command, isRedirected: !command.redirections.isEmpty)
         case .chain(let first, let rest): return Self.last(of: [rest.last?.statement ?? first])
         case .negation(let inner): return Self.last(of: [inner])
-        case .pipeline(let parts): last = Self.last(of: parts)
-        case .background(let inner): last = Self.last(of: [inner])
+        case .pipeline(let parts):
+            last = Self.last(of: parts)
+            last?.isAlone = false
+        case .background(let inner):
+            last = Self.last(of: [inner])
+            last?.isAlone = false
         case .redirected(let inner, _):
             last = Self.last(of: [inner])
             last?.isRedirected = true
-            return last
         case .group(let body, _), .whileLoop(_, _, let body), .forIn(_, _, let body), .countingFor(_, let body):
             last = Self.last(of: body)
             last?.isNested = true
-            return last
         case .ifElse(let arms, let otherwise):
             last = Self.last(of: otherwise.isEmpty ? arms.last?.body ?? [] : otherwise)
             last?.isNested = true
-            return last
         case .caseIn(_, let arms):
             last = Self.last(of: arms.last?.body ?? [])
             last?.isNested = true
-            return last
         case .function, .arithmetic: return nil
         }
-        last?.isAlone = false
         return last
     }
 

@@ -1,7 +1,8 @@
 package import Kubernetes
 import SavedText
 
-/// The contents that scripts write into a file.
+/// The contents of a file after a pod's scripts have run: an optional existing file (`original`), followed by the
+/// `lines` that the scripts wrote. `WrittenFiles` also uses this type for text that passes through a pipe.
 package struct WrittenFile: Equatable {
     package struct Line: Equatable {
         package var text: String
@@ -33,7 +34,7 @@ package struct WrittenFile: Equatable {
     /// It was replaced or edited under a condition.
     package var hasConditionalEdits = false
 
-    /// The most commands that are listed.
+    /// The most commands kept in `unsupportedEdits`, and in `refused`.
     private static let maxListed = 3
     /// The limit on edits. No hand-written script has more.
     private static let maxEdits = 50
@@ -52,7 +53,7 @@ package struct WrittenFile: Equatable {
     /// The approximate memory use in bytes, with 100 for overhead.
     var size: Int { lines.reduce(100) { $0 + $1.text.utf8.count } }
 
-    /// - Parameter other: a text without an original.
+    /// Appends the lines and notes of `other`. Its `original` is ignored, so the caller must resolve that first.
     mutating func append(_ other: WrittenFile) {
         var added = other.lines[...]
         if lacksFinalLineFeed, let first = added.popFirst(), let last = lines.popLast() {
@@ -65,7 +66,8 @@ package struct WrittenFile: Equatable {
         other.unsupportedEdits.forEach { noteUnsupportedEdit($0) }
     }
 
-    /// False if there are too many edits.
+    /// Applies sed edits to `lines`, and queues them for the original. Returns false, with no change, if there are too
+    /// many.
     mutating func apply(_ edits: [LineEdit]) -> Bool {
         guard edits.count + (original?.edits.count ?? 0) <= Self.maxEdits else { return false }
         original?.edits += edits

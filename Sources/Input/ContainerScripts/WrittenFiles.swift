@@ -3,6 +3,9 @@ import SavedText
 
 /// The files that a pod's scripts write with echo, printf, cat, tee, sed, cp and mv, as charts and tutorials do.
 /// Changes by other programs are only noted.
+///
+/// Call `enter` for each container, and then `run` for each command that `ShellRun` has traced in it. Containers may
+/// mount one volume at different paths, so files are stored by "identity": a key that is unique in the pod.
 package struct WrittenFiles {
     /// Keyed by the file's identity in the pod.
     private var files: [String: WrittenFile] = [:]
@@ -22,9 +25,9 @@ package struct WrittenFiles {
 
     private(set) var deletions = Deletions()
     /// The output of the last command; nil if it is unknown.
-    private var printed: WrittenFile?
+    private var lastOutput: WrittenFile?
     /// Bytes that may still be written: scripts could double a file again and again.
-    private var budget = 4 << 20
+    private var remainingBytes = 4 << 20
     /// The container whose scripts are running.
     private var container = Container()
     /// The text that a ConfigMap puts at a path of the container; nil if none does.
@@ -42,7 +45,7 @@ package struct WrittenFiles {
         self.container = container
         self.mounted = mounted
         self.identity = identity
-        printed = nil
+        lastOutput = nil
         deletions = Deletions(byEarlierContainers: deletions.byEarlierContainers + deletions.byCurrentContainer)
     }
 
@@ -58,7 +61,7 @@ package struct WrittenFiles {
         let output = output(of: call, shell)
         if case .output(let file, let appends) = command.output { write(output, to: file, appends: appends, by: call) }
         // The output of a command substitution is not input for the next command.
-        if !command.isSubstituted { printed = output }
+        if !command.isSubstituted { lastOutput = output }
     }
 
     /// A command with its operands.
@@ -88,18 +91,18 @@ package struct WrittenFiles {
             case .output, .other: continue
             }
         }
-        return command.readsPipe ? printed : command.input.map(WrittenFile.init(text:))
+        return command.readsPipe ? lastOutput : command.input.map(WrittenFile.init(text:))
     }
 
     private func content(of path: String) -> WrittenFile { self[path] ?? WrittenFile(original: path, in: container) }
 
-    /// The output of a command; nil if it is unknown.
+    /// Applies the command's effects on files, and returns its standard output; nil if that is unknown.
     private mutating func output(of call: Call, _ shell: Shell) -> WrittenFile? {
         switch call.name {
         case "echo": return WrittenFile(text: PrintedText.echo(call.arguments, shell))
         case "printf": return PrintedText.printf(call.arguments).map(WrittenFile.init(text:))
         case "cat": return concatenation(call)
-        case "sed": return edited(call)
+        case "sed": return runSed(call)
         case "tee":
             let appends = call.arguments.contains { $0 == "-a" || $0 == "--append" }
             for path in call.files { write(call.input, to: path, appends: appends, by: call) }
@@ -122,25 +125,25 @@ package struct WrittenFiles {
     private func concatenation(_ call: Call) -> WrittenFile? {
         if call.arguments.isEmpty || call.arguments == ["-"] { return call.input }
         guard call.files.count == call.arguments.count else { return nil }
-        var whole = content(of: call.files[0])
+        var combined = content(of: call.files[0])
         for path in call.files.dropFirst() {
-            guard let text = withoutOriginal(content(of: path)) else { return nil }
-            whole.append(text)
+            guard let text = inliningOriginal(content(of: path)) else { return nil }
+            combined.append(text)
         }
-        return whole
+        return combined
     }
 
-    /// Nil if the manifests don't show the original file.
-    private func withoutOriginal(_ file: WrittenFile) -> WrittenFile? {
+    /// The file with its `original` replaced by that file's edited lines; nil if the manifests don't show them.
+    private func inliningOriginal(_ file: WrittenFile) -> WrittenFile? {
         guard let original = file.original else { return file }
         guard original.container == container, let text = mounted(original.path) else { return nil }
         let lines = SourceFile.lines(of: text).map(String.init)
-        var whole = WrittenFile(lines: original.edits.applied(to: lines).compactMap { $0 })
-        whole.append(file)
-        return whole
+        var combined = WrittenFile(lines: original.edits.applied(to: lines).compactMap { $0 })
+        combined.append(file)
+        return combined
     }
 
-    private mutating func edited(_ call: Call) -> WrittenFile? {
+    private mutating func runSed(_ call: Call) -> WrittenFile? {
         let sed = SedCall(call.arguments)
         if sed.isInPlace {
             for path in sed.files {
@@ -176,7 +179,10 @@ package struct WrittenFiles {
 
     /// `cp -r FOLDER/. TARGET`, or `cp FOLDER/PATTERN TARGET`. The names are resolved when a file is asked for.
     private mutating func copyFolder(_ folder: String, matching pattern: String, to target: String, by call: Call) {
-        let (container, mounted, isConditional) = (container, mounted, call.command.isConditional)
+        // The lookup outlives this call, so it captures copies.
+        let container = self.container
+        let mounted = self.mounted
+        let isConditional = call.command.isConditional
         // The identity of a dummy file, without its name, is the prefix of all files in the target.
         let prefix = identity(target + "x").dropLast()
         func copied(_ key: String) -> WrittenFile? {
@@ -188,7 +194,8 @@ package struct WrittenFiles {
             return file
         }
         files = files.filter { copied($0.key) == nil }
-        folderCopies = [copied] + folderCopies.prefix(100)
+        let maxEarlierCopies = 100
+        folderCopies = [copied] + folderCopies.prefix(maxEarlierCopies)
     }
 
     private func copiedFile(at path: String) -> WrittenFile? {
@@ -211,20 +218,24 @@ package struct WrittenFiles {
 
     // MARK: Files
 
+    /// Replaces the file that `word` names, or appends to it. A nil `text` is unknown content.
     private mutating func write(_ text: WrittenFile?, to word: String, appends: Bool, by call: Call) {
         let path = ShellText.plain(word)
-        budget -= text?.size ?? 0
-        guard let text, budget > 0 else {
+        remainingBytes -= text?.size ?? 0
+        guard let text, remainingBytes > 0 else {
             if appends { change(path, by: call) { $0.noteUnsupportedEdit(call.text) } } else { forget(path) }
             return
         }
-        let added = appends ? withoutOriginal(text) : text
+        let added = appends ? inliningOriginal(text) : text
         change(path, by: call, appending: appends ? added : nil) { file in
             guard let added else { return file.noteUnsupportedEdit(call.text) }
             if appends { file.append(added) } else { file = added }
         }
     }
 
+    /// Applies `change` unless the file is read-only, and records whether the command is conditional.
+    ///
+    /// - Parameter added: the text that `change` appends; nil for any other kind of change.
     private mutating func change(
         _ path: String, by call: Call, appending added: WrittenFile? = nil, _ change: (inout WrittenFile) -> Void
     ) {

@@ -20,9 +20,9 @@ package struct ChartSource: Sendable {
     package var namespace: String?
     /// The HelmRelease or Application that describes the release.
     package var gitOps: GitOpsRelease?
-    /// The values of such objects, by the file of `valuesFiles` that has them.
+    /// For each of `valuesFiles` that contains a HelmRelease or an Application, the values extracted from that object.
     var unwrapped: [String: [YAMLNode]] = [:]
-    /// The values of such an object among the model's files. They come first.
+    /// The values of a HelmRelease or an Application among the model's files. `valuesFiles` override them.
     var baseValues: [YAMLNode] = []
     /// The other objects in those files, which are deployed with the release.
     var companions: [YAMLNode] = []
@@ -51,27 +51,27 @@ package struct ChartSource: Sendable {
         return options.map(Phrase.shellQuoted).joined(separator: " ")
     }
 
-    /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
-    /// unless they are given.
+    /// A copy that is ready to render for the input at `paths`. It gains the values files of any patch folders there.
+    /// If the release or the namespace is not set, it is taken from the Helm release in the cluster dump.
     package func matching(dump paths: [String]) throws -> ChartSource {
         var source = try unwrapping(beside: paths)
         let release = source.release
         let namespace = source.namespace
         source.valuesFiles += PatchIndex.valuesFiles(among: paths)
         guard release == nil || namespace == nil else { return source }
-        let found = HelmRelease.all(in: ModelInput(paths, files: files)).filter { other in
+        let matchingReleases = HelmRelease.all(in: ModelInput(paths, files: files)).filter { other in
             (release == nil || other.name == release) && (namespace == nil || other.namespace == namespace)
         }
-        guard found.count < 2 else {
-            let names = found.map { PrintableText.line(of: "\($0.namespace ?? "default")/\($0.name)") }
+        guard matchingReleases.count < 2 else {
+            let names = matchingReleases.map { PrintableText.line(of: "\($0.namespace ?? "default")/\($0.name)") }
             throw ModelError([
                 Diagnostic(
                     at: .start(of: paths[0]), "several releases: \(names.joined(separator: ", "))",
                     "the chart can be rendered as only one", instead: "choose one with --release and --namespace")
             ])
         }
-        source.release = release ?? found.first?.name
-        source.namespace = namespace ?? found.first?.namespace
+        source.release = release ?? matchingReleases.first?.name
+        source.namespace = namespace ?? matchingReleases.first?.namespace
         return source
     }
 
@@ -82,8 +82,8 @@ package struct ChartSource: Sendable {
         let file = SourceFile(path: name, text: try source.render(), sha256: try source.digest())
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
         let defaultsFile = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
-        let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? defaultsFile
-        return GeneratedText(file, title: title, editedFile: edited, namespace: source.namespace)
+        let fileToEdit = valuesFiles.last { !SourceFile.isPiped($0) } ?? defaultsFile
+        return GeneratedText(file, title: title, editedFile: fileToEdit, namespace: source.namespace)
     }
 
     /// Runs `helm template`.
@@ -93,8 +93,8 @@ package struct ChartSource: Sendable {
         func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
             layers.map { .text($0.valuesText, name: $0.location.fileAndLine) }
         }
-        let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
-        var layers = texts(baseValues) + given
+        let fileLayers = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
+        var layers = texts(baseValues) + fileLayers
         if let extraValues { layers.append(.text(extraValues, name: "the new values")) }
         return try render(layers) + companions.map { "\n---\n\($0.valuesText)" }.joined()
     }
@@ -133,15 +133,15 @@ package struct ChartSource: Sendable {
     private func values(at path: String) throws(ModelError) -> Helm.Values {
         let file = try read(path)
         // A pipe can be read only once, and Helm takes commas and quotes in this option as list syntax.
-        let isPlain = !SourceFile.isPiped(path) && !path.contains { ",\"".contains($0) }
-        return isPlain ? .file(path) : .text(file.text, name: file.path)
+        let canPassPath = !SourceFile.isPiped(path) && !path.contains { ",\"".contains($0) }
+        return canPassPath ? .file(path) : .text(file.text, name: file.path)
     }
 
     package func read(_ path: String) throws(ModelError) -> SourceFile {
         do { return try files.read(named: path) } catch { throw ModelError([error]) }
     }
 
-    /// The digest of Helm's input. Its output has random passwords and certificates.
+    /// A digest of Helm's input. The output can't be used, because it has random passwords and certificates.
     private func digest() throws -> String {
         var digest = InputDigest()
         for file in chartFiles {
@@ -159,9 +159,9 @@ package struct ChartSource: Sendable {
     private var chartFiles: [String] {
         let folder = URL(filePath: chart).resolvingSymlinksInPath().path
         guard SourceFile.exists(folder + "/Chart.yaml") else { return [""] }
-        let below = ["templates", "charts", "files"].flatMap { name in
+        let nestedFiles = ["templates", "charts", "files"].flatMap { name in
             ((try? FileManager.default.subpathsOfDirectory(atPath: "\(folder)/\(name)")) ?? []).map { "\(name)/\($0)" }
         }
-        return ["Chart.yaml", "values.yaml"] + below.sorted()
+        return ["Chart.yaml", "values.yaml"] + nestedFiles.sorted()
     }
 }

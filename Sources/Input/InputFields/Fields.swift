@@ -2,6 +2,8 @@ package import SavedText
 
 /// Reads one mapping of a Rehearse file strictly: an unknown key is an error with a suggestion. Keys ignore case and
 /// word separators (`nodeTimeout`, `node_timeout`, `Node timeout`).
+///
+/// Ask for each supported key, and then call `finish()`, which reports the keys that nobody asked for.
 package final class Fields {
     package let node: YAMLNode
     /// The mapping's name in messages: "spec", "the network section".
@@ -14,7 +16,7 @@ package final class Fields {
     private var positions: [String: Int] = [:]
     private var normalisedPositions: [String: Int] = [:]
     /// The keys that were read, as written, by their normalised form.
-    private var found: [String: String] = [:]
+    private var spellingsRead: [String: String] = [:]
 
     /// Nil, with an error logged, if the node is not a mapping.
     package init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
@@ -28,6 +30,7 @@ package final class Fields {
         self.noun = noun
         self.log = log
         self.entries = entries
+        // In reverse, so that the first of several equal keys wins.
         for (index, entry) in entries.enumerated().reversed() {
             positions[entry.key] = index
             normalisedPositions[Spelling.plain(entry.key)] = index
@@ -37,9 +40,9 @@ package final class Fields {
     /// The entry for a key. If several match, the exact spelling wins.
     private func entry(_ key: String) -> YAMLNode.Entry? {
         if !knownKeys.contains(key) { knownKeys.append(key) }
-        let plain = Spelling.plain(key)
-        guard let position = positions[key] ?? normalisedPositions[plain] else { return nil }
-        found[plain] = entries[position].key
+        let normalisedKey = Spelling.plain(key)
+        guard let position = positions[key] ?? normalisedPositions[normalisedKey] else { return nil }
+        spellingsRead[normalisedKey] = entries[position].key
         return entries[position]
     }
 
@@ -64,8 +67,8 @@ package final class Fields {
     package func firstKey(among keys: [String]) -> YAMLNode.Entry? {
         let present = keys.compactMap { key in entry(key).map { (key: key, position: positions[$0.key] ?? 0) } }
         guard let first = present.min(by: { $0.position < $1.position }) else { return nil }
-        let found = entries[first.position]
-        return YAMLNode.Entry(key: first.key, keyLocation: found.keyLocation, value: found.value)
+        let firstEntry = entries[first.position]
+        return YAMLNode.Entry(key: first.key, keyLocation: firstEntry.keyLocation, value: firstEntry.value)
     }
 
     /// The keys in canonical spelling: `restartAfter` for `restart-after` or `Restart after`.
@@ -82,17 +85,17 @@ package final class Fields {
 
     /// Logs every key that was not read.
     package func finish() {
-        for entry in entries where found[Spelling.plain(entry.key)] != entry.key {
+        for entry in entries where spellingsRead[Spelling.plain(entry.key)] != entry.key {
             // Finding a suggestion is expensive.
             guard !log.isFull else {
                 log.omit()
                 continue
             }
             let key = YAMLNode.shortened(entry.key)
-            if let twin = found[Spelling.plain(entry.key)] {
+            if let otherSpelling = spellingsRead[Spelling.plain(entry.key)] {
                 log.error(
                     at: entry.keyLocation,
-                    "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
+                    "the key \"\(key)\" together with \"\(YAMLNode.shortened(otherSpelling))\" in \(noun)",
                     "both are spellings of the same key", instead: "delete one")
                 continue
             }

@@ -5,15 +5,15 @@ package import SystemModel
 /// Parses workload quantities: a number and a unit, in any letter case, with or without a space between them. Each
 /// function returns nil for any other text.
 package enum UnitText {
-    private static let thousands = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
+    private static let multipliers = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
 
     /// `1.3`, `200k`, `1.5M`: not negative and at most 10^12.
-    package static func number(_ text: String) -> Double? { number(text.trimmed, units: thousands, in: 0...1e12) }
+    package static func number(_ text: String) -> Double? { number(text.trimmed, units: multipliers, in: 0...1e12) }
 
     /// Parses a count: `200000`, `200,000`, `200k`.
     package static func count(_ text: String) -> Double? {
         guard thousandsOrDecimals(text) == nil else { return nil }
-        return number(text.trimmed, units: thousands, in: 0...1e12, isCounted: true)
+        return number(text.trimmed, units: multipliers, in: 0...1e12, isCounted: true)
     }
 
     /// Both readings of an ambiguous count such as `200.000` (200 or 200,000); nil for anything else.
@@ -36,7 +36,7 @@ package enum UnitText {
         for (names, seconds) in periods {
             guard let name = names.first(where: text.hasSuffix) else { continue }
             var amount = text.dropLast(name.count).trimmed
-            if let noun = requests.first(where: amount.hasSuffix) { amount = amount.dropLast(noun.count).trimmed }
+            if let noun = requestNouns.first(where: amount.hasSuffix) { amount = amount.dropLast(noun.count).trimmed }
             return count(amount).map { $0 / seconds }
         }
         return count(text)
@@ -48,7 +48,7 @@ package enum UnitText {
         (["per minute", "a minute", "/minute", "/min", "rpm", "qpm", "tpm"], 60),
         (["per hour", "an hour", "/hour", "/hr", "/h"], 3600), (["per day", "a day", "/day", "/d"], 86_400),
     ]
-    private static let requests = [
+    private static let requestNouns = [
         "requests", "request", "reqs", "req", "operations", "ops", "op", "commands", "cmds", "queries", "reads",
         "writes",
         "calls", "transactions", "r", "q",
@@ -84,23 +84,23 @@ package enum UnitText {
         let amount = String(trimmed.dropLast(2)).trimmed
         // In a rate, `mb` may mean megabits.
         if amount.last == "b" { return nil }
-        let bits = ["bit": 0.125, "kbit": 125, "Mbit": 125e3, "Gbit": 125e6]
-        return number(amount, units: byteUnits.merging(bits) { one, _ in one }, in: 1...1e13)
+        let bytesPerBitUnit = ["bit": 0.125, "kbit": 125, "Mbit": 125e3, "Gbit": 125e6]
+        return number(amount, units: byteUnits.merging(bytesPerBitUnit) { one, _ in one }, in: 1...1e13)
     }
 
     /// Parses growth per day, week, month or year: `5%/month`, `40% per year`, `2000/month`.
     package static func growth(_ text: String) -> Demand.Growth? {
         let words = text.lowercased().split(separator: " ").map { $0 == "per" ? "/" : String($0) }
         let parts = words.joined().split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-        let perMonth = ["day": 30.436_875, "week": 4.348_125, "month": 1, "year": 1.0 / 12]
-        guard parts.count == 2, let periods = perMonth[parts[1]] else { return nil }
+        let periodsPerMonthByName = ["day": 30.436_875, "week": 4.348_125, "month": 1, "year": 1.0 / 12]
+        guard parts.count == 2, let periodsPerMonth = periodsPerMonthByName[parts[1]] else { return nil }
         if parts[0].hasSuffix("%") {
-            guard let share = number(parts[0], units: ["%": 0.01], in: -1...100) else { return nil }
-            return .compound(perMonth: pow(1 + share, periods) - 1)
+            guard let fraction = number(parts[0], units: ["%": 0.01], in: -1...100) else { return nil }
+            return .compound(perMonth: pow(1 + fraction, periodsPerMonth) - 1)
         }
         guard thousandsOrDecimals(parts[0]) == nil else { return nil }
         return number(parts[0], units: ["": 1, "k": 1e3, "M": 1e6], in: -1e12...1e12)
-            .map { .linear(perMonth: $0 * periods) }
+            .map { .linear(perMonth: $0 * periodsPerMonth) }
     }
 
     private static let byteUnits: [String: Double] = [
@@ -109,13 +109,15 @@ package enum UnitText {
         "TB": 1e12, "Ti": 1_099_511_627_776, "TiB": 1_099_511_627_776,
     ]
 
+    /// Parses a number with one of the `units`, and multiplies it by that unit's factor. Nil unless the result is in
+    /// `range`. With `isCounted`, a number without a unit may have thousands separators.
     private static func number(
         _ text: String, units: [String: Double], in range: ClosedRange<Double>, isCounted: Bool = false
     ) -> Double? {
-        let end = text.lastIndex { $0.isASCII && ($0.isNumber || $0 == ".") }
-        guard let end, text.first != "+" else { return nil }
-        let digits = String(text[...end])
-        let unit = text[text.index(after: end)...].trimmed
+        let lastDigit = text.lastIndex { $0.isASCII && ($0.isNumber || $0 == ".") }
+        guard let lastDigit, text.first != "+" else { return nil }
+        let digits = String(text[...lastDigit])
+        let unit = text[text.index(after: lastDigit)...].trimmed
         guard let scale = units[unit] ?? units.first(where: { $0.key.lowercased() == unit.lowercased() })?.value else {
             return nil
         }

@@ -16,11 +16,11 @@ package struct ServerRecord: Sendable, Equatable {
 
     /// Records evidence about the health. The worst report counts whatever its origin, because each kind of input
     /// shows only some kinds of trouble.
-    package mutating func report(_ found: Health, from origin: Origin) {
-        if found.severity > health.value.severity {
-            health = Fact(found, origin)
-        } else if found.severity == health.value.severity {
-            health.merge(Fact(found, origin))
+    package mutating func report(_ reported: Health, from origin: Origin) {
+        if reported.severity > health.value.severity {
+            health = Fact(reported, origin)
+        } else if reported.severity == health.value.severity {
+            health.merge(Fact(reported, origin))
         }
     }
 
@@ -33,6 +33,7 @@ package struct ServerRecord: Sendable, Equatable {
 package enum Health: Sendable, Equatable {
     /// It runs, and is in sync if it is a replica.
     case ready
+    /// A replica that runs, but can't replace its master.
     case cannotTakeOver(ReplicaProblem)
     /// It has been down since before the fault, and nothing starts it again.
     case down
@@ -81,10 +82,11 @@ package struct ServerRecords: Sendable, Equatable {
 }
 
 extension SystemModel {
-    /// The common configuration with the server's own directives applied. An outdated pod has its own.
+    /// The configuration that a server runs with now. An outdated pod still has that of its old revision.
     package func conf(of server: Int) -> RedisConf { outdatedRevision(of: server)?.conf ?? updatedConf(of: server) }
 
-    /// The same once the server's pod has the current template.
+    /// The server's configuration once its pod has the current template: the common one, with its own directives
+    /// applied.
     package func updatedConf(of server: Int) -> RedisConf {
         var serverConf = conf
         for (name, fact) in servers[server].directives { _ = RedisDirective.named(name)?.take(&serverConf, fact.value) }
@@ -131,14 +133,16 @@ extension SystemModel {
 
     /// Replicas that run but have a problem of their own that keeps them from taking over, by number.
     package var impairedReplicas: [Int: ReplicaProblem] {
-        var found: [Int: ReplicaProblem] = [:]
+        var problems: [Int: ReplicaProblem] = [:]
         for server in shape.masters..<shape.nodes {
             switch servers[server].health.value {
-            case .cannotTakeOver(let replicaProblem): found[server] = replicaProblem
-            case .ready where !conf.replicaNoFailover && conf(of: server).replicaNoFailover: found[server] = .noFailover
+            case .cannotTakeOver(let replicaProblem): problems[server] = replicaProblem
+            // `cluster-replica-no-failover` counts only if this server differs from the common configuration.
+            case .ready where !conf.replicaNoFailover && conf(of: server).replicaNoFailover:
+                problems[server] = .noFailover
             case .ready, .down: break
             }
         }
-        return found
+        return problems
     }
 }

@@ -7,7 +7,8 @@ import Kubernetes
 package struct ManagedResource: Sendable, Equatable {
     package let name: String
     package let release: OperatorRelease
-    /// The input has none of its workloads, so their hooks, probes and settings follow from the release.
+    /// True if the input has only the resource, and none of its workloads. The pods' hooks, probes and settings are
+    /// then derived from the operator's release.
     package let hasDerivedPods: Bool
 
     package static let clusterLabel: String = "valkey.io/cluster"
@@ -24,13 +25,15 @@ package struct ManagedResource: Sendable, Equatable {
     func selector(for roster: PodRoster) -> LabelSelector {
         guard release.kind == .redisOperator else { return LabelSelector(matchLabels: [Self.clusterLabel: name]) }
         // If the resource has an `app` label, its pods get that value in place of the operator's two.
-        let apps = Set(["\(name)-leader", "\(name)-follower"] + roster.sets.compactMap { $0.template.labels["app"] })
+        let appLabels = Set(
+            ["\(name)-leader", "\(name)-follower"] + roster.sets.compactMap { $0.template.labels["app"] })
         var labels: Labels = ["redis_setup_type": "cluster"]
-        // A third value is such a custom label. Another resource may share it, so the cluster's name is required too.
-        if apps.count > 2 { labels["cluster"] = roster.sets[0].template.labels["cluster"] }
+        let hasCustomAppLabel = appLabels.count > 2
+        // Another resource may have the same custom label, so the cluster's name is required too.
+        if hasCustomAppLabel { labels["cluster"] = roster.sets[0].template.labels["cluster"] }
         return LabelSelector(
             matchLabels: labels,
-            matchExpressions: [LabelRequirement(key: "app", operator: .isIn, values: apps.sorted())])
+            matchExpressions: [LabelRequirement(key: "app", operator: .isIn, values: appLabels.sorted())])
     }
 }
 
@@ -43,17 +46,19 @@ extension KubernetesDeployment {
 
     /// Adds a pod for each master, as the operator would. Without an operator, the StatefulSets with the replicas grow.
     package mutating func addReplicas(to shape: ClusterShape) {
-        let followers = roster.sets.firstIndex { $0.template.labels["role"] == "follower" }
+        let followerSet = roster.sets.firstIndex { $0.template.labels["role"] == "follower" }
         switch resource {
         case let resource? where resource.release.kind == .valkeyOperator:
             for master in 0..<shape.masters {
-                let node = roster.seats.indices.count { shardLabel(of: $0) == shardLabel(of: master) }
+                let nodeIndex = roster.seats.indices.count { shardLabel(of: $0) == shardLabel(of: master) }
                 let shard = shardLabel(of: master) ?? "\(master)"
-                let instance = "\(resource.name)-\(shard)-\(node)"
-                let labels: Labels = [ManagedResource.nodeLabel: "\(node)", "app.kubernetes.io/instance": instance]
+                let instance = "\(resource.name)-\(shard)-\(nodeIndex)"
+                let labels: Labels = [
+                    ManagedResource.nodeLabel: "\(nodeIndex)", "app.kubernetes.io/instance": instance,
+                ]
                 addCopy(of: roster.seats[master].set, named: "valkey-\(instance)", labels)
             }
-        case let resource? where followers == nil:
+        case let resource? where followerSet == nil:
             let name = "\(resource.name)-follower"
             addCopy(of: 0, named: name, ["app": name, "role": "follower"])
         default:
@@ -63,6 +68,7 @@ extension KubernetesDeployment {
         }
     }
 
+    /// Adds a copy of the StatefulSet at index `original`, with these labels in its template and selector.
     private mutating func addCopy(of original: Int, named name: String, _ labels: Labels) {
         var set = roster.sets[original]
         set.name = name
@@ -78,12 +84,13 @@ extension KubernetesDeployment {
 }
 
 extension SystemModel {
-    /// An operator takes each pod's shard from its labels, so CLUSTER REPLICATE must not move a server to another.
+    /// True under valkey-operator. It takes each pod's shard from the pod's labels, so CLUSTER REPLICATE must not move
+    /// a server to another shard.
     package var hasFixedShards: Bool {
         if case .kubernetes(let kubernetes) = deployment { kubernetes.shardLabel(of: 0) != nil } else { false }
     }
 
-    /// The replicas that follow a master of another of the operator's shards.
+    /// The numbers of the replicas whose shard label differs from their master's.
     package var crossedReplicas: [Int] {
         guard case .kubernetes(let kubernetes) = deployment, hasFixedShards else { return [] }
         return (0..<shape.nodes).filter {

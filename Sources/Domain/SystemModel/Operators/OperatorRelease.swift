@@ -1,10 +1,11 @@
-/// A release of an operator, and the table of its behaviour. Every entry was read in the source of the tags in
-/// `readTags`; no operator was run.
+/// A release of redis-operator or valkey-operator. `has(_:)` looks up whether the release has a `Feature`.
+///
+/// The feature table comes from reading the operators' source code at the tags in `readTags`. No operator was run.
 package struct OperatorRelease: Sendable, Equatable {
     package let kind: ClusterOperator.Kind
     /// The tag of its image, without "v"; nil if the input does not show the operator.
     package let tag: String?
-    /// The version that is simulated: the newest that was read, unless the tag names one.
+    /// Major, minor and patch of `tag`, or of the newest of `readTags` if `tag` is not a version.
     private let version: [Int]
 
     package init(_ kind: ClusterOperator.Kind, tag: String?) {
@@ -19,21 +20,22 @@ package struct OperatorRelease: Sendable, Equatable {
         return (2...3).contains(numbers.count) ? Array((numbers + [0]).prefix(3)) : nil
     }
 
-    /// The input shows the version, and its source was read.
+    /// Whether the input shows the version, and the feature table covers it.
     package var isKnown: Bool { tag.map(kind.readTags.contains) ?? false }
 
-    /// The nearest tag that was read.
+    /// The newest of `readTags` that is not newer than this release, or else the oldest.
     package var simulatedTag: String {
         kind.readTags.last { !version.lexicographicallyPrecedes(Self.numbers($0) ?? []) } ?? kind.readTags[0]
     }
 
     package func has(_ feature: Feature) -> Bool {
-        let row = feature.row
-        guard row.kind == kind, !version.lexicographicallyPrecedes(row.since) else { return false }
-        guard let removedIn = row.before else { return true }
+        let availability = feature.availability
+        guard availability.kind == kind, !version.lexicographicallyPrecedes(availability.since) else { return false }
+        guard let removedIn = availability.before else { return true }
         return version.lexicographicallyPrecedes(removedIn)
     }
 
+    /// A behaviour that only some releases have. "It" is the operator, and "the resource" is its custom resource.
     package enum Feature: Sendable {
         // redis-operator
 
@@ -107,7 +109,7 @@ package struct OperatorRelease: Sendable, Equatable {
 
 extension OperatorRelease.Feature {
     /// The first release with the feature, and the first without it. The comments name the operator's functions.
-    fileprivate var row: (kind: ClusterOperator.Kind, since: [Int], before: [Int]?) {
+    fileprivate var availability: (kind: ClusterOperator.Kind, since: [Int], before: [Int]?) {
         switch self {
         case .flushesServers: (.redisOperator, [0], [0, 22])  // executeFailoverCommand
         case .meetsMasters: (.redisOperator, [0, 22], nil)  // repairDisconnectedMasters, without the flush after it

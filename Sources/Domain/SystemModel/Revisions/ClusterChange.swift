@@ -5,7 +5,8 @@ package struct ClusterChange: Sendable {
     /// The cluster before the change, and after it.
     package let today: SystemModel
     package let after: SystemModel
-    /// The pods of both versions, with today's roles and revisions and the new templates. Added pods have no worker.
+    /// The model in which the rollout is simulated: the pods of both versions, with the old roles and revisions and the
+    /// new templates. Added pods have no worker yet.
     package private(set) var model: SystemModel
     /// The names of the pods that only one version has, in the order of their ordinals.
     package let addedPods: [String]
@@ -69,56 +70,60 @@ package struct ClusterChange: Sendable {
     /// The number of shards that the new size implies. Each keeps its number of servers if that is possible, except
     /// that a cluster without replicas gets replicas first.
     package var impliedShards: Int {
-        let before = today.shape.nodes
-        let pods = after.shape.nodes
-        let unchanged = min(shards, pods)
-        guard before.isMultiple(of: shards) else { return unchanged }
-        let serversPerShard = before / shards
+        let oldPodCount = today.shape.nodes
+        let newPodCount = after.shape.nodes
+        let keptShardCount = min(shards, newPodCount)
+        guard oldPodCount.isMultiple(of: shards) else { return keptShardCount }
+        let serversPerShard = oldPodCount / shards
         let minimumShards = 3
-        guard pods.isMultiple(of: serversPerShard), pods / serversPerShard >= minimumShards else { return unchanged }
-        let getsFirstReplicas = before <= shards && pods.isMultiple(of: shards)
-        return getsFirstReplicas ? unchanged : pods / serversPerShard
+        guard newPodCount.isMultiple(of: serversPerShard), newPodCount / serversPerShard >= minimumShards else {
+            return keptShardCount
+        }
+        let getsFirstReplicas = oldPodCount <= shards && newPodCount.isMultiple(of: shards)
+        return getsFirstReplicas ? keptShardCount : newPodCount / serversPerShard
     }
 }
 
 extension KubernetesDeployment {
     /// Adds the pods and workers that only an older version has. The older version's pods keep their numbers.
     fileprivate func including(_ old: KubernetesDeployment) -> KubernetesDeployment {
-        var both = self
+        var combined = self
         var sets = roster.sets
         // The index in `sets` of each of the old version's sets.
-        var positions: [Int] = []
+        var newIndexOfOldSet: [Int] = []
         for (index, set) in old.roster.sets.enumerated() {
             if let position = sets.firstIndex(where: { $0.name == set.name }) {
-                positions.append(position)
+                newIndexOfOldSet.append(position)
                 sets[position].replicas = max(sets[position].replicas, set.replicas)
                 continue
             }
-            positions.append(sets.count)
+            newIndexOfOldSet.append(sets.count)
             sets.append(set)
-            both.objects.statefulSets.append(set)
-            both.containers.append(old.containers[index])
-            both.stops.append(old.stops[index])
-            both.files.append(old.files[index])
-            both.announced.append(old.announced[index])
-            if let ports = both.ports { both.ports = ports + [old.ports?[index] ?? ports[0]] }
+            combined.objects.statefulSets.append(set)
+            combined.containers.append(old.containers[index])
+            combined.stops.append(old.stops[index])
+            combined.files.append(old.files[index])
+            combined.announced.append(old.announced[index])
+            if let ports = combined.ports { combined.ports = ports + [old.ports?[index] ?? ports[0]] }
         }
-        let known = old.roster.seats.map { PodRoster.Seat(set: positions[$0.set], ordinal: $0.ordinal) }
-        let added = sets.indices.flatMap { set in
-            let oldSize = known.count { $0.set == set }
+        let oldSeats = old.roster.seats.map { PodRoster.Seat(set: newIndexOfOldSet[$0.set], ordinal: $0.ordinal) }
+        let addedSeats = sets.indices.flatMap { set in
+            let oldSize = oldSeats.count { $0.set == set }
             return (oldSize..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
         }
-        both.changeRoster { $0 = PodRoster(sets, order: known + added) }
+        combined.changeRoster { $0 = PodRoster(sets, order: oldSeats + addedSeats) }
         let workers = Set(objects.nodes.map(\.name))
+        // Workers that only the old version has keep their pods, but take no new ones.
         for var node in old.objects.nodes where !workers.contains(node.name) {
             node.unschedulable = true
-            both.objects.nodes.append(node)
+            combined.objects.nodes.append(node)
         }
-        return both
+        return combined
     }
 }
 
 extension SystemModel {
+    /// Drops the observed node IDs and addresses, because those lists have no entries for added pods.
     fileprivate mutating func forgetIdentities() {
         initialState.nodeIDs = nil
         initialState.addresses = nil

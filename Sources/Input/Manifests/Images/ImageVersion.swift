@@ -33,19 +33,22 @@ package struct ImageVersion {
     private static let plausibleMajors = 3...20
 
     package init(of image: String) {
+        // Drop a digest (`@sha256:...`).
         let reference = image.lowercased().prefix { $0 != "@" }
         var path = reference.split(separator: "/").map(String.init)
         let nameAndTag = (path.popLast() ?? "").split(separator: ":", maxSplits: 1).map(String.init)
         // Ignore the registry's host name, which does not identify the image.
         if let host = path.first, host.contains(where: { $0 == "." || $0 == ":" }) { path.removeFirst() }
-        let names = [nameAndTag.first ?? ""] + path.reversed()
+        let imageName = nameAndTag.first ?? ""
+        // The most specific name comes first: `bitnami/redis` gives "redis", then "bitnami".
+        let names = [imageName] + path.reversed()
         otherProduct = Self.otherProducts.first { word, _ in names.contains { $0.contains(word) } }?.value
         if otherProduct != nil { return }
         product = names.lazy.compactMap(Self.product).first
-        isStack = names[0].hasPrefix("redis-stack")
-        if Self.modules.contains(where: names[0].contains) {
+        isStack = imageName.hasPrefix("redis-stack")
+        if Self.modules.contains(where: imageName.contains) {
             product = .redis
-        } else if let product, let major = Self.major(in: names[0], after: product) {
+        } else if let product, let major = Self.major(in: imageName, after: product) {
             // In `rhel9/redis-7:1-25`, the tag is the version of the image, not of the server.
             written = major
         } else if nameAndTag.count == 2 {
@@ -53,6 +56,7 @@ package struct ImageVersion {
         }
     }
 
+    /// The version in an image name such as `redis-7`; nil for any other name.
     private static func major(in name: String, after product: ServerVersion.Product) -> String? {
         let start = product.rawValue + "-"
         guard name.hasPrefix(start) else { return nil }

@@ -2,7 +2,8 @@ package import InputFields
 package import Kubernetes
 import SavedText
 
-/// StorageClasses that claims use but the manifests lack. Listings of pods and volumes omit them, yet the pods run.
+/// Infers the StorageClasses that claims use but the manifests lack. A dump of pods and volumes usually omits the
+/// classes, and without them the simulated pods would stay Pending.
 package struct ImpliedClasses {
     private let manifests: ManifestSet
     private var objects: ClusterObjects { manifests.objects }
@@ -12,7 +13,8 @@ package struct ImpliedClasses {
 
     package init(_ manifests: ManifestSet) { self.manifests = manifests }
 
-    /// The provisioners of the class names that charts, clouds and guides commonly use.
+    /// Provisioners by a substring of the class names that charts, clouds and guides commonly use. The first match
+    /// wins, so the order matters.
     private static let commonProvisioners: [(part: String, provisioner: String)] = [
         ("juicefs", "csi.juicefs.com"), ("azurefile-csi-nfs", "nfs.csi.k8s.io"), ("efs", "efs.csi.aws.com"),
         ("azurefile", "file.csi.azure.com"), ("filestore", "filestore.csi.storage.gke.io"),
@@ -36,22 +38,22 @@ package struct ImpliedClasses {
     /// The classes that claims name but the manifests lack. Volume binding waits for the pod, as it now does on all
     /// large clouds.
     package func classes(of claims: [PersistentVolumeClaim]) -> [StorageClass] {
-        var found: [StorageClass] = []
+        var implied: [StorageClass] = []
         for claim in claims where isMissing(claim) {
             let name = claim.storageClass ?? "default"
-            guard !found.contains(where: { $0.name == name }) else { continue }
-            found.append(
+            guard !implied.contains(where: { $0.name == name }) else { continue }
+            implied.append(
                 StorageClass(
                     name: name, provisioner: provisioner(of: name) ?? Self.commonProvisioner(name) ?? "unknown",
                     bindingMode: .waitForFirstConsumer,
                     isDefault: claim.storageClass == nil))
         }
-        return found
+        return implied
     }
 
     /// Reports claims for a missing class when other classes are listed: probably a typo, so no volume is provisioned.
     package func findings(of claims: [PersistentVolumeClaim]) -> [Finding] {
-        let known = objects.storageClasses.map(\.name)
+        let listedNames = objects.storageClasses.map(\.name)
         var unusedNames: [String] = []
         for claim in claims where isMissing(claim) {
             guard let name = claim.storageClass, !unusedNames.contains(name) else { continue }
@@ -60,14 +62,14 @@ package struct ImpliedClasses {
                 || objects.persistentVolumeClaims.contains { $0.storageClass == name && $0.phase == .bound }
             if !isUsed { unusedNames.append(name) }
         }
-        guard !known.isEmpty else { return [] }
+        guard !listedNames.isEmpty else { return [] }
         return unusedNames.map { name in
             Finding(
                 .missingStorageClass, .problem, "storageclass/\(name)",
                 "claims request it, but it is not among the StorageClasses of the manifests: without it their pods "
                     + "stay Pending; here it is assumed to exist",
-                advice: Suggestion.nearest(to: name, among: known).map { "did you mean \($0)?" }
-                    ?? "add it, or use one of \(known.prefix(5).joined(separator: ", "))")
+                advice: Suggestion.nearest(to: name, among: listedNames).map { "did you mean \($0)?" }
+                    ?? "add it, or use one of \(listedNames.prefix(5).joined(separator: ", "))")
         }
     }
 
@@ -117,9 +119,9 @@ package struct ImpliedClasses {
             return statement(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
         case .node: location = "on the worker where it is first placed"
         case .zone:
-            let isKnown = objects.nodes.contains { storageClass.reach.affinity(to: $0) != nil }
+            let hasZoneLabels = objects.nodes.contains { storageClass.reach.affinity(to: $0) != nil }
             location =
-                isKnown
+                hasZoneLabels
                 ? "in the zone where it is first placed"
                 : "in its first zone (but no node has a zone label, so it can move anywhere)"
         }

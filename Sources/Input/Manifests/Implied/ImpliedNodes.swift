@@ -14,9 +14,10 @@ package struct ImpliedNodes {
 
     private let objects: ClusterObjects
     private let roster: PodRoster
+    /// The servers' pods as their templates define them. `objects.pods` has the pods that the input lists.
     private let pods: [Pod]
 
-    private static let hostname = "kubernetes.io/hostname"
+    private static let hostnameLabel = "kubernetes.io/hostname"
     /// The fewest workers that can spread three masters.
     private static let minWorkers = 3
 
@@ -33,11 +34,11 @@ package struct ImpliedNodes {
             let running = objects.pods.first { $0.name == pod.name && $0.namespace == pod.namespace }
             if running == nil, let node = pins[pod.name] { podsByWorker[node, default: []].append(pod) }
         }
-        for name in namedByRules where podsByWorker[name] == nil { podsByWorker[name] = [] }
+        for name in workersNamedByRules where podsByWorker[name] == nil { podsByWorker[name] = [] }
         let placed = Set(podsByWorker.values.flatMap { $0.map(\.name) })
-        let isPlaced = pods.allSatisfy { placed.contains($0.name) }
+        let areAllPodsPlaced = pods.allSatisfy { placed.contains($0.name) }
         var names = podsByWorker.keys.sorted().sorted { $0.precedesNumerically($1) }
-        if !isPlaced {
+        if !areAllPodsPlaced {
             let needed = max(
                 Self.minWorkers, topologyKeys.map { domainsNeeded(by: $0) }.max() ?? 0, minWorkersForTopology)
             let unusedNames = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { podsByWorker[$0] == nil }
@@ -49,7 +50,7 @@ package struct ImpliedNodes {
         let representatives = representativePods
         nodes = names.enumerated().map { index, name in
             var node = KubernetesNode(
-                name: name, labels: [Self.hostname: name], annotations: [KubernetesNode.assumedMark: "true"])
+                name: name, labels: [Self.hostnameLabel: name], annotations: [KubernetesNode.assumedMark: "true"])
             node.allocatable = capacity
             node.allocatablePods = max(node.allocatablePods, pods.count + objects.pods.count)
             let residents = podsByWorker[name] ?? []
@@ -71,11 +72,11 @@ package struct ImpliedNodes {
 
     /// One pod for each kind of worker that the templates require.
     private var representativePods: [Pod] {
-        var found: [Pod] = []
-        for pod in firstPods where !found.contains(where: { Self.haveSameConstraints($0.spec, pod.spec) }) {
-            found.append(pod)
+        var representatives: [Pod] = []
+        for pod in firstPods where !representatives.contains(where: { Self.haveSameConstraints($0.spec, pod.spec) }) {
+            representatives.append(pod)
         }
-        return found
+        return representatives
     }
 
     private static func haveSameConstraints(_ one: PodSpec, _ other: PodSpec) -> Bool {
@@ -91,17 +92,18 @@ package struct ImpliedNodes {
     }
 
     /// Workers to which volumes and templates tie pods by name.
-    private var namedByRules: [String] {
+    private var workersNamedByRules: [String] {
         // Use one statement per step: a single expression takes 8 s to compile.
         var terms = objects.persistentVolumes.flatMap { $0.nodeAffinity ?? [] }
         for set in roster.sets { terms += set.template.spec.affinity.node.required ?? [] }
-        var listed: [String] = []
+        var namesInAffinities: [String] = []
         for term in terms {
-            let expressions = term.matchExpressions.filter { $0.key == Self.hostname } + term.matchFields
-            for expression in expressions where expression.operator == .isIn { listed += expression.values }
+            let expressions = term.matchExpressions.filter { $0.key == Self.hostnameLabel } + term.matchFields
+            for expression in expressions where expression.operator == .isIn { namesInAffinities += expression.values }
         }
-        let chosen = objects.persistentVolumeClaims.compactMap(\.selectedNode)
-        return listed + chosen + roster.sets.compactMap { $0.template.spec.nodeSelector[Self.hostname] }
+        let namesSelectedForClaims = objects.persistentVolumeClaims.compactMap(\.selectedNode)
+        return namesInAffinities + namesSelectedForClaims
+            + roster.sets.compactMap { $0.template.spec.nodeSelector[Self.hostnameLabel] }
     }
 
     /// Enough resources for all pods on one worker, so that unknown capacity never blocks a pod.
@@ -138,14 +140,14 @@ package struct ImpliedNodes {
                     instead: "run \(command); if you lack permission, dump the running pods, which name their workers")
             ])
         }
-        let unknown =
+        let unknownFacts =
             nodes.contains { $0.zone != nil } ? "capacity, taints and version" : "capacity, zones, taints and version"
         return Notes(findings: [
             Finding(
                 .inferredWorkers, .note, "nodes",
                 "no Node object is among the manifests: the workers are inferred from pods and volumes "
                     + "(\(names)), "
-                    + "\(room)\(assumedLabels); their \(unknown) are unknown",
+                    + "\(room)\(assumedLabels); their \(unknownFacts) are unknown",
                 advice: "run \(command) if you have permission")
         ])
     }
@@ -184,6 +186,7 @@ package struct ImpliedNodes {
         add(spec.affinity.node.required?.first?.matchExpressions ?? [], workerIndex: workerIndex, to: &node)
     }
 
+    /// Adds labels that satisfy the requirements, without replacing any. `workerIndex` selects among allowed values.
     private func add(_ requirements: [LabelRequirement], workerIndex: Int, to node: inout KubernetesNode) {
         for requirement in requirements where node.labels[requirement.key] == nil {
             switch requirement.operator {
@@ -203,7 +206,7 @@ package struct ImpliedNodes {
 
     /// Labels that a worker must have for pods to be scheduled.
     private var topologyKeys: [String] {
-        var keys = [Self.hostname]
+        var keys = [Self.hostnameLabel]
         for spec in roster.sets.map(\.template.spec) {
             let terms = spec.affinity.podAnti.required + spec.affinity.pod.required
             let spreads = spec.topologySpreadConstraints.filter { $0.whenUnsatisfiable == .doNotSchedule }
@@ -217,23 +220,22 @@ package struct ImpliedNodes {
     /// How many values a label needs to satisfy the rules that keep pods apart.
     private func domainsNeeded(by key: String) -> Int {
         firstPods.map { pod in
-            let apart = pod.spec.affinity.podAnti.required.filter { $0.topologyKey == key }.map { term in
+            let neededByAntiAffinity = pod.spec.affinity.podAnti.required.filter { $0.topologyKey == key }.map { term in
                 // A term against the pod's own kind needs a domain for each pod; one against other pods needs two.
                 term.matches(pod, ofOwnerIn: pod.namespace)
                     ? pods.count { term.matches($0, ofOwnerIn: pod.namespace) } : 2
             }
-            let holdsPorts =
+            let usesHostPorts =
                 pod.spec.hostNetwork || pod.spec.containers.contains { $0.ports.contains { $0.hostPort != nil } }
-            let spread = pod.spec.topologySpreadConstraints.filter { $0.topologyKey == key }.map(\.minDomains)
-            return max(
-                apart.max() ?? 1, min(spread.max() ?? 1, pods.count),
-                holdsPorts && key == Self.hostname ? pods.count : 1)
+            let neededBySpread = pod.spec.topologySpreadConstraints.filter { $0.topologyKey == key }.map(\.minDomains)
+            let neededByPorts = usesHostPorts && key == Self.hostnameLabel ? pods.count : 1
+            return max(neededByAntiAffinity.max() ?? 1, min(neededBySpread.max() ?? 1, pods.count), neededByPorts)
         }.max() ?? 1
     }
 
     /// Adds the missing labels that the pods' rules use, assigning values round-robin.
     private mutating func addTopologyLabels() {
-        for key in topologyKeys where key != Self.hostname && nodes.contains(where: { $0.labels[key] == nil }) {
+        for key in topologyKeys where key != Self.hostnameLabel && nodes.contains(where: { $0.labels[key] == nil }) {
             assumedKeys.append(key)
             let count = max(Self.minWorkers, domainsNeeded(by: key))
             let kind = key.split(separator: "/").last.map(String.init) ?? key

@@ -50,11 +50,11 @@ package final class ManifestNotes {
     func warnOfTypo(_ path: String, of meant: String, at location: InputLocation) {
         guard ignoredIndexByPath[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
-        let isSameWord = written.count == meant.count && written.lowercased() == meant.lowercased()
+        let differsOnlyInCase = written.count == meant.count && written.lowercased() == meant.lowercased()
         all.warnings.append(
             Diagnostic(
                 at: location, "an unknown field \(YAMLNode.shortened(path))",
-                isSameWord
+                differsOnlyInCase
                     ? "Kubernetes field names are case-sensitive: it is ignored, so its rule has no effect"
                     : "it is ignored, so its rule has no effect",
                 instead: "did you mean \"\(meant)\"?"))
@@ -87,8 +87,11 @@ package final class ManifestNotes {
 }
 
 /// Reads one mapping of a manifest leniently: unknown fields are noted, values of the wrong type are errors.
+///
+/// Ask for each field that matters, `skip` the harmless ones, and call `finish()` to note the rest as ignored.
 package final class ManifestFields {
     let node: YAMLNode
+    /// The mapping's path in messages, such as `StatefulSet.spec.template`.
     let path: String
     let notes: ManifestNotes
     private let entries: [YAMLNode.Entry]
@@ -109,6 +112,7 @@ package final class ManifestFields {
         if !node.remarks.isEmpty { notes.remark(on: node) }
     }
 
+    /// Marks the key as known, and returns its value; nil if it is absent or null.
     private func take(_ key: String) -> YAMLNode? {
         knownKeys.insert(key)
         // A plain loop: closures are slow in unoptimised builds, and a listing has thousands of pods.
@@ -126,9 +130,9 @@ package final class ManifestFields {
         for entry in entries where !knownKeys.contains(entry.key) {
             // A likely typo is reported once, however many objects have it.
             guard notes.ignore("\(path).\(entry.key)", at: entry.keyLocation) else { continue }
-            let absent = knownKeys.filter { name in !entries.contains { $0.key == name } }
-            let alike = absent.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
-            if let meant = alike.min() ?? Suggestion.typoCorrection(entry.key, of: absent.sorted()) {
+            let absentKeys = knownKeys.filter { name in !entries.contains { $0.key == name } }
+            let variants = absentKeys.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
+            if let meant = variants.min() ?? Suggestion.typoCorrection(entry.key, of: absentKeys.sorted()) {
                 notes.warnOfTypo("\(path).\(entry.key)", of: meant, at: entry.keyLocation)
             }
         }
@@ -153,6 +157,7 @@ package final class ManifestFields {
         return []
     }
 
+    /// Logs an error for an invalid value, with the reason and with advice on what to write instead.
     func refuse(_ node: YAMLNode, _ key: String, _ why: String, _ instead: String) {
         notes.log.error(at: node.location, "\(path).\(key) is \(node.displayName)", why, instead: instead)
     }

@@ -15,6 +15,7 @@ package struct ManifestSet {
     package private(set) var objects = ClusterObjects()
     package private(set) var sources: [Source] = []
     package private(set) var operatorResources: [OperatorResource] = []
+    /// The YAML of each object by `KIND/NAMESPACE/NAME`, to detect duplicates.
     private var nodesByKey: [String: YAMLNode] = [:]
     package let notes: ManifestNotes
 
@@ -42,8 +43,9 @@ package struct ManifestSet {
     /// A Deployment's pods get random names. This gives them stable names, in the order of their real ones.
     private mutating func namePods(of set: StatefulSet) {
         func isGone(_ pod: Pod) -> Bool { pod.isFinished || pod.isTerminating }
-        let podIndices = objects.pods.indices.filter { set.ownsPod(objects.pods[$0]) }.sorted { one, other in
-            let (one, other) = (objects.pods[one], objects.pods[other])
+        let podIndices = objects.pods.indices.filter { set.ownsPod(objects.pods[$0]) }.sorted { left, right in
+            let one = objects.pods[left]
+            let other = objects.pods[right]
             // Live pods come first.
             return isGone(one) == isGone(other) ? one.name < other.name : isGone(other)
         }
@@ -56,9 +58,11 @@ package struct ManifestSet {
         }
     }
 
-    /// Manifests that are applied with `-n NAMESPACE` omit the namespace, while listings include it. Such objects are
-    /// put in the namespace of their workloads' pods, and the listing wins if it has the same object. Returns that
-    /// namespace, if any.
+    /// Moves objects that state no namespace into the namespace of their workloads' pods, and returns it. Returns nil,
+    /// with no change, unless there is exactly one such namespace other than `default`.
+    ///
+    /// Manifests that are applied with `-n NAMESPACE` omit the namespace, while kubectl's listings include it. If both
+    /// have the same object, the listed one is kept.
     package mutating func findNamespace() -> String? {
         let withoutNamespace = sources.filter { source in
             source.namespace == "default" && source.node["metadata"]?["namespace"] == nil
@@ -71,17 +75,19 @@ package struct ManifestSet {
         guard let podNamespace = pods.first?.namespace, pods.allSatisfy({ $0.namespace == podNamespace }) else {
             return nil
         }
-        let moved = Set(withoutNamespace.map { "\($0.kind)/\($0.name)" })
-        let listed = Set(sources.filter { $0.namespace == podNamespace }.map { "\($0.kind)/\($0.name)" })
+        let keysToMove = Set(withoutNamespace.map { "\($0.kind)/\($0.name)" })
+        let keysAlreadyInNamespace = Set(
+            sources.filter { $0.namespace == podNamespace }.map { "\($0.kind)/\($0.name)" })
         func fillNamespace<Object>(
             _ list: inout [Object], _ namespace: WritableKeyPath<Object, String>, _ name: (Object) -> String
         ) {
             list.removeAll { object in
                 let name = name(object)
-                return object[keyPath: namespace] == "default" && moved.contains(name) && listed.contains(name)
+                return object[keyPath: namespace] == "default" && keysToMove.contains(name)
+                    && keysAlreadyInNamespace.contains(name)
             }
             for index in list.indices where list[index][keyPath: namespace] == "default" {
-                if moved.contains(name(list[index])) { list[index][keyPath: namespace] = podNamespace }
+                if keysToMove.contains(name(list[index])) { list[index][keyPath: namespace] = podNamespace }
             }
         }
         fillNamespace(&sources, \.namespace) { "\($0.kind)/\($0.name)" }
@@ -144,7 +150,7 @@ package struct ManifestSet {
             addItems(items, kind: String(kind.dropLast("List".count)))
             return
         }
-        if isKnown(node, kind) { return }
+        if isIdenticalDuplicate(node, kind) { return }
         guard let fields = ManifestFields(node, kind, notes) else { return }
         fields.skip("apiVersion", "kind")
         guard let name = read(fields, kind: kind) else {
@@ -156,7 +162,7 @@ package struct ManifestSet {
     }
 
     /// Listings may overlap, so an identical duplicate is skipped.
-    private func isKnown(_ node: YAMLNode, _ kind: String) -> Bool {
+    private func isIdenticalDuplicate(_ node: YAMLNode, _ kind: String) -> Bool {
         guard let metadata = node["metadata"], let name = metadata["name"]?.text else { return false }
         let namespace = metadata["namespace"]?.text ?? "default"
         return nodesByKey["\(kind)/\(namespace)/\(name)"]?.hasSameContent(as: node) ?? false

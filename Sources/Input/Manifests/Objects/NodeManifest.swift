@@ -2,7 +2,7 @@ import FoundationEssentials
 package import Kubernetes
 import SavedText
 
-/// A Node object.
+/// Reads the manifest of a Kubernetes Node.
 enum NodeManifest {
     static func read(_ object: ManifestFields) -> KubernetesNode {
         let metadata = Metadata(of: object)
@@ -18,17 +18,17 @@ enum NodeManifest {
         let status = object.child("status")
         readResources(status, into: &node)
         node.images = (status?.children("images") ?? []).map { image in
-            let found = NodeImage(
+            let nodeImage = NodeImage(
                 names: image.texts("names"), sizeBytes: image.integer("sizeBytes", in: 0...Int.max) ?? 0)
             image.finish()
-            return found
+            return nodeImage
         }
         node.ready = isTrue("Ready", in: status) ?? true
         // The rest of nodeInfo is irrelevant and is not listed as ignored.
-        let information = status?.child("nodeInfo")
-        node.kubeletVersion = information.flatMap(kubeletVersion)
-        node.kernelVersion = information?.text("kernelVersion")
-        node.runtimeVersion = information?.text("containerRuntimeVersion")
+        let nodeInfo = status?.child("nodeInfo")
+        node.kubeletVersion = nodeInfo.flatMap(kubeletVersion)
+        node.kernelVersion = nodeInfo?.text("kernelVersion")
+        node.runtimeVersion = nodeInfo?.text("containerRuntimeVersion")
         let addresses = status?.children("addresses") ?? []
         node.address = addresses.first { $0.text("type") == "InternalIP" }?.text("address")
         status?.finish()
@@ -57,6 +57,7 @@ enum NodeManifest {
     }
 
     private static func kubeletVersion(_ fields: ManifestFields) -> String? {
+        // A missing or valid version is returned as it is. Only an invalid one gets past this guard.
         guard let text = fields.text("kubeletVersion"), KubernetesRelease(text) == nil else {
             return fields.text("kubeletVersion")
         }
@@ -76,7 +77,7 @@ enum NodeManifest {
         return effect.map { Taint(key: key, value: value, effect: $0) }
     }
 
-    /// Marks a Node whose manifest was saved without its status.
+    /// The annotation that Rehearse adds to a Node whose manifest was saved without its status.
     fileprivate static let unmeasured = "rehearse/unmeasured"
 
     /// Reads `allocatable`, or `capacity` if a hand-written Node has only that.

@@ -16,7 +16,7 @@ package enum PodManifest {
             pod.phase = status.value("phase", Pod.Phase.self) ?? (pod.nodeName == nil ? .pending : .running)
             pod.podIP = status.text("podIP")
             pod.ready = NodeManifest.isTrue("Ready", in: status) ?? false
-            countResizes(status, in: &pod.spec)
+            applyInPlaceResizes(status, in: &pod.spec)
             status.finish()
         } else if pod.nodeName != nil {
             pod.phase = .running
@@ -27,7 +27,7 @@ package enum PodManifest {
 
     /// A container that is resized in place requests the larger of its desired and actual resources, or only the actual
     /// ones if its worker can never provide more (component-helpers/resource/helpers.go, determineContainerReqs).
-    private static func countResizes(_ status: ManifestFields, in spec: inout PodSpec) {
+    private static func applyInPlaceResizes(_ status: ManifestFields, in spec: inout PodSpec) {
         let isInfeasible = status.children("conditions").contains {
             $0.text("type") == "PodResizePending" && $0.text("reason") == "Infeasible"
         }
@@ -94,20 +94,21 @@ package enum PodManifest {
             resources.finish()
         }
         container.ports = fields.children("ports").map { port in
-            let found = ContainerPort(
+            let containerPort = ContainerPort(
                 name: port.text("name") ?? "", containerPort: port.integer("containerPort", in: 1...65_535) ?? 0,
                 hostPort: port.integer("hostPort", in: 0...65_535).flatMap { $0 == 0 ? nil : $0 },
                 hostIP: port.text("hostIP") ?? "0.0.0.0", protocol: port.text("protocol") ?? "TCP")
             port.finish()
-            return found
+            return containerPort
         }
         container.mounts = fields.children("volumeMounts").map { mount in
+            // A subPath is relative, so drop the slash that `path` puts in front.
             let subPath = (mount.text("subPath") ?? mount.text("subPathExpr")).map { String(path($0).dropFirst()) }
                 .flatMap { $0.isEmpty ? nil : $0 }
-            let found = VolumeMount(
+            let volumeMount = VolumeMount(
                 volume: mount.name(), path: path(mount.text("mountPath") ?? ""), subPath: subPath)
             mount.finish()
-            return found
+            return volumeMount
         }
         container.variables = fields.children("env").map(variable)
         container.variableMaps = fields.elements("envFrom").compactMap { $0["configMapRef"]?["name"]?.text }
@@ -124,7 +125,7 @@ package enum PodManifest {
         return container
     }
 
-    /// `ProbeCommand` works out what the command checks, once its scripts are known.
+    /// Reads the probe's timing. `ProbeCommand` analyses its command later, once the mounted scripts are known.
     private static func readinessProbe(_ fields: ManifestFields) -> ReadinessProbe {
         var probe = ReadinessProbe(
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,
@@ -197,6 +198,7 @@ package enum PodManifest {
             defer { map.finish() }
             return PodVolume(name: name, source: .configMap(map.name()))
         }
+        // The volume's type is its only key besides `name`. Without one, Kubernetes uses an emptyDir.
         let entry = fields.node.entries?.first { $0.key != "name" }
         switch entry?.key ?? "emptyDir" {
         case "emptyDir":

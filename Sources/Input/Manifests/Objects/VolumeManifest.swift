@@ -1,7 +1,7 @@
 import Kubernetes
 import SavedText
 
-/// PersistentVolumes, claims and storage classes.
+/// Reads the manifests of PersistentVolumes, PersistentVolumeClaims and StorageClasses.
 enum VolumeManifest {
     static func volume(_ object: ManifestFields) -> PersistentVolume {
         let metadata = Metadata(of: object)
@@ -48,18 +48,19 @@ enum VolumeManifest {
             let kind = StorageKind(
                 driver: volume.driver, parameters: attributes, isShared: volume.accessModes.contains(.readWriteMany))
             if kind == .nfs {
-                // EFS names its file system first: fs-0123::fsap-4567.
+                // CSI drivers name these attributes differently. For EFS, the server is the file system ID at the
+                // start of the volume handle: `fs-0123::fsap-4567`.
                 let server =
                     attributes["server"] ?? attributes["ip"] ?? handle.split(separator: ":").first.map(String.init)
                 let path = attributes["share"] ?? attributes["path"] ?? attributes["volume"] ?? "/"
                 volume.nfs = NFSExport(server: server ?? volume.driver, path: path)
             }
         }
-        for kind in builtIn where volume.driver.isEmpty && spec.has(kind) { volume.driver = kind }
+        for kind in inTreeVolumeTypes where volume.driver.isEmpty && spec.has(kind) { volume.driver = kind }
     }
 
     /// Kinds of volume that are, or once were, built into Kubernetes.
-    private static let builtIn = [
+    private static let inTreeVolumeTypes = [
         "local", "hostPath", "awsElasticBlockStore", "gcePersistentDisk", "azureDisk", "azureFile", "cinder", "cephfs",
         "rbd", "iscsi", "fc", "glusterfs", "vsphereVolume", "portworxVolume", "flexVolume", "quobyte", "scaleIO",
         "storageos", "photonPersistentDisk",
@@ -93,13 +94,13 @@ enum VolumeManifest {
 
     static func storageClass(_ object: ManifestFields) -> StorageClass {
         let metadata = Metadata(of: object)
-        let defaults = [
+        let defaultClassAnnotations = [
             "storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class",
         ]
         var storage = StorageClass(
             name: metadata.name, provisioner: object.name("provisioner"),
             bindingMode: object.value("volumeBindingMode", StorageClass.BindingMode.self) ?? .immediate,
-            isDefault: defaults.contains { metadata.annotations[$0] == "true" },
+            isDefault: defaultClassAnnotations.contains { metadata.annotations[$0] == "true" },
             parameters: object.labels("parameters") ?? [:])
         storage.allowedTopologies = object.children("allowedTopologies").map(topology)
         return storage

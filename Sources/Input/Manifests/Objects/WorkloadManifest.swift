@@ -1,7 +1,7 @@
 import Kubernetes
 import SavedText
 
-/// StatefulSets, the workloads whose selectors take part in spreading, Services and ConfigMaps.
+/// Reads the manifests of StatefulSets, other workloads, Services and ConfigMaps.
 enum WorkloadManifest {
     /// More pods than this in one StatefulSet are treated as a typo.
     static let replicaLimit = 5000
@@ -18,7 +18,7 @@ enum WorkloadManifest {
             set.selector = spec.selector("selector") ?? LabelSelector()
             set.serviceName = spec.text("serviceName") ?? ""
             set.podManagementPolicy = spec.value("podManagementPolicy", PodManagementPolicy.self) ?? .orderedReady
-            if let strategy = spec.child("updateStrategy") { readUpdates(strategy, into: &set) }
+            if let strategy = spec.child("updateStrategy") { readUpdateStrategy(strategy, into: &set) }
             set.minReadySeconds = spec.integer("minReadySeconds") ?? 0
             if let template = spec.child("template") { set.template = PodManifest.template(template) }
             set.volumeClaimTemplates = spec.children("volumeClaimTemplates").map { template in
@@ -33,14 +33,14 @@ enum WorkloadManifest {
         return set
     }
 
-    private static func readUpdates(_ fields: ManifestFields, into set: inout StatefulSet) {
+    private static func readUpdateStrategy(_ fields: ManifestFields, into set: inout StatefulSet) {
         let type = fields.text("type") ?? "RollingUpdate"
         let rolling = fields.child("rollingUpdate")
         let partition = rolling?.integer("partition") ?? 0
-        if let written = rolling?.value("maxUnavailable")?.kubectlText {
+        if let maxUnavailableText = rolling?.value("maxUnavailable")?.kubectlText {
             // A percentage of the pods is rounded down, but not to zero (getStatefulSetMaxUnavailable).
-            var count = Int(written)
-            if written.hasSuffix("%"), let percent = Int(written.dropLast()) {
+            var count = Int(maxUnavailableText)
+            if maxUnavailableText.hasSuffix("%"), let percent = Int(maxUnavailableText.dropLast()) {
                 count = set.replicas * min(max(percent, 0), 100) / 100
             }
             set.maxUnavailable = max(1, count ?? 1)
@@ -54,6 +54,7 @@ enum WorkloadManifest {
         }
     }
 
+    /// Reads a Deployment, ReplicaSet or ReplicationController. The scheduler uses their selectors to spread pods.
     static func other(_ object: ManifestFields, kind: OtherWorkload.Kind) -> OtherWorkload {
         let metadata = Metadata(of: object)
         let spec = object.child("spec")
@@ -82,12 +83,12 @@ enum WorkloadManifest {
                 let number = port.integer("port", in: 1...65_535) ?? 0
                 // A named target port means the container's port of that name; its number isn't modelled.
                 let target = port.value("targetPort")?.kubectlInteger
-                let found = ServicePort(
+                let servicePort = ServicePort(
                     name: port.text("name") ?? "", port: number, targetPort: target,
                     nodePort: port.integer("nodePort", in: 1...65_535))
                 port.skip("protocol")
                 port.finish()
-                return found
+                return servicePort
             }
             spec.finish()
         }

@@ -9,7 +9,7 @@ package struct OperatorReader {
     package private(set) var resource: ManagedResource?
     /// Nil if there is no operator, or if it does not run.
     package private(set) var clusterOperator: ClusterOperator?
-    /// It resets and flushes the servers if all but one look failed.
+    /// The operator resets and flushes the servers if all but one look failed.
     package private(set) var flushesServers = false
     package private(set) var notes = Notes()
 
@@ -28,17 +28,17 @@ package struct OperatorReader {
         else { return }
         let installation = OperatorInstallation(kind, among: manifests.sources.map(\.node))
         let sets = deployment.roster.sets
-        let written = manifests.operatorResources.first { sets.compactMap(workload).contains(where: $0.owns) }
+        let resourceManifest = manifests.operatorResources.first { sets.compactMap(workload).contains(where: $0.owns) }
         resource = ManagedResource(
             name: sets[0].template.labels[ManagedResource.clusterLabel] ?? owner["name"]?.text ?? "",
-            release: installation.release, hasDerivedPods: written?.hasDerivedPods ?? false)
+            release: installation.release, hasDerivedPods: resourceManifest?.hasDerivedPods ?? false)
         if let tag = installation.release.tag, !installation.release.isKnown {
             report(
                 "the version \"\(tag)\" of \(kind.operatorName) is not known",
                 "it is simulated like \(installation.release.simulatedTag), and some verdicts are undecided",
                 at: installation.location ?? owner.location, instead: "see docs/operators.md for the known versions")
         }
-        if let reason = Self.reasonToLeaveOut(written, installation) {
+        if let reason = Self.reasonNotToSimulate(resourceManifest, installation) {
             report(
                 "\(kind.operatorName) is not simulated", reason, at: installation.location ?? owner.location,
                 instead: "expect results for the servers alone, without the operator")
@@ -48,9 +48,9 @@ package struct OperatorReader {
         let settings = settings(kind, installation, engine)
         clusterOperator = settings
         let subject = kind.operatorName
-        let gaps = Self.gaps(settings)
+        let unsimulatedActions = Self.unsimulatedActions(settings)
         report(
-            "\(subject) is only partly simulated", "the forecast leaves out \(gaps)", at: owner.location,
+            "\(subject) is only partly simulated", "the forecast leaves out \(unsimulatedActions)", at: owner.location,
             instead: "see docs/operators.md for the actions that are simulated")
         guard settings.worker == nil else { return }
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
@@ -83,15 +83,16 @@ package struct OperatorReader {
         let sets = deployment.roster.sets
         switch kind {
         case .redisCluster:
-            // redis.go, getHostFromClusterNode: it finds a server's pod by the host name in CLUSTER NODES.
+            // The operator finds a server's pod by the host name in CLUSTER NODES (redis.go, getHostFromClusterNode),
+            // and only Redis 7 and later announce one.
             settings.repairsAddresses =
                 release.has(.meetsMasters) && engine.version.major >= 7
                 && deployment.announced.allSatisfy { $0 == .podAddress }
                 && sets.contains { $0.template.labels["role"] == "leader" }
                 && sets.compactMap(workload).allSatisfy(RedisClusterStart.announcesHostname)
         case .valkeyCluster:
-            // promoteOrphanedReplicas does nothing with persistence.
             settings.repairsAddresses = release.has(.healsAddresses)
+            // The operator sends no TAKEOVER if the servers have persistent volumes (promoteOrphanedReplicas).
             settings.takesOver =
                 release.has(.takeover)
                 && sets.allSatisfy {
@@ -102,7 +103,7 @@ package struct OperatorReader {
     }
 
     /// The operator's actions that are not simulated.
-    private static func gaps(_ settings: ClusterOperator) -> String {
+    private static func unsimulatedActions(_ settings: ClusterOperator) -> String {
         switch settings.kind {
         case .valkeyOperator: "scaling, and moving slots to an empty server after a shard has lost all its pods"
         case .redisOperator where settings.repairsAddresses:
@@ -113,8 +114,9 @@ package struct OperatorReader {
         }
     }
 
-    private static func reasonToLeaveOut(_ resource: OperatorResource?, _ installation: OperatorInstallation) -> String?
-    {
+    private static func reasonNotToSimulate(
+        _ resource: OperatorResource?, _ installation: OperatorInstallation
+    ) -> String? {
         // internal/controller/common/skip_reconcile.go.
         if let value = resource?.annotation("rediscluster.opstreelabs.in/skip-reconcile"),
             value == "true" || installation.release.has(.pausedByAnyValue)

@@ -1,10 +1,11 @@
 package import InputFields
 package import SavedText
 
-/// Manifests applied on top of a dump, as `kubectl apply` would do: a written object replaces the live object of the
-/// same kind, namespace and name. Pods, nodes and volumes stay as they are in the dump.
+/// Applies the user's manifests on top of a cluster dump, as `kubectl apply` would.
 ///
-/// An object is live if it has a uid, a resourceVersion or a status. Two written or two live versions are an error.
+/// An object is "live" if it has a uid, a resourceVersion or a status, and "written" otherwise. A written object
+/// replaces the live one of the same kind, namespace and name. Pods, nodes and volumes stay as they are in the dump.
+/// Two written or two live versions of one object are reported later, as duplicates.
 package struct ManifestOverlay {
     package struct Replacement {
         package let key: ObjectKey
@@ -96,6 +97,7 @@ package struct ManifestOverlay {
                 if key.kind != "Namespace" { ignored.append(key) }
                 continue
             }
+            // Overlapping dumps may list the live object several times. Keep only the first copy.
             for other in counterparts { edits[other.position] = .some(nil) }
             edits[counterpart.position] = Self.applying(node, to: counterpart.node)
             replacements.append(Replacement(key: counterpart.key, live: counterpart.node, written: node))
@@ -122,11 +124,11 @@ package struct ManifestOverlay {
 
     /// The written object, with the fields that the cluster assigns and an apply leaves alone.
     private static func applying(_ written: YAMLNode, to live: YAMLNode) -> YAMLNode {
-        var paths = [["metadata", "namespace"], ["metadata", "uid"], ["metadata", "ownerReferences"]]
-        paths += [["spec", "replicas"], ["spec", "clusterIP"], ["spec", "clusterIPs"]]
-        if written["kind"]?.text == "Service" { paths.append(["status", "loadBalancer"]) }
+        var preservedPaths = [["metadata", "namespace"], ["metadata", "uid"], ["metadata", "ownerReferences"]]
+        preservedPaths += [["spec", "replicas"], ["spec", "clusterIP"], ["spec", "clusterIPs"]]
+        if written["kind"]?.text == "Service" { preservedPaths.append(["status", "loadBalancer"]) }
         var applied = written
-        for path in paths where written[path[0]]?[path[1]]?.isNull ?? true {
+        for path in preservedPaths where written[path[0]]?[path[1]]?.isNull ?? true {
             guard let value = live[path[0]]?[path[1]] else { continue }
             applied = applied.replacing(path[...], by: value) ?? applied
         }
@@ -134,13 +136,14 @@ package struct ManifestOverlay {
         return applied
     }
 
+    /// Whether a written StatefulSet lowers its replica count so far that this pod is deleted.
     private func isScaledAway(_ pod: ObjectKey) -> Bool {
         replacements.contains { set in
             guard set.key.kind == "StatefulSet", set.key.namespace == pod.namespace, let scaling = set.scaling,
                 pod.name.hasPrefix(set.key.name + "-"), let ordinal = Int(pod.name.dropFirst(set.key.name.count + 1))
             else { return false }
-            let first = set.written["spec"]?["ordinals"]?["start"]?.text.flatMap { UInt16($0) } ?? 0
-            return ordinal >= 0 && ordinal - Int(first) >= scaling.to
+            let firstOrdinal = set.written["spec"]?["ordinals"]?["start"]?.text.flatMap { UInt16($0) } ?? 0
+            return ordinal >= 0 && ordinal - Int(firstOrdinal) >= scaling.to
         }
     }
 

@@ -7,13 +7,15 @@ package struct ObjectKey: Hashable, Sendable {
     package var namespace: String?
     package let name: String
 
-    private static let clusterScoped: Set<String> = [
+    private static let clusterScopedKinds: Set<String> = [
         "Node", "PersistentVolume", "StorageClass", "Namespace", "PriorityClass", "ClusterRole", "ClusterRoleBinding",
         "CustomResourceDefinition", "CSIDriver", "CSINode",
     ]
     /// Kinds that hold the cluster's state. Applying a manifest does not move or rebind them, and deleting a release
     /// leaves them.
-    private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
+    private static let stateKinds: Set<String> = [
+        "Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace",
+    ]
 
     package init(_ kind: String, _ namespace: String?, _ name: String) {
         self.kind = kind
@@ -28,11 +30,11 @@ package struct ObjectKey: Hashable, Sendable {
         else { return nil }
         self.kind = kind
         self.name = name
-        namespace = Self.clusterScoped.contains(kind) ? nil : object["metadata"]?["namespace"]?.text
+        namespace = Self.clusterScopedKinds.contains(kind) ? nil : object["metadata"]?["namespace"]?.text
     }
 
-    package var isNamespaced: Bool { !Self.clusterScoped.contains(kind) }
-    package var isState: Bool { Self.state.contains(kind) }
+    package var isNamespaced: Bool { !Self.clusterScopedKinds.contains(kind) }
+    package var isState: Bool { Self.stateKinds.contains(kind) }
     package var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
 
     /// The name used in findings: `statefulset/redis`.
@@ -47,7 +49,7 @@ package struct ObjectKey: Hashable, Sendable {
 
 /// One object of a model's documents, which may be an item of a list.
 package struct ListedObject {
-    /// The index of its document, and its index among the items.
+    /// The index of the object's document, and its index in that document's `items`; nil if the document is no list.
     package struct Position: Hashable {
         let document: Int
         let item: Int?
@@ -68,7 +70,7 @@ package struct ListedObject {
             }
             let keys = items.map { ObjectKey($0, in: document["kind"]?.text) }
             // Tools that tidy a dump remove the uids, but a list with running pods is still a dump.
-            let isDump = zip(keys, items).contains { $0?.kind == "Pod" && isLive($1) }
+            let isDump = zip(keys, items).contains { key, item in key?.kind == "Pod" && isLive(item) }
             return items.indices.compactMap { item in
                 keys[item].map { key in
                     ListedObject(
@@ -81,9 +83,9 @@ package struct ListedObject {
 
     /// The documents with some objects replaced, and those that map to nil removed.
     package static func editing(_ documents: [YAMLNode], _ edits: [Position: YAMLNode?]) -> [YAMLNode] {
-        let touched = Set(edits.keys.map(\.document))
+        let editedDocuments = Set(edits.keys.map(\.document))
         return documents.enumerated().compactMap { index, document in
-            guard touched.contains(index) else { return document }
+            guard editedDocuments.contains(index) else { return document }
             guard let items = items(of: document) else { return edits[Position(document: index, item: nil)] ?? nil }
             let kept = items.indices.compactMap { item -> YAMLNode? in
                 guard let edit = edits[Position(document: index, item: item)] else { return items[item] }
@@ -97,7 +99,8 @@ package struct ListedObject {
         document["kind"]?.text?.hasSuffix("List") == true ? document["items"]?.elements : nil
     }
 
-    /// `kubectl create --dry-run` prints a status too, but one without values.
+    /// Whether the object has fields that only a cluster assigns. A status without values does not count, because
+    /// `kubectl create --dry-run` prints one too.
     private static func isLive(_ object: YAMLNode) -> Bool {
         ["uid", "resourceVersion"].contains { object["metadata"]?[$0]?.text?.isEmpty == false }
             || object["status"]?.isBlank == false
@@ -142,8 +145,8 @@ extension YAMLNode {
         guard var entries = isNull ? [] : entries else { return nil }
         let position =
             entries.firstIndex { $0.key == key } ?? entries.firstIndex { Spelling.plain($0.key) == Spelling.plain(key) }
-        let below = position.map { entries[$0].value } ?? YAMLNode(content: .mapping([]), location: value.location)
-        guard let replaced = below.replacing(path.dropFirst(), by: value) else { return nil }
+        let child = position.map { entries[$0].value } ?? YAMLNode(content: .mapping([]), location: value.location)
+        guard let replaced = child.replacing(path.dropFirst(), by: value) else { return nil }
         if let position {
             entries[position].value = replaced
         } else {

@@ -17,11 +17,14 @@ package enum ModelReader {
         try read([path], overrides: overrides)
     }
 
+    /// Reads the files, applies the overrides to environment.yaml, builds the model with the reader for Kubernetes or
+    /// for plain hosts, and attaches the workload.
     package static func read(_ input: ModelInput) throws(ModelError) -> LoadedModel {
         let log = DiagnosticLog()
         let userOverrides = input.overrides.compactMap { Override($0, log: log) }
         let directory = try ModelDirectory.read(input, log)
         let patchSettings = directory.outcomes.flatMap(\.settings)
+        // Later overrides win, so the user's `--set` options come last.
         let overrides = (input.observed + patchSettings).compactMap { Override($0, log: log) } + userOverrides
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
@@ -66,6 +69,7 @@ package enum ModelReader {
         of directory: ModelDirectory, _ overrides: [Override], _ log: DiagnosticLog
     ) -> YAMLNode? {
         guard var root = directory.environment ?? emptyEnvironment(directory) else { return nil }
+        // Unless the file names an engine, use the version that a server reports.
         if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
             root["spec"]?["engine"] == nil
         {

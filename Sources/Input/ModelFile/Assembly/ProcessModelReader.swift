@@ -8,6 +8,9 @@ import Settings
 import SystemModel
 
 /// Reads a model without manifests: bare processes on hosts.
+///
+/// The roles and hosts come from the output of CLUSTER NODES (the "listing"), or else from environment.yaml. Along the
+/// way, `evidence` records which facts the input shows, and `notes` collects assumptions and warnings.
 struct ProcessModelReader {
     private let directory: ModelDirectory
     /// environment.yaml, with `--set` applied.
@@ -19,6 +22,7 @@ struct ProcessModelReader {
     private var servers = ServerRecords()
     /// How well the roles, the placement and the hosts are known.
     private var evidence = Evidence()
+    /// The facts from CLUSTER NODES that `ServerFactsReader` needs next.
     private var structure = ServerFactsReader.Structure()
 
     /// Nil, with errors logged, if the files don't describe a Redis Cluster.
@@ -48,8 +52,8 @@ struct ProcessModelReader {
     }
 
     private mutating func draft() -> ModelDraft? {
-        guard let (found, shape) = readLayout() else { return nil }
-        var deployment: ProcessDeployment = found
+        guard let (layout, shape) = readLayout() else { return nil }
+        var deployment: ProcessDeployment = layout
         if let names = file.processNames(shape) { deployment.names = names }
         deployment.restartPolicy = directory.compose?.restartPolicy ?? .never
         var environment: Environment = file.environment
@@ -79,13 +83,13 @@ struct ProcessModelReader {
         if file.masters == nil || !statesReplicas {
             notes.assume("cluster", shape.displayName)
         }
-        let size = file.masters ?? file.replicasPerMaster
-        guard ModelLimits.admit(shape, at: size?.location ?? file.location, log) else { return nil }
+        let sizeSetting = file.masters ?? file.replicasPerMaster
+        guard ModelLimits.admit(shape, at: sizeSetting?.location ?? file.location, log) else { return nil }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if file.storage == nil { notes.assume("storage", "each server has a local disk") }
         if file.hasTopology {
-            guard let laidOut = laidOut(shape) else { return nil }
-            return file.paired(shape, log).map { (laidOut, $0) }
+            guard let zonedDeployment = zonedDeployment(shape) else { return nil }
+            return file.paired(shape, log).map { (zonedDeployment, $0) }
         }
         if file.hosts.isEmpty, directory.listing == nil {
             notes.assume("hosts", "all servers run on one host, named host")
@@ -129,10 +133,10 @@ struct ProcessModelReader {
             deployment.domains = HostTopology.all(of: file.hosts, log)
         }
         if file.hasTopology {
-            guard let laidOut = laidOut(listing.shape) else { return nil }
-            deployment.hosts = laidOut.hosts
-            deployment.placement = laidOut.placement
-            deployment.domains = laidOut.domains
+            guard let zonedDeployment = zonedDeployment(listing.shape) else { return nil }
+            deployment.hosts = zonedDeployment.hosts
+            deployment.placement = zonedDeployment.placement
+            deployment.domains = zonedDeployment.domains
             evidence.placement = .unknown
             notes.warn(
                 at: listing.location, "the listed servers are assigned to zones automatically",
@@ -182,6 +186,7 @@ struct ProcessModelReader {
         guard !structure.isHypothetical else { return }
         structure.listing = listing
         structure.uncertainties.append(.init(clause: "environment.yaml contradicts CLUSTER NODES"))
+        // It is unknown which masters are unresponsive, so mark as many as CLUSTER NODES shows.
         for master in 0..<min(listing.silentMasters.count, file.masters?.value ?? listing.shape.masters) {
             servers[master].report(.down, from: .server)
         }
@@ -210,7 +215,7 @@ struct ProcessModelReader {
     }
 
     /// Lays the servers out in the zones and racks that `cluster` asks for, ignoring the file's hosts.
-    private mutating func laidOut(_ shape: ClusterShape) -> ProcessDeployment? {
+    private mutating func zonedDeployment(_ shape: ClusterShape) -> ProcessDeployment? {
         guard let layout = file.layout(shape, log) else { return nil }
         if !file.hosts.isEmpty || directory.listing != nil {
             notes.assume(
@@ -255,7 +260,7 @@ struct ProcessModelReader {
 
     private mutating func readConf() {
         conf.enableCluster()
-        if let found = directory.redisConf { conf.read(found) }
+        if let redisConf = directory.redisConf { conf.read(redisConf) }
         // environment.yaml overrides a redis.conf next to it, but not one that the user names.
         conf.source = directory.redisConf?.isNamed == true ? .manifest : .file
         if let compose = directory.compose { readEvidence(of: compose) }
@@ -296,11 +301,11 @@ struct ProcessModelReader {
     /// A host that is named after a listed address gets the servers at that address, unless it lists other servers.
     private mutating func placement(of listing: ClusterListing) -> [Int]? {
         let listed = listing.deployment
-        let byAddress = listed.placement.compactMap { host in
+        let hostIndicesByAddress = listed.placement.compactMap { host in
             file.hosts.firstIndex { IPAddress.canonical($0.name) == listed.hosts[host] }
         }
-        if byAddress.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) {
-            return byAddress
+        if hostIndicesByAddress.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) {
+            return hostIndicesByAddress
         }
         guard let placement = placement(listing.shape) else { return nil }
         guard !file.hasTopology else { return placement }
@@ -326,7 +331,8 @@ struct ProcessModelReader {
         return placement
     }
 
-    /// Uses the hosts' own lists if they were written for this size, or else the placement rule.
+    /// The host index of each server. It comes from the hosts' `processes` lists, unless there are none or `--set` has
+    /// resized the cluster, in which case the servers are spread automatically. Nil after an error.
     private mutating func placement(_ shape: ClusterShape) -> [Int]? {
         let hosts = file.hosts
         guard hosts.contains(where: { $0.processes != nil }) else {

@@ -5,7 +5,8 @@ package import Rollouts
 import SavedText
 import SystemModel
 
-/// The work that gives running pods the volumes of new claim templates. Kubernetes itself leaves their claims alone.
+/// Works out which claims must be expanded or replaced after a StatefulSet's `volumeClaimTemplates` have changed.
+/// Kubernetes itself never updates the claims of existing pods. "Today" is the cluster before the change.
 package struct VolumeChange: Sendable {
     package private(set) var claims: [RolloutPlan.ClaimChange] = []
     /// Why the volumes can't be changed, and how to make it possible; nil if nothing prevents it.
@@ -52,35 +53,36 @@ package struct VolumeChange: Sendable {
 
     /// Decides for each claim template of one StatefulSet whether its claims are expanded, replaced or abandoned.
     private mutating func add(from old: StatefulSet, to new: StatefulSet, _ pool: inout VolumePool) {
-        var methods: [String: RolloutPlan.ClaimChange.Method] = [:]
-        for (index, before) in old.volumeClaimTemplates.enumerated() {
-            guard let after = new.volumeClaimTemplates.first(where: { $0.name == before.name }) else {
-                methods[before.name] = .abandon
+        var methodsByTemplate: [String: RolloutPlan.ClaimChange.Method] = [:]
+        for (index, oldTemplate) in old.volumeClaimTemplates.enumerated() {
+            guard let newTemplate = new.volumeClaimTemplates.first(where: { $0.name == oldTemplate.name }) else {
+                methodsByTemplate[oldTemplate.name] = .abandon
                 continue
             }
             let existing = (0..<old.replicas).map { pool.existing(old.claims(ordinal: $0)[index]) }
-            methods[before.name] = method(from: before, to: after, for: existing, pool)
+            methodsByTemplate[oldTemplate.name] = method(from: oldTemplate, to: newTemplate, for: existing, pool)
         }
-        // A server that kept its data and lost nodes.conf would claim the slots of its keys, so it loses both.
-        let replaces = methods.values.contains(.replace)
+        // If one claim of a pod is replaced, all are: a server that kept its data but lost nodes.conf would claim the
+        // slots of its keys.
+        let replacesAllClaims = methodsByTemplate.values.contains(.replace)
         for (index, template) in new.volumeClaimTemplates.enumerated() {
             let isNew = !old.volumeClaimTemplates.contains { $0.name == template.name }
-            guard isNew || replaces else { continue }
+            guard isNew || replacesAllClaims else { continue }
             let wanted = (0..<new.replicas).map { new.claims(ordinal: $0)[index] }
             obstacle = obstacle ?? pool.reserve(wanted)
             addsClaims = addsClaims || isNew
             guard !isNew else { continue }
-            methods[template.name] = .replace
+            methodsByTemplate[template.name] = .replace
             for claim in wanted.map(pool.existing) {
                 retired.append(ObjectKey("PersistentVolumeClaim", claim.namespace, claim.name))
                 if let volume = claim.volumeName { retired.append(ObjectKey("PersistentVolume", nil, volume)) }
             }
         }
-        let today = (0..<old.replicas).flatMap(old.claims(ordinal:)).map(pool.existing)
-        let largestToday = today.map(\.requestBytes).max() ?? 0
+        let existingClaims = (0..<old.replicas).flatMap(old.claims(ordinal:)).map(pool.existing)
+        let largestToday = existingClaims.map(\.requestBytes).max() ?? 0
         let largestAfter = new.volumeClaimTemplates.map(\.requestBytes).max() ?? 0
         if largestAfter < largestToday { shrinks = true }
-        claims += methods.sorted { $0.key < $1.key }.map {
+        claims += methodsByTemplate.sorted { $0.key < $1.key }.map {
             .init(workload: new.resource, template: $0.key, method: $0.value)
         }
     }
@@ -97,10 +99,10 @@ package struct VolumeChange: Sendable {
             Set(old.accessModes) != Set(new.accessModes) || old.volumeMode != new.volumeMode
             || old.selector != new.selector
         if changesClass || changesKind || new.requestBytes < old.requestBytes { return .replace }
-        let small = existing.filter { pool.capacity(of: $0) < new.requestBytes }
-        guard new.requestBytes > old.requestBytes, !small.isEmpty else { return nil }
-        obstacle = obstacle ?? small.compactMap(pool.missingClass).first
-        return small.allSatisfy(pool.canExpand) ? .expand(bytes: new.requestBytes) : .replace
+        let undersized = existing.filter { pool.capacity(of: $0) < new.requestBytes }
+        guard new.requestBytes > old.requestBytes, !undersized.isEmpty else { return nil }
+        obstacle = obstacle ?? undersized.compactMap(pool.missingClass).first
+        return undersized.allSatisfy(pool.canExpand) ? .expand(bytes: new.requestBytes) : .replace
     }
 }
 
@@ -115,12 +117,13 @@ private struct VolumePool {
     init(_ model: SystemModel, _ deployment: KubernetesDeployment, offered: ClusterObjects, listed: [ListedObject]) {
         let workers = deployment.placement ?? Situations(model).likeliest.workers
         bound = deployment.placementStudy.settled(workers.map { $0.map(Placement.node) ?? .notCreated })
-        let taken = Set(bound.persistentVolumeClaims.compactMap(\.volumeName))
+        let boundVolumeNames = Set(bound.persistentVolumeClaims.compactMap(\.volumeName))
         free = offered
-        free.persistentVolumes.removeAll { taken.contains($0.name) }
+        free.persistentVolumes.removeAll { boundVolumeNames.contains($0.name) }
         classes = listed.filter { $0.key.kind == "StorageClass" }
     }
 
+    /// The claim of that name as it is bound today, or the argument if there is none.
     func existing(_ claim: PersistentVolumeClaim) -> PersistentVolumeClaim {
         bound.persistentVolumeClaims.first { $0.name == claim.name && $0.namespace == claim.namespace } ?? claim
     }
@@ -157,26 +160,26 @@ private struct VolumePool {
     /// Takes a free volume for each claim. Returns an error message if there are too few.
     mutating func reserve(_ claims: [PersistentVolumeClaim]) -> String? {
         guard let first = claims.first else { return nil }
-        if let missing = missingClass(of: first) { return missing }
+        if let message = missingClass(of: first) { return message }
         if listedClass(of: first) != nil, VolumeBinder.storageClass(of: first, in: free)?.provisions == true {
             return nil
         }
-        var missing: Int = 0
+        var unboundCount: Int = 0
         for claim in claims {
             let volume = VolumeBinder.candidates(for: claim, in: free).first
-            if volume == nil { missing += 1 }
+            if volume == nil { unboundCount += 1 }
             free.persistentVolumes.removeAll { $0.name == volume?.name }
         }
-        guard missing > 0 else { return nil }
+        guard unboundCount > 0 else { return nil }
         let name = PrintableText.line(
             of: first.storageClass ?? listedClass(of: first)?["metadata"]?["name"]?.text ?? "")
         let mebibyte = 1 << 20
         let sizeInMiB = (first.requestBytes + (mebibyte - 1)) >> 20
         let storageClass = name.isEmpty ? "no storage class" : "storage class \(name)"
-        let traits = [storageClass, "at least \(sizeInMiB)Mi"] + first.accessModes.map(\.rawValue)
+        let requirements = [storageClass, "at least \(sizeInMiB)Mi"] + first.accessModes.map(\.rawValue)
         return
-            "\(missing) of the \(claims.count) new claims would find no volume; "
+            "\(unboundCount) of the \(claims.count) new claims would find no volume; "
             + "create that many empty PersistentVolumes "
-            + "(\(traits.joined(separator: ", "))), or use a StorageClass that provisions them"
+            + "(\(requirements.joined(separator: ", "))), or use a StorageClass that provisions them"
     }
 }

@@ -11,7 +11,7 @@ package enum ManifestOwner: Sendable {
         package let release: String?
         /// The keys under which the parent charts pass values to it; empty unless it is a subchart.
         package let valuesPath: [String]
-        /// Nil if its keys are not known.
+        /// Nil unless Rehearse knows the keys of this chart's values.
         package let known: KnownChart?
 
         package var isSubchart: Bool { !valuesPath.isEmpty }
@@ -61,15 +61,15 @@ package enum ManifestOwner: Sendable {
 extension ManifestOwner.Resource {
     fileprivate init?(owning workload: YAMLNode, in loaded: LoadedModel) {
         let owners = workload["metadata"]?["ownerReferences"]?.elements ?? []
-        let known = owners.first { OperatorResource.Kind(groupOf: $0) != nil }
-        guard let owner = known ?? owners.first(where: { $0["controller"]?.text == "true" }) else { return nil }
+        let operatorOwner = owners.first { OperatorResource.Kind(groupOf: $0) != nil }
+        guard let owner = operatorOwner ?? owners.first(where: { $0["controller"]?.text == "true" }) else { return nil }
         let operatorKind = OperatorResource.Kind(groupOf: owner)
         // valkey-operator puts a ValkeyNode between the ValkeyCluster and each workload.
-        let cluster = workload["metadata"]?["labels"]?["valkey.io/cluster"]?.text
-        let isNested = operatorKind == .valkeyCluster && cluster != nil
+        let clusterName = workload["metadata"]?["labels"]?["valkey.io/cluster"]?.text
+        let isOwnedThroughValkeyNode = operatorKind == .valkeyCluster && clusterName != nil
         apiVersion = owner["apiVersion"]?.text ?? ""
-        let kind = (isNested ? operatorKind?.rawValue : owner["kind"]?.text) ?? ""
-        let name = (isNested ? cluster : owner["name"]?.text) ?? ""
+        let kind = (isOwnedThroughValkeyNode ? operatorKind?.rawValue : owner["kind"]?.text) ?? ""
+        let name = (isOwnedThroughValkeyNode ? clusterName : owner["name"]?.text) ?? ""
         self.kind = kind
         self.name = name
         node = loaded.editable.listed.last { $0.key.kind == kind && $0.key.name == name }?.node
@@ -83,13 +83,13 @@ extension ManifestOwner.Chart {
     fileprivate init?(rendering workload: YAMLNode, in file: SourceFile?) {
         let labels = workload["metadata"]?["labels"]
         let annotations = workload["metadata"]?["annotations"]
-        let label = (labels?["helm.sh/chart"] ?? labels?["chart"])?.text
+        let chartLabel = (labels?["helm.sh/chart"] ?? labels?["chart"])?.text
         let folders = Self.sourceFolders(of: workload, in: file)
         let releaseName = annotations?["meta.helm.sh/release-name"]?.text
-        let isManaged = labels?["app.kubernetes.io/managed-by"]?.text == "Helm" || labels?["helm.sh/chart"] != nil
-        guard isManaged || releaseName != nil || !folders.isEmpty else { return nil }
+        let isManagedByHelm = labels?["app.kubernetes.io/managed-by"]?.text == "Helm" || labels?["helm.sh/chart"] != nil
+        guard isManagedByHelm || releaseName != nil || !folders.isEmpty else { return nil }
         // The label is NAME-VERSION. Helm writes a version's "+" as "_", because labels can't contain it.
-        let parts = label?.wholeMatch(of: /(?<name>.+?)-(?<version>v?\d+\.\d+.*)/)?.output
+        let parts = chartLabel?.wholeMatch(of: /(?<name>.+?)-(?<version>v?\d+\.\d+.*)/)?.output
         name = parts.map { String($0.name) } ?? folders.last
         version = parts.map { $0.version.replacing("_", with: "+") }.map(String.init)
         release = releaseName ?? (labels?["app.kubernetes.io/instance"] ?? labels?["release"])?.text
@@ -100,8 +100,9 @@ extension ManifestOwner.Chart {
     /// The chart and its subcharts, from Helm's comment `# Source: app/charts/redis/templates/statefulset.yaml`.
     private static func sourceFolders(of workload: YAMLNode, in file: SourceFile?) -> [String] {
         guard let file, case .file(_, let line, _) = workload.location else { return [] }
-        let above = file.lines.prefix(line - 1).reversed().prefix { !$0.hasPrefix("---") }
-        guard let source = above.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/") else {
+        let precedingLines = file.lines.prefix(line - 1).reversed().prefix { !$0.hasPrefix("---") }
+        guard let source = precedingLines.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/")
+        else {
             return []
         }
         let folders = source.dropFirst("# Source: ".count).split(separator: "/").prefix { $0 != "templates" }

@@ -30,23 +30,24 @@ extension AccountedPods {
 
     private func model() -> SystemModel {
         // As the user wrote it. `file` also has the values that were derived from the manifests.
-        let stated: EnvironmentFile = cluster.serverSets.input.file
+        let fileAsWritten: EnvironmentFile = cluster.serverSets.input.file
         let shape: ClusterShape = cluster.shape
         let observed: InitialClusterState? = cluster.listed?.initialState(cluster.roster, shape)
         var model = SystemModel(
             name: name, engine: file.engine, conf: conf.conf, shape: shape, deployment: .kubernetes(deployment),
             environment: completedEnvironment(),
-            initialState: stated.initialState(shape, nodes: deployment.objects.nodes.map(\.name), observed: observed),
+            initialState: fileAsWritten.initialState(
+                shape, nodes: deployment.objects.nodes.map(\.name), observed: observed),
             defect: defect)
         model.evidence.roles = cluster.roles
         model.evidence.hasStaleAddresses = hasStaleAddresses
-        model.evidence.placement = stated.placement.isEmpty ? .manifest : .file
+        model.evidence.placement = fileAsWritten.placement.isEmpty ? .manifest : .file
         if deployment.placement == nil { model.evidence.placement = .unknown }
         model.evidence.workers = manifests.objects.nodes.isEmpty ? .unknown : .manifest
         model.servers = servers
         // Even if it matches no pod, CLUSTER NODES shows that the cluster exists.
         if let epoch = directory.listing?.initialState.currentEpoch, model.initialState.currentEpoch == nil,
-            !stated.isResized
+            !fileAsWritten.isResized
         {
             model.initialState.currentEpoch = max(epoch, model.initialState.currentEpoch(shape))
         }
@@ -56,14 +57,17 @@ extension AccountedPods {
     /// A cluster is named after its workloads, so that the name is the same wherever its files are saved. `diff` pairs
     /// clusters by it. If there are too many workloads to list, the name in environment.yaml is better.
     private var name: String {
-        let isChosenWithSet = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
-        if deployment.roster.sets.count > 3, directory.environment != nil, !isChosenWithSet, let name = file.name {
+        let isChosenByOption = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
+        let maxListed = 3
+        if deployment.roster.sets.count > maxListed, directory.environment != nil, !isChosenByOption,
+            let name = file.name
+        {
             return name
         }
         let names = deployment.roster.sets.map(\.name)
         let namespace = deployment.roster.namespace
         let workloads =
-            names.count <= 3 || isChosenWithSet
+            names.count <= maxListed || isChosenByOption
             ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
         return namespace == "default" ? workloads : "\(namespace)/\(workloads)"
     }
@@ -96,15 +100,16 @@ extension AccountedPods {
         let asksRegistry = deployment.containers.contains { ImagePull(of: $0) == .always }
         // One worker's runtime decides for all.
         let workers = manifests.objects.nodes.filter { !$0.isControlPlane } + manifests.objects.nodes
-        let name = workers.lazy.compactMap(\.runtimeVersion).first { ContainerRuntime($0) != nil }
-        let rules = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)
-        let runtime = name.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? rules)
-        let defaults = StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
+        let runtimeVersion = workers.lazy.compactMap(\.runtimeVersion).first { ContainerRuntime($0) != nil }
+        let fallbackRelease = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)
+        let runtime =
+            runtimeVersion.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? fallbackRelease)
+        let defaults = StartDefaults(runtime: runtime, name: runtimeVersion, asksRegistry: asksRegistry)
         defaults.fillIn(&environment, insteadOf: SettingsReader.builtIn)
         // Measured times replace defaults, but not the values that the user has stated.
         ObservedPodTimings(manifests, deployment.roster, deployment.containers)
-            .fillIn(&environment, asksRegistry: asksRegistry) {
-                $0 == SettingsReader.builtIn || $0 == defaults.source
+            .fillIn(&environment, asksRegistry: asksRegistry) { source in
+                source == SettingsReader.builtIn || source == defaults.source
             }
     }
 }

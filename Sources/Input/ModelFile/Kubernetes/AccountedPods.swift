@@ -13,6 +13,8 @@ import SystemModel
 /// manifests that can affect the servers: logins, operators, NetworkPolicies and jobs.
 ///
 /// Input whose effect is unknown is recorded with `Notes.doubt`, which leaves the affected verdicts undecided.
+///
+/// `pods`, `manifests`, `file` and `conf` come from `ClusterStage`. `pods` has one entry for each StatefulSet.
 struct AccountedPods: ClusterStage {
     let cluster: ShapedCluster
     let defect: Defect?
@@ -52,9 +54,9 @@ struct AccountedPods: ClusterStage {
         deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
         let logins = pods.map { (pods: $0, reader: LoginReader($0)) }
         // The first StatefulSet that needs more than the default login decides for all.
-        let strictest = logins.first { $0.reader.login != ServerLogin() } ?? logins[0]
-        deployment.login = strictest.reader.login
-        deployment.login.client = ClientSpecReader(strictest.pods, strictest.reader).spec
+        let chosen = logins.first { $0.reader.login != ServerLogin() } ?? logins[0]
+        deployment.login = chosen.reader.login
+        deployment.login.client = ClientSpecReader(chosen.pods, chosen.reader).spec
     }
 
     private mutating func readOperator() {
@@ -70,8 +72,8 @@ struct AccountedPods: ClusterStage {
 
     /// The kind of address that the servers give to clients.
     private var clientEndpoint: ClientEndpoint {
-        let endpoints = zip(pods, deployment.announced).map {
-            AnnouncedAddressReader.clientEndpoint($0, announcing: $1)
+        let endpoints = zip(pods, deployment.announced).map { set, address in
+            AnnouncedAddressReader.clientEndpoint(set, announcing: address)
         }
         if endpoints.contains(.hostname) { return .hostname }
         // A server keeps its old address only if nodes.conf outlives the pod, and no operator's image corrects it.
@@ -113,16 +115,18 @@ struct AccountedPods: ClusterStage {
     /// Reads an existing failback job, and finds the NetworkPolicy rules that a new one would need.
     private mutating func readFailbackJob(_ policies: NetworkPolicies) {
         let port = deployment.login.tlsPort ?? conf.conf.port
-        let blocked = policies.obstacles(toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
-        deployment.login.client.needsIngressRule = blocked.contains(.ingress)
-        deployment.login.client.needsEgressRule = blocked.contains(.egress)
-        // The server of a pod that is down looks lost too, but returns with its pod.
-        let lostNodes = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
+        let blockedDirections = policies.obstacles(
+            toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
+        deployment.login.client.needsIngressRule = blockedDirections.contains(.ingress)
+        deployment.login.client.needsEgressRule = blockedDirections.contains(.egress)
+        // A pod that is down explains one failed entry in CLUSTER NODES, and its server returns with it. Only entries
+        // beyond those count as lost for good.
+        let failedNodeCount = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
         let repairedPods = directory.outcomes.flatMap(\.repairedServers)
-        let absentPods = Set(servers.down.map(deployment.roster.name) + repairedPods).count
+        let absentPodCount = Set(servers.down.map(deployment.roster.name) + repairedPods).count
         let failback = FailbackJobReader(
             directory.manifests, deployment, port: port, policies: policies,
-            listsLostNodes: lostNodes > absentPods)
+            listsLostNodes: failedNodeCount > absentPodCount)
         notes += failback.notes
         failbackJob = failback.job
     }
@@ -141,12 +145,13 @@ struct AccountedPods: ClusterStage {
     /// Beside a dump, a HelmRelease or an Application from Git describes a change that only `--chart` can show.
     private mutating func doubtUnrenderedReleases(among objects: [ListedObject]) {
         guard !directory.hasRenderedChart,
-            let running = objects.first(where: {
+            let liveWorkload = objects.first(where: {
                 $0.isLive && $0.key.isWorkload && $0.key.name == deployment.roster.sets[0].name
             })
         else { return }
         for object in objects where !object.isLive {
-            guard let release = GitOpsRelease(object.node), running.node["metadata"]?.mentions(release.name) == true
+            guard let release = GitOpsRelease(object.node),
+                liveWorkload.node["metadata"]?.mentions(release.name) == true
             else { continue }
             notes.doubt(
                 object.key.reference, "the values of \(release.kind) \(object.key.name) are read only with --chart",
@@ -159,10 +164,10 @@ extension ListedObject {
     /// OpenShift marks its Nodes, Namespaces and Pods, and has API groups of its own.
     fileprivate var isFromOpenShift: Bool {
         let keys = ["labels", "annotations"].flatMap { node["metadata"]?[$0]?.entries ?? [] }.map(\.key)
-        let marks = [
+        let openShiftPrefixes = [
             "node.openshift.io/", "machineconfiguration.openshift.io/", "openshift.io/scc", "openshift.io/sa.",
         ]
         return node["apiVersion"]?.text?.contains(".openshift.io/") == true
-            || keys.contains { marks.contains(where: $0.hasPrefix) }
+            || keys.contains { openShiftPrefixes.contains(where: $0.hasPrefix) }
     }
 }

@@ -33,31 +33,37 @@ struct ObservedPodTimings {
                 })
             else { continue }
             let restartCount = containerStatus["restartCount"]?.text.flatMap { Int($0) } ?? 0
-            let running = Self.time(containerStatus["state"]?["running"]?["startedAt"])
-            let previous = containerStatus["lastState"]?["terminated"]
-            if restartCount == 1, let running, let ended = Self.time(previous?["finishedAt"]), running >= ended {
-                restarts.append(running - ended)
+            let runningSince = Self.time(containerStatus["state"]?["running"]?["startedAt"])
+            let previousContainer = containerStatus["lastState"]?["terminated"]
+            if restartCount == 1, let runningSince, let ended = Self.time(previousContainer?["finishedAt"]),
+                runningSince >= ended
+            {
+                restarts.append(runningSince - ended)
             }
             // The status shows only the last two containers, so the first start is lost after two restarts.
             let started: Int? =
                 switch restartCount {
-                case 0: running
-                case 1: Self.time(previous?["startedAt"])
+                case 0: runningSince
+                case 1: Self.time(previousContainer?["startedAt"])
                 default: nil
                 }
-            guard let started, let bound = Self.bindingTime(status), started >= bound else { continue }
-            let start = (at: started, took: started - bound)
-            guard let known = firstStartByWorker[node] else {
+            guard let started, let scheduledAt = Self.bindingTime(status), started >= scheduledAt else { continue }
+            let start = (at: started, took: started - scheduledAt)
+            guard let earliest = firstStartByWorker[node] else {
                 firstStartByWorker[node] = start
                 continue
             }
-            laterStarts.append(start.at < known.at ? known.took : start.took)
-            if start.at < known.at { firstStartByWorker[node] = start }
+            if start.at < earliest.at {
+                laterStarts.append(earliest.took)
+                firstStartByWorker[node] = start
+            } else {
+                laterStarts.append(start.took)
+            }
         }
         // The first pod on a worker may have waited for its image, so it counts only if it was about as fast as the
         // later ones.
-        let slowest = laterStarts.max() ?? 0
-        starts = laterStarts + firstStartByWorker.values.map(\.took).filter { $0 <= slowest + 1 }.sorted()
+        let slowestLaterStart = laterStarts.max() ?? 0
+        starts = laterStarts + firstStartByWorker.values.map(\.took).filter { $0 <= slowestLaterStart + 1 }.sorted()
     }
 
     private static func bindingTime(_ status: YAMLNode) -> Int? {
@@ -86,22 +92,24 @@ struct ObservedPodTimings {
         func source(_ path: String) -> String? {
             environment.provenance.first { $0.path == path && isEstimate($0.source) }?.source
         }
-        let start = "kubernetesTimings.podStart"
-        if starts.count >= Self.minSamples, let oldSource = source(start) {
+        let startPath = "kubernetesTimings.podStart"
+        if starts.count >= Self.minSamples, let oldSource = source(startPath) {
             environment.fillIn(
-                start, \.kubernetes.podStart, Self.distribution(of: starts),
+                startPath, \.kubernetes.podStart, Self.distribution(of: starts),
                 "measured: \(starts.count) starts of the listed pods", insteadOf: oldSource)
             fillRetryDefault(&environment, insteadOf: isEstimate)
         }
-        let restart = "kubernetesTimings.containerRestart"
-        let check = "kubernetesTimings.registryCheck"
-        guard restarts.count >= Self.minSamples, let oldSource = source(restart) else { return }
-        let phrase = "measured: \(restarts.count) restarts of the listed pods' containers"
+        let restartPath = "kubernetesTimings.containerRestart"
+        let registryCheckPath = "kubernetesTimings.registryCheck"
+        guard restarts.count >= Self.minSamples, let oldSource = source(restartPath) else { return }
+        let newSource = "measured: \(restarts.count) restarts of the listed pods' containers"
         environment.fillIn(
-            restart, \.kubernetes.containerRestart, Self.distribution(of: restarts), phrase, insteadOf: oldSource)
-        guard asksRegistry, let oldSource = source(check) else { return }
+            restartPath, \.kubernetes.containerRestart, Self.distribution(of: restarts), newSource, insteadOf: oldSource
+        )
+        guard asksRegistry, let oldSource = source(registryCheckPath) else { return }
         environment.fillIn(
-            check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: oldSource)
+            registryCheckPath, \.kubernetes.registryCheck, .constant(0), "included in containerRestart",
+            insteadOf: oldSource)
     }
 
     /// The measured starts already include any retries.
@@ -123,11 +131,11 @@ struct ObservedPodTimings {
         guard let first = sorted.first, let last = sorted.last, last - first > 3 else {
             let variance = sorted.reduce(0) { $0 + ($1 - mean) * ($1 - mean) } / count
             // Rounding to whole seconds alone can add a variance of 0.25.
-            let spread = max(max(0, variance - 0.25).squareRoot() / mean, defaultVariation)
-            let sigma = log(1 + spread * spread).squareRoot()
+            let variation = max(max(0, variance - 0.25).squareRoot() / mean, defaultVariation)
+            let sigma = log(1 + variation * variation).squareRoot()
             let median = mean * exp(-sigma * sigma / 2)
             let normalP99 = 2.3263
-            return .lognormal(p50: rounded(median), p99: rounded(median * exp(normalP99 * sigma)))
+            return .lognormal(p50: nanoseconds(median), p99: nanoseconds(median * exp(normalP99 * sigma)))
         }
         let levels =
             sorted.count > 20 ? [0, 0.1, 0.25, 0.5, 0.75, 0.9, 1] : sorted.indices.map { Double($0) / (count - 1) }
@@ -140,5 +148,5 @@ struct ObservedPodTimings {
     }
 
     /// Converts seconds to ns, rounded to 0.01 s.
-    private static func rounded(_ seconds: Double) -> Double { max((seconds * 100).rounded(), 1) * 1e7 }
+    private static func nanoseconds(_ seconds: Double) -> Double { max((seconds * 100).rounded(), 1) * 1e7 }
 }

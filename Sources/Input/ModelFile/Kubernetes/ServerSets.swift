@@ -35,10 +35,10 @@ struct ServerSets {
         guard !sets.isEmpty, let containers = containers(of: sets),
             ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: .start(of: input.directory.manifestRoot), log)
         else { return nil }
-        remarkOnChoice(of: sets, finder)
+        noteSelection(of: sets, finder)
         resolveEngine(containers[masterSet], of: sets[masterSet])
-        let count: Int = sets.reduce(0) { $0 + $1.replicas }
-        pods = zip(sets, containers).map { PodConfigurationReader(finder, $0, $1, file.engine, ofAll: count) }
+        let podCount: Int = sets.reduce(0) { $0 + $1.replicas }
+        pods = zip(sets, containers).map { PodConfigurationReader(finder, $0, $1, file.engine, ofAll: podCount) }
         for index in pods.indices { pods[index].read(input.overrides) }
         var podNotes: Notes = pods[masterSet].notes
         podNotes.findings = pods.flatMap(\.notes.findings)
@@ -64,11 +64,13 @@ struct ServerSets {
     /// environment.yaml, whose size would contradict the manifests.
     func sizeConflicts(of roster: PodRoster) -> [Diagnostic] {
         roster.sets.compactMap { set in
-            let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
-            guard let written, written.replicas != set.replicas else { return nil }
+            let setInManifest = manifests.objects.statefulSets.first {
+                ($0.namespace, $0.name) == (set.namespace, set.name)
+            }
+            guard let setInManifest, setInManifest.replicas != set.replicas else { return nil }
             return Diagnostic(
                 at: location(of: set), "a starter file for \(set.replicas) pods of \([set].displayName)",
-                "it has \(written.replicas) replicas, and the two would contradict each other",
+                "it has \(setInManifest.replicas) replicas, and the two would contradict each other",
                 instead: "write replicas: \(set.replicas) here first, or leave the size out of --set")
         }
     }
@@ -84,12 +86,12 @@ struct ServerSets {
         return containers.contains(nil) ? nil : containers.compactMap(\.self)
     }
 
-    private mutating func remarkOnChoice(of sets: [StatefulSet], _ finder: RedisSetFinder) {
+    private mutating func noteSelection(of sets: [StatefulSet], _ finder: RedisSetFinder) {
         guard file.statefulSets.isEmpty else { return warnOfPartialCluster(sets, finder) }
-        if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, finder) }
+        if manifests.objects.statefulSets.count > 1 { noteAutomaticSelection(sets, finder) }
     }
 
-    private mutating func assumeChoice(_ sets: [StatefulSet], _ finder: RedisSetFinder) {
+    private mutating func noteAutomaticSelection(_ sets: [StatefulSet], _ finder: RedisSetFinder) {
         guard sets.count > 1 else {
             notes.assume(
                 sets.reference,
@@ -113,6 +115,7 @@ struct ServerSets {
             instead: "write statefulSet: [\(names)], or leave it out")
     }
 
+    /// Takes the engine from the container's image, unless environment.yaml names one and the image is not changing.
     private mutating func resolveEngine(_ container: Container, of set: StatefulSet) {
         guard !file.engineIsGiven || EngineChoice.isChanging(container, of: set, in: manifests) else { return }
         file.engine = EngineChoice(of: container, in: manifests, otherwise: file.engine, log, &notes).engine

@@ -44,6 +44,7 @@ extension LoadedModel {
             isSizeKnown: demand.source(of: "keys") != nil, derived: derived)
     }
 
+    /// The input that decides the write rate: demand.yaml, environment.yaml, or neither.
     private enum OriginOfWrites { case workload, environment, assumption }
 
     /// `demand.writes` and `environment.load` state the same rate. `--set` wins, and otherwise the higher one. If
@@ -53,11 +54,13 @@ extension LoadedModel {
         let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
         if loadSource == "--set" { return .environment }
         if let source = demand.source(of: "writes") {
-            let isHigher = demand.writes.value > load * Double(model.shape.masters)
-            return source == "--set" || isHigher ? .workload : .environment
+            let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
+            return source == "--set" || isWorkloadRateHigher ? .workload : .environment
         }
-        let isKnown = loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
-        return isKnown || demand.keys.value == 0 || load >= SystemModel.defaultLoad ? .environment : .assumption
+        let isLoadStated =
+            loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
+        let keepsLoad = isLoadStated || demand.keys.value == 0 || load >= SystemModel.defaultLoad
+        return keepsLoad ? .environment : .assumption
     }
 
     /// Takes a model whose settings have been derived from the workload, and records their source.
@@ -112,7 +115,7 @@ extension LoadedModel {
         return loaded
     }
 
-    /// A replica loads its copy as fast as a starting server loads its data; the transfer time is unknown.
+    /// A copy in which a full resync takes as long as loading the data. The transfer time is unknown, and left out.
     private var withResyncTimes: LoadedModel {
         var loaded = self
         let loading = model.environment.process.loading

@@ -52,7 +52,7 @@ package struct LoadedModel: Sendable {
     /// Why an environment.yaml written for this model would conflict with its manifests.
     let sizeConflicts: [Diagnostic]
 
-    /// Findings that need information which the model does not keep.
+    /// The findings made while the files were read. They depend on details that `model` does not keep.
     package private(set) var readersFindings: [Finding]
     /// The source lines of findings.
     @Indirect package private(set) var locations: FindingLocations
@@ -60,8 +60,9 @@ package struct LoadedModel: Sendable {
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
     package let writtenDirectives: [String: String]
-    /// Nil without Kubernetes.
+    /// The servers' configuration as the manifests state it; nil without Kubernetes.
     @Indirect package private(set) var writtenConfiguration: WrittenConfiguration?
+    /// The settings and users that the running servers have and their files lack.
     package internal(set) var runtimeChanges = RuntimeChanges()
     package let editable: EditableObjects
 
@@ -113,10 +114,11 @@ package struct LoadedModel: Sendable {
         guard !directory.reports.isEmpty, let startup else { return }
         var changes = RuntimeChanges(of: directory.reports, startingWith: startup, version: model.engine.version)
         // A directive that a patch or --set changes is meant to differ from the value that the servers reported.
-        let patched = directory.outcomes.flatMap(\.settings).map { String($0.prefix { $0 != "=" }) }
-        let replaced =
-            patched.map(TunableDirectives.currentName) + conf.given.filter { $0.source == .option }.map(\.name)
-        changes.settings.removeAll { replaced.contains($0.name) }
+        let patchedDirectives = directory.outcomes.flatMap(\.settings).map { String($0.prefix { $0 != "=" }) }
+        let overriddenDirectives =
+            patchedDirectives.map(TunableDirectives.currentName)
+            + conf.given.filter { $0.source == .option }.map(\.name)
+        changes.settings.removeAll { overriddenDirectives.contains($0.name) }
         setRuntimeChanges(changes)
     }
 

@@ -7,7 +7,8 @@ import RedisText
 import Settings
 import SystemModel
 
-/// Summarizes how a model's files were interpreted.
+/// Describes for the user how a model's files were interpreted. Each `ModelStatement` is one line, with a subject and a
+/// text. `lines`, `defaults` and `guesses` supply `understood`, `assumed` and `guessed` of `LoadedModel`.
 enum ModelInterpretation {
     static func lines(of model: SystemModel, conf: RedisConfReader) -> [ModelStatement] {
         var lines: [ModelStatement] = []
@@ -21,14 +22,14 @@ enum ModelInterpretation {
                 "cluster",
                 "\(shape.displayName), \(model.engineName)"
             ))
-        lines += created(model)
+        lines += slotsAndEpochs(model)
         return lines + directives(conf, model.engine) + sizingDirectives(conf)
     }
 
     private static func sizingDirectives(_ conf: RedisConfReader) -> [ModelStatement] {
-        let distinct = withoutDuplicates(conf.others.map(\.name).filter(SizingDirectiveReader.follows))
-        guard !distinct.isEmpty else { return [] }
-        return [ModelStatement("redis.conf", "used by capacity only: \(distinct.joined(separator: ", "))")]
+        let names = withoutDuplicates(conf.others.map(\.name).filter(SizingDirectiveReader.follows))
+        guard !names.isEmpty else { return [] }
+        return [ModelStatement("redis.conf", "used by capacity only: \(names.joined(separator: ", "))")]
     }
 
     /// Keeps the first occurrence of each text.
@@ -51,7 +52,7 @@ enum ModelInterpretation {
     }
 
     /// The slots and epochs of an existing cluster; empty if the input does not give them.
-    private static func created(_ model: SystemModel) -> [ModelStatement] {
+    private static func slotsAndEpochs(_ model: SystemModel) -> [ModelStatement] {
         let initialState = model.initialState
         guard initialState != InitialClusterState() else { return [] }
         let layout = initialState.layout(model.shape)
@@ -86,56 +87,57 @@ enum ModelInterpretation {
             ModelStatement(
                 "kubernetes", "the rules of \(deployment.version == .v117 ? "v1.17" : "the current release")")
         ]
-        let assumed = objects.nodes.filter(\.isAssumed)
-        if !assumed.isEmpty {
-            let domains = assumed.map { node in node.name + (node.zone.map { " (\($0))" } ?? "") }
-            lines.append(ModelStatement("nodes", "\(domains.joined(separator: ", ")); no Node object describes them"))
+        let assumedNodes = objects.nodes.filter(\.isAssumed)
+        if !assumedNodes.isEmpty {
+            let namesWithZones = assumedNodes.map { node in node.name + (node.zone.map { " (\($0))" } ?? "") }
+            lines.append(
+                ModelStatement("nodes", "\(namesWithZones.joined(separator: ", ")); no Node object describes them"))
         }
         for node in objects.nodes where !node.isAssumed {
             var notes = node.taints.map { "\($0.key):\($0.effect.rawValue)" }
             if node.unschedulable { notes.append("cordoned") }
             if !node.ready { notes.append("not ready") }
             let remarks = notes.isEmpty ? "" : "; " + notes.joined(separator: ", ")
-            let memory = node.allocatable.memoryBytes >> 20
+            let memoryMiB = node.allocatable.memoryBytes >> 20
             let devices = node.allocatable.others.entries.filter { $0.key != ResourceAmounts.ephemeralStorage }
                 .map { ", \($0.value) \($0.key)" }.joined()
             lines.append(
                 ModelStatement(
-                    "node/\(node.name)", "\(node.allocatable.cpuMilli)m cpu, \(memory) MiB\(devices)\(remarks)"))
+                    "node/\(node.name)", "\(node.allocatable.cpuMilli)m cpu, \(memoryMiB) MiB\(devices)\(remarks)"))
         }
         lines += sets(of: deployment)
         if !objects.persistentVolumes.isEmpty {
-            let distinct = withoutDuplicates(objects.persistentVolumes.compactMap { $0.nfs?.server })
-            let from = distinct.isEmpty ? "" : ", NFS server \(distinct.joined(separator: ", "))"
-            lines.append(ModelStatement("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(from)"))
+            let nfsServers = withoutDuplicates(objects.persistentVolumes.compactMap { $0.nfs?.server })
+            let nfsSuffix = nfsServers.isEmpty ? "" : ", NFS server \(nfsServers.joined(separator: ", "))"
+            lines.append(ModelStatement("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(nfsSuffix)"))
         }
         for service in objects.services {
             let nodePorts = service.ports.compactMap(\.nodePort).map { " \($0)" }.joined()
             let kind = service.isHeadless ? "headless" : service.kind.rawValue + nodePorts
             lines.append(ModelStatement("service/\(service.name)", kind))
         }
-        let bound = objects.pods.filter { $0.nodeName != nil }.count
-        if bound > 0 { lines.append(ModelStatement("pods", "\(bound) already placed")) }
+        let placedPodCount = objects.pods.filter { $0.nodeName != nil }.count
+        if placedPodCount > 0 { lines.append(ModelStatement("pods", "\(placedPodCount) already placed")) }
         return lines
     }
 
     private static func sets(of deployment: KubernetesDeployment) -> [ModelStatement] {
         let roster = deployment.roster
         var lines: [ModelStatement] = []
-        // A property that several StatefulSets share is reported once.
-        var alike: [(sets: [StatefulSet], text: String)] = []
+        // Consecutive single-server workloads with the same description share one line.
+        var groups: [(sets: [StatefulSet], text: String)] = []
         for set in roster.sets {
             let policy = set.controller == .deployment ? "recreated at once" : set.podManagementPolicy.rawValue
             let text =
                 "\(policy), grace period \(set.template.spec.terminationGraceSeconds) s, data "
                 + "\(deployment.dataOnNFS ? "" : "not ")on NFS"
-            if set.isOneServer, let last = alike.last, last.text == text, last.sets[0].isOneServer {
-                alike[alike.count - 1].sets.append(set)
+            if set.isOneServer, let last = groups.last, last.text == text, last.sets[0].isOneServer {
+                groups[groups.count - 1].sets.append(set)
             } else {
-                alike.append(([set], text))
+                groups.append(([set], text))
             }
         }
-        for (sets, text) in alike {
+        for (sets, text) in groups {
             let first = sets[0]
             let last = sets[sets.count - 1]
             let pods = "\(first.replicas) pod\(first.replicas == 1 ? "" : "s")"
@@ -152,8 +154,8 @@ enum ModelInterpretation {
             lines.append(ModelStatement("cluster/pods", "by number: \(names.joined(separator: ", "))"))
         }
         // One line per StatefulSet if they differ.
-        let isAlike = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
-        let subjects = isAlike ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }
+        let isSameInAllSets = deployment.stops.allSatisfy { $0 == deployment.stops[0] }
+        let subjects = isSameInAllSets ? ["a pod"] : roster.sets.map { "a pod of \($0.name)" }
         for (pod, stop) in zip(subjects, deployment.stops) {
             var steps = stop.hook.map(\.displayName)
             if !stop.signalReachesServer { steps.append("waits for SIGKILL") }
@@ -165,10 +167,10 @@ enum ModelInterpretation {
     private static func probes(of deployment: KubernetesDeployment) -> [ModelStatement] {
         let kinds = [("startup", \Container.startupProbe), ("liveness", \Container.livenessProbe)]
         return kinds.flatMap { name, probe in
-            let all = deployment.containers.map { $0[keyPath: probe] }
-            let isAlike = all.allSatisfy { $0 == all[0] }
-            let suffixes = isAlike ? [""] : deployment.roster.sets.map { " of \($0.name)" }
-            return zip(suffixes, all).compactMap { suffix, probe in
+            let probesBySet = deployment.containers.map { $0[keyPath: probe] }
+            let isSameInAllSets = probesBySet.allSatisfy { $0 == probesBySet[0] }
+            let suffixes = isSameInAllSets ? [""] : deployment.roster.sets.map { " of \($0.name)" }
+            return zip(suffixes, probesBySet).compactMap { suffix, probe in
                 probe.map { ModelStatement("\(name) probe\(suffix)", $0.displayName) }
             }
         }

@@ -43,9 +43,11 @@ extension ServerFactsReader {
         if reports.contains(where: \.isDocument), directory.usesReportedSettings { markUnqueried(matched) }
     }
 
+    /// Whether the report is from a node that CLUSTER NODES lists, but that the model omits.
     private func isLeftOut(_ report: ServerReport) -> Bool { listing?.leftOut.contains { $0.id == report.id } ?? false }
 
-    /// Pasted answers to CONFIG GET don't say which server has which value.
+    /// Marks every server's configuration as unknown if pasted replies to CONFIG GET disagree, because those replies
+    /// don't say which server has which value.
     private mutating func readConflictingAnswers() {
         let answers = directory.reports.filter(\.isForAllServers)
         for directive in ServerReport.directives where directive.isSimulated {
@@ -75,15 +77,17 @@ extension ServerFactsReader {
             }
         }
         for (report, candidates) in ambiguous where report.isMaster != nil {
-            let free = candidates.filter { matched[$0] == nil }
-            if let server = free.first(where: { $0 == lookup.observer }) ?? free.first { matched[server] = [report] }
+            let unmatchedCandidates = candidates.filter { matched[$0] == nil }
+            if let server = unmatchedCandidates.first(where: { $0 == lookup.observer }) ?? unmatchedCandidates.first {
+                matched[server] = [report]
+            }
         }
         for (report, candidates) in ambiguous {
-            let doubted = candidates.isEmpty ? Array(servers) : candidates.filter { matched[$0] == nil }
+            let uncertainServers = candidates.isEmpty ? Array(servers) : candidates.filter { matched[$0] == nil }
             let master = report.info["master_host"].map { "\($0):\(report.info["master_port"] ?? "")" }
             let subject = master.map { "a replica of \(YAMLNode.shortened($0))" } ?? "a server"
             doubt(
-                doubted, "INFO shows that \(subject) is not healthy, but not which one", at: report.location,
+                uncertainServers, "INFO shows that \(subject) is not healthy, but not which one", at: report.location,
                 instead: Self.recaptureAdvice)
         }
     }
@@ -99,7 +103,7 @@ extension ServerFactsReader {
     private mutating func readReplicas(_ report: ServerReport, of master: Int, except matched: [Int: [ServerReport]]) {
         guard let connected = report.connectedReplicas, master < model.shape.masters else { return }
         let replicas = model.shape.replicas(of: master)
-        var missing = replicas.filter { matched[$0] == nil && model.servers[$0].health.value == .ready }
+        var unaccountedReplicas = replicas.filter { matched[$0] == nil && model.servers[$0].health.value == .ready }
         var hasUnrecognized = false
         var unrecognizedOnline = 0
         for entry in connected {
@@ -108,15 +112,18 @@ extension ServerFactsReader {
                 if entry.isOnline { unrecognizedOnline += 1 }
                 continue
             }
-            guard missing.contains(replica) else { continue }
-            missing.removeAll { $0 == replica }
+            guard unaccountedReplicas.contains(replica) else { continue }
+            unaccountedReplicas.removeAll { $0 == replica }
             update(replica) { $0.report(entry.isOnline ? .ready : .cannotTakeOver(.neverSynced), from: .server) }
         }
+        // A replica that its master does not list has no link, unless an unrecognized entry may be that replica.
         if !hasUnrecognized {
-            for replica in missing { update(replica) { $0.report(.cannotTakeOver(.linkDown), from: .server) } }
-        } else if unrecognizedOnline < missing.count {
+            for replica in unaccountedReplicas {
+                update(replica) { $0.report(.cannotTakeOver(.linkDown), from: .server) }
+            }
+        } else if unrecognizedOnline < unaccountedReplicas.count {
             doubt(
-                missing, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
+                unaccountedReplicas, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
                 at: report.location, instead: Self.recaptureAdvice)
         }
     }
@@ -178,12 +185,12 @@ extension ServerFactsReader {
     /// Why the server refuses writes. The fact's value is nil if it accepts them, and the result itself is nil if the
     /// report does not show that.
     private func refusal(_ report: ServerReport, _ serverConf: RedisConf) -> Fact<WriteRefusal?>? {
-        let isFull = report.isOutOfMemory(
+        let isOutOfMemory = report.isOutOfMemory(
             limit: memorySetting("maxmemory", report), policy: memorySetting("maxmemory-policy", report))
         let cannotSave = report.cannotSave(serverConf)
-        if isFull == true { return Fact(.outOfMemory, .server) }
+        if isOutOfMemory == true { return Fact(.outOfMemory, .server) }
         if cannotSave == true { return Fact(.cannotSave, .server) }
-        return isFull == nil || cannotSave == nil ? nil : Fact(nil, .server)
+        return isOutOfMemory == nil || cannotSave == nil ? nil : Fact(nil, .server)
     }
 
     /// The value from `--set`, or else the server's own. If a report lists only differences, other values come from
@@ -203,9 +210,9 @@ extension ServerFactsReader {
     /// If servers were queried, a running server that gave no configuration is marked as unknown, unless the user names
     /// a file.
     private mutating func markUnqueried(_ matched: [Int: [ServerReport]]) {
-        let isNamed = directory.redisConf?.isNamed == true || conf.origin == .server
-        var silent: [Int] = []
-        var refusing: [Int] = []
+        let hasOtherSourceOfConfiguration = directory.redisConf?.isNamed == true || conf.origin == .server
+        var unreachable: [Int] = []
+        var withoutConfigGet: [Int] = []
         for server in servers {
             let reports = matched[server] ?? []
             if reports.contains(where: { $0.hasWholeConfig || $0.listsDifferences }) { continue }
@@ -213,15 +220,19 @@ extension ServerFactsReader {
                 // This server can't become a master, so its settings have no effect.
                 unread[server] = []
                 update(server) { $0.configuration = max($0.configuration, .assumed) }
-            } else if !isNamed {
-                if reports.allSatisfy(\.info.isEmpty) { silent.append(server) } else { refusing.append(server) }
+            } else if !hasOtherSourceOfConfiguration {
+                if reports.allSatisfy(\.info.isEmpty) {
+                    unreachable.append(server)
+                } else {
+                    withoutConfigGet.append(server)
+                }
             }
         }
-        let error = silent.lazy.compactMap { matched[$0]?.first?.error }.first
+        let error = unreachable.lazy.compactMap { matched[$0]?.first?.error }.first
         let reason = error.map { " (\(YAMLNode.shortened($0)))" } ?? ""
         let clauses = [
-            (silent, "\(model.names(of: silent)) could not be queried\(reason)"),
-            (refusing, "\(model.names(of: refusing)) did not answer CONFIG GET"),
+            (unreachable, "\(model.names(of: unreachable)) could not be queried\(reason)"),
+            (withoutConfigGet, "\(model.names(of: withoutConfigGet)) did not answer CONFIG GET"),
         ]
         for (unknown, clause) in clauses {
             guard let first = unknown.first else { continue }

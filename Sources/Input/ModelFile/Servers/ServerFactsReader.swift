@@ -9,6 +9,9 @@ import SavedText
 import SystemModel
 
 /// Completes the servers' records with what the servers themselves report, and with `--set`.
+///
+/// The initializer does all the work, and leaves the results in `model` and `notes`. Servers are given by number. A
+/// "report" holds one server's replies to INFO and CONFIG GET, and a "clause" is a reason worded for a message.
 struct ServerFactsReader {
     private(set) var model: SystemModel
     private(set) var notes: Notes
@@ -32,7 +35,7 @@ struct ServerFactsReader {
 
     /// The results of reading the cluster's structure.
     struct Structure {
-        /// The sets whose pods `OutdatedPods` reads, by index.
+        /// The indices of the StatefulSets that still have pods of an older revision.
         var setsInRollout: Set<Int> = []
         /// Each server's line of CLUSTER NODES.
         var listed: [Int: ClusterView.Node] = [:]
@@ -100,11 +103,11 @@ struct ServerFactsReader {
             let imports = line.moves.filter { $0.direction == .importingFrom }
             sourcesByTarget[server, default: []].formUnion(imports.compactMap { master($0.node) })
         }
-        let observed = Set(sourcesByTarget.keys)
+        let mastersWithOwnLine = Set(sourcesByTarget.keys)
         for line in lines {
             for move in line.moves where move.direction == .migratingTo {
                 guard let source = master(line.id), let target = lookup.server(withID: move.node),
-                    target < model.shape.masters, !observed.contains(target)
+                    target < model.shape.masters, !mastersWithOwnLine.contains(target)
                 else { continue }
                 sourcesByTarget[target, default: []].insert(source)
             }
@@ -138,10 +141,10 @@ struct ServerFactsReader {
         }
         model.initialState.unownedSlots = listing.initialState.unownedSlots
         let coverage = "cluster-require-full-coverage"
-        let isKnown =
+        let isCoverageSettingKnown =
             conf.given.contains { $0.name == coverage } || conf.origin.isKnown
             || servers.contains { model.servers[$0].configuration == .server }
-        guard model.initialState.unownedSlots > 0, !isKnown else { return }
+        guard model.initialState.unownedSlots > 0, !isCoverageSettingKnown else { return }
         model.conf.requireFullCoverage = false
         markUnread("some slots have no master, and the input does not show \(coverage)")
     }
@@ -186,10 +189,10 @@ struct ServerFactsReader {
     /// Copies the unknowns into the model. If a server's health is unknown, its configuration counts as unknown too,
     /// so that no CI check can pass on it.
     private mutating func recordUnknowns() {
-        for doubt in uncertainties {
-            for server in doubt.servers ?? Array(servers) where model.servers[server].health.value == .ready {
+        for uncertainty in uncertainties {
+            for server in uncertainty.servers ?? Array(servers) where model.servers[server].health.value == .ready {
                 model.servers[server].health.origin = .unknown
-                unread[server, default: []].append(doubt.clause)
+                unread[server, default: []].append(uncertainty.clause)
             }
         }
         for server in servers {

@@ -27,6 +27,7 @@ struct UnhealthyServers {
 
     private var shape: ClusterShape { model.shape }
 
+    /// Adds one warning and one finding for all these servers; nothing if the list is empty.
     private mutating func add(
         _ severity: Finding.Severity, _ servers: [Int], _ cause: String, _ consequence: String, remedy: String,
         rule: Rule
@@ -41,15 +42,15 @@ struct UnhealthyServers {
     }
 
     private func severity(ofLosing replicas: [Int]) -> Finding.Severity {
-        let leavesMasterAlone = replicas.contains { replica in
+        let leavesMasterWithoutReplica = replicas.contains { replica in
             shape.replicas(of: shape.master(of: replica) ?? 0).allSatisfy {
                 replicaProblems[$0] != nil || model.servers[$0].health.value == .down
             }
         }
-        return leavesMasterAlone ? .problem : .warning
+        return leavesMasterWithoutReplica ? .problem : .warning
     }
 
-    /// Pods that are down by their status have a finding of their own.
+    /// Covers the servers that CLUSTER NODES or INFO shows as down. A pod whose status shows that has another finding.
     private mutating func describeServersThatAreDown() {
         let down = model.servers.down.filter { model.servers[$0].health.origin == .server }
         for master in down where master < shape.masters {
@@ -117,11 +118,11 @@ struct UnhealthyServers {
         for master in 0..<shape.masters {
             let sources = model.servers[master].importsFrom.value
             guard !sources.isEmpty else { continue }
-            let blocks = !model.blockingImports(of: master).isEmpty
+            let blocksWrites = !model.blockingImports(of: master).isEmpty
             add(
-                blocks ? .problem : .warning, [master],
+                blocksWrites ? .problem : .warning, [master],
                 "a slot migration from \(model.names(of: sources)) is unfinished",
-                blocks
+                blocksWrites
                     ? "if the source fails over, this master refuses all writes until CLUSTER SETSLOT STABLE"
                     : "a failover of either master leaves the slot split between two shards",
                 remedy: "let the resharding finish, or close the slot with the plan of --patch",
@@ -137,13 +138,13 @@ struct UnhealthyServers {
             }
             let common = directive.text(model.conf)
             for value in Set(differing.map(\.fact.value)).sorted() {
-                let alike = differing.filter { $0.fact.value == value }
+                let withThisValue = differing.filter { $0.fact.value == value }
                 let setting = "\(directive.name) is \(value.isEmpty ? "\"\"" : value)"
-                let written = alike.filter { $0.fact.origin != .server }.map(\.server)
-                if !written.isEmpty { notes.assume("redis.conf", "\(setting) for \(model.names(of: written))") }
-                let live = alike.filter { $0.fact.origin == .server }.map(\.server)
+                let setInFiles = withThisValue.filter { $0.fact.origin != .server }.map(\.server)
+                if !setInFiles.isEmpty { notes.assume("redis.conf", "\(setting) for \(model.names(of: setInFiles))") }
+                let reportedByServers = withThisValue.filter { $0.fact.origin == .server }.map(\.server)
                 // A replica with cluster-replica-no-failover has a finding already.
-                let unreported = live.filter {
+                let unreported = reportedByServers.filter {
                     directive.name != "cluster-replica-no-failover" || replicaProblems[$0] == nil
                 }
                 add(

@@ -40,9 +40,9 @@ struct CreatedCluster {
             case .create: continue
             case .add(let server, let existing, let isReplica, let id):
                 // If the address does not identify a pod, assume the next pod that has not joined.
-                let isUnknown = !ShellText.isKnown(server) || IPAddress.isNumeric(server)
-                let unnamed = isUnknown ? names.seats.first { members[$0] == nil } : nil
-                guard let seat = names.seats(in: server).first ?? unnamed, members[seat] == nil else { continue }
+                let namesNoPod = !ShellText.isKnown(server) || IPAddress.isNumeric(server)
+                let nextUnjoined = namesNoPod ? names.seats.first { members[$0] == nil } : nil
+                guard let seat = names.seats(in: server).first ?? nextUnjoined, members[seat] == nil else { continue }
                 isSingleCommand = false
                 let namedMaster = id.flatMap(names.seat(ofID:)).flatMap { members[$0] }
                 let contacted = names.seats(in: existing).first.flatMap { members[$0] }
@@ -103,8 +103,7 @@ private struct Members {
     /// The first master with the fewest replicas, starting with the server that was queried
     /// (clusterManagerNodeWithLeastReplicas). The other servers come in the random order of CLUSTER NODES.
     func masterWithFewestReplicas(from contacted: Int?) -> Int? {
-        let others = masters.indices.filter { masters[$0] == nil }
-        var candidates = others
+        var candidates = masters.indices.filter { masters[$0] == nil }
         if let contacted, masters[contacted] == nil { candidates.insert(contacted, at: 0) }
         return candidates.min { replicaCounts[$0] < replicaCounts[$1] }
     }
@@ -112,9 +111,10 @@ private struct Members {
     var result: (order: [PodRoster.Seat], shape: ClusterShape) {
         let masterIndices = masters.indices.filter { masters[$0] == nil }
         let replicaIndices = masters.indices.filter { masters[$0] != nil }
-        let numbers = Dictionary(uniqueKeysWithValues: masterIndices.enumerated().map { ($0.element, $0.offset) })
+        let masterNumberByIndex = Dictionary(
+            uniqueKeysWithValues: masterIndices.enumerated().map { ($0.element, $0.offset) })
         let shape = ClusterShape(masters: masterIndices.count, replicasPerMaster: 0).with(
-            masterOfEach: replicaIndices.map { numbers[masters[$0] ?? 0] ?? 0 })
+            masterOfEach: replicaIndices.map { masterNumberByIndex[masters[$0] ?? 0] ?? 0 })
         return ((masterIndices + replicaIndices).map { seats[$0] }, shape)
     }
 }
@@ -130,19 +130,20 @@ extension Members {
         }
         guard !additions.isEmpty else { return }
         let added = additions.compactMap(\.new)
-        let old = names.seats.filter { !added.contains($0) }
-        guard old.count >= 3 else {
-            for seat in old where additions.contains(where: { $0.old == seat }) { add(seat, following: nil) }
+        let existingSeats = names.seats.filter { !added.contains($0) }
+        // Fewer than three pods can't be a cluster yet. Start with those that the commands contact, as masters.
+        guard existingSeats.count >= 3 else {
+            for seat in existingSeats where additions.contains(where: { $0.old == seat }) { add(seat, following: nil) }
             return
         }
-        guard let stated = creation.statedReplicas else { return nil }
+        guard let statedReplicas = creation.statedReplicas else { return nil }
         // The Job may add replicas, so the old shards may be smaller than it states. Take the largest size that
         // divides the old pods into at least three shards.
-        let shardSize = (1...(stated + 1)).last { (size: Int) in
-            old.count.isMultiple(of: size) && old.count >= 3 * size
+        let shardSize = (1...(statedReplicas + 1)).last { (size: Int) in
+            existingSeats.count.isMultiple(of: size) && existingSeats.count >= 3 * size
         }
-        let shape = ClusterShape(servers: old.count, replicas: (shardSize ?? 1) - 1)
-        for (index, seat) in old.enumerated() { add(seat, following: shape.master(of: index)) }
+        let shape = ClusterShape(servers: existingSeats.count, replicas: (shardSize ?? 1) - 1)
+        for (index, seat) in existingSeats.enumerated() { add(seat, following: shape.master(of: index)) }
     }
 }
 
@@ -170,29 +171,31 @@ struct PodNames {
     /// The pods that a text names, each once.
     func seats(in text: String) -> [PodRoster.Seat] {
         let text = ShellText.plain(text)
-        var found: [PodRoster.Seat] = []
+        var namedSeats: [PodRoster.Seat] = []
         // `cache-0.cache:6379`, and `10.0.0.7:6379`
         let words =
             text.split { !($0.isLetter || $0.isNumber || $0 == "-") }
             + text.split { !($0.isNumber || $0 == ".") }
         for word in words {
-            if let seat = byName[String(word)], !found.contains(seat) { found.append(seat) }
+            if let seat = byName[String(word)], !namedSeats.contains(seat) { namedSeats.append(seat) }
         }
-        return found
+        return namedSeats
     }
 
     /// The pod whose id a command looks up: `$(redis-cli -h cache-0 cluster myid)`, or a search in CLUSTER NODES.
     func seat(ofID text: String) -> PodRoster.Seat? {
-        let found = seats(in: text)
-        return text.contains("myid") || text.contains("myself") || text.contains("MYID") ? found.first : found.last
+        let namedSeats = seats(in: text)
+        // The first pod in the text is the one that is queried, and the last is the one that is searched for.
+        let asksForOwnID = text.contains("myid") || text.contains("myself") || text.contains("MYID")
+        return asksForOwnID ? namedSeats.first : namedSeats.last
     }
 
     /// The pods that `create` is given; all of them in order if the hosts are known only at run time. Nil for other
     /// servers.
     func seats(of hosts: [String]) -> (seats: [PodRoster.Seat], areNamed: Bool)? {
-        var found: [PodRoster.Seat] = []
-        for seat in hosts.flatMap(seats(in:)) where !found.contains(seat) { found.append(seat) }
-        if found.count >= min(hosts.count, 3), !found.isEmpty { return (found, true) }
+        var namedSeats: [PodRoster.Seat] = []
+        for seat in hosts.flatMap(seats(in:)) where !namedSeats.contains(seat) { namedSeats.append(seat) }
+        if namedSeats.count >= min(hosts.count, 3), !namedSeats.isEmpty { return (namedSeats, true) }
         let areAddresses = hosts.allSatisfy { !ShellText.isKnown($0) || IPAddress.isNumeric($0) }
         // `$POD_0:6379 $POD_1:6379 $POD_2:6379` counts as three servers.
         let count = areAddresses && hosts.count > 2 ? min(hosts.count, seats.count) : seats.count
