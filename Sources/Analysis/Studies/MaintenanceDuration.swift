@@ -3,28 +3,32 @@ import ClusterModel
 package import Statistics
 package import SystemModel
 
-/// How long the rolling restart or the drain of a scenario takes, and for how long it has to be watched.
+/// The duration of a scenario's rolling restart, drain or worker upgrade.
+///
+/// `withFullHorizon` lengthens the scenario's horizon (the simulated time) so that the maintenance can finish. The
+/// initializers then measure the duration over several runs.
 package struct MaintenanceDuration: Sendable {
     package let work: Maintenance
-    /// From its beginning until a restart's last pod is Ready again, or its last server in sync, or until the drained
-    /// worker is empty; ns.
+    /// The time in ns from the start until the last pod is Ready, the last server is in sync, or the drained worker is
+    /// empty. Infinite for a run in which the maintenance does not finish.
     package let length: Durations
 
     /// 10 % of the runs are repeated for this measurement, within these bounds.
-    private static let pilotRuns = 12...40
+    private static let runCountBounds = 12...40
 
     /// Nil if the scenario has no restart or drain, or if interrupted.
     ///
-    /// - Parameter most: the forecast's runs.
-    package init?(_ model: SystemModel, _ scenario: Scenario, most: Int, _ effort: Effort) {
+    /// - Parameter forecastRuns: the number of runs in the forecast, which this measurement never exceeds.
+    package init?(_ model: SystemModel, _ scenario: Scenario, most forecastRuns: Int, _ effort: Effort) {
         guard let (goal, start) = MaintenanceDuration.goal(model, scenario), !goal.replacesNoPod else { return nil }
-        let count = min(most, max(Self.pilotRuns.lowerBound, min(most / 10, Self.pilotRuns.upperBound)))
-        let found = effort.map(model, scenario, count: count) { simulation, index -> Double in
-            var watch = MaintenanceObserver(goal)
-            _ = simulation.replicate(index, observedBy: &watch, from: start - 1)
-            return watch.doneAt.map { Double($0 - start) } ?? .infinity
+        let preferredRuns = max(Self.runCountBounds.lowerBound, min(forecastRuns / 10, Self.runCountBounds.upperBound))
+        let count = min(forecastRuns, preferredRuns)
+        let runLengths = effort.map(model, scenario, count: count) { simulation, index -> Double in
+            var observer = MaintenanceObserver(goal)
+            _ = simulation.replicate(index, observedBy: &observer, from: start - 1)
+            return observer.doneAt.map { Double($0 - start) } ?? .infinity
         }
-        guard let found, let length = Durations(found) else { return nil }
+        guard let runLengths, let length = Durations(runLengths) else { return nil }
         work = goal.work
         self.length = length
     }
@@ -59,7 +63,7 @@ package struct MaintenanceDuration: Sendable {
         return nil
     }
 
-    /// The worker is uncordoned, so pods that were not yet evicted stay.
+    /// Whether the scenario uncordons one of the drained workers, which leaves its remaining pods in place.
     private static func isCancelled(_ workers: [String], _ scenario: Scenario) -> Bool {
         scenario.timeline.contains { step in
             guard case .uncordon(let target) = step.action else { return false }
@@ -71,21 +75,22 @@ package struct MaintenanceDuration: Sendable {
     package static func withFullHorizon(_ scenario: Scenario, _ model: SystemModel, _ effort: Effort) -> Scenario {
         guard let (goal, start) = goal(model, scenario) else { return scenario }
         var scenario = scenario
-        let waiting = goal.isUpgrade ? UpgradeProcedure(model).timeBetweenDrains : 0
-        let longestTurn = PodReplacementTime(model, goal.deployment).longest + waiting
-        let settling = StandardFaults(model).horizon
+        let pauseBetweenDrains = goal.isUpgrade ? UpgradeProcedure(model).timeBetweenDrains : 0
+        let longestTimePerPod = PodReplacementTime(model, goal.deployment).longest + pauseBetweenDrains
+        let settlingTime = StandardFaults(model).horizon
         scenario.horizon = max(scenario.horizon, start + Maintenance.horizon(model) + goal.work.waitingTime(model))
         // Double the horizon, up to three times, until it is long enough for each of a few runs.
         for _ in 0..<3 {
             let horizon = scenario.horizon
-            let areOver = effort.map(model, scenario, count: 4) { simulation, index -> Bool in
-                var watch = MaintenanceObserver(goal)
-                _ = simulation.replicate(index, observedBy: &watch, from: start - 1)
-                if let doneAt = watch.doneAt { return doneAt + settling <= horizon }
+            let endedByRun = effort.map(model, scenario, count: 4) { simulation, index -> Bool in
+                var observer = MaintenanceObserver(goal)
+                _ = simulation.replicate(index, observedBy: &observer, from: start - 1)
+                if let doneAt = observer.doneAt { return doneAt + settlingTime <= horizon }
                 // The maintenance has stalled if nothing changed for as long as one pod can take.
-                return horizon - watch.changedAt >= longestTurn
+                return horizon - observer.changedAt >= longestTimePerPod
             }
-            if areOver?.allSatisfy(\.self) ?? true { break }
+            guard let endedByRun else { break }  // Interrupted.
+            if endedByRun.allSatisfy(\.self) { break }
             scenario.horizon *= 2
         }
         // Round up to whole seconds, because results print the horizon.

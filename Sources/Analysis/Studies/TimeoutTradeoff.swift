@@ -7,13 +7,16 @@ package import SystemModel
 
 /// The trade-off between downtime after a failure and false failovers per month, as functions of
 /// `cluster-node-timeout`.
+///
+/// Each timeout is simulated to give one point of a curve. The recommended timeout is the curve's knee, where reducing
+/// either cost starts to raise the other sharply.
 package struct TimeoutTradeoff: Sendable {
     package struct Point: Sendable {
         /// `cluster-node-timeout`, ms.
         package let timeout: Int64
         /// The downtime after the loss of a master.
         package let outage: Durations
-        /// A replica is promoted before the lost one is back.
+        /// The fraction of runs in which a replica is promoted before the lost master returns.
         package let promoted: Share
         package let falseFailovers: FalseFailovers
     }
@@ -21,7 +24,7 @@ package struct TimeoutTradeoff: Sendable {
     package let points: [Point]
     /// All requested timeouts were simulated.
     package let isComplete: Bool
-    /// Index of the knee; nil if there are fewer than three points.
+    /// The index of the knee in `points`; nil if there are fewer than three points or the curve has no clear bend.
     package private(set) var knee: Int?
 
     /// A monthly false failover rate below this counts as zero: one in eight years.
@@ -39,7 +42,8 @@ package struct TimeoutTradeoff: Sendable {
     /// - Parameter timeouts: ms, ascending.
     package init(_ model: SystemModel, timeouts: [Int64], _ effort: Effort) {
         self.init(curveOf: model, timeouts: timeouts, effort)
-        // The curve is flat around its knee, so by default all commands locate it with the same runs.
+        // The curve is flat around its knee, so the number of runs can move the knee. With default runs and timeouts,
+        // take it from `decisive`, so that all commands recommend the same timeout.
         guard isComplete, !effort.isFixed, timeouts == Self.timeouts(of: model) else { return }
         knee = (try? Self.decisive(for: model, effort))?.knee ?? knee
     }
@@ -65,12 +69,13 @@ package struct TimeoutTradeoff: Sendable {
             now: points.firstIndex { $0.timeout == model.conf.nodeTimeout })
     }
 
-    /// The usual ones, and the model's own.
+    /// The `usual` timeouts and the model's current one, in ms and ascending.
     package static func timeouts(of model: SystemModel) -> [Int64] {
         let current = model.conf.nodeTimeout
         return usual.contains(current) ? usual : (usual + [current]).sorted()
     }
 
+    /// Simulates one timeout, given in ms. Nil if interrupted.
     package static func point(_ model: SystemModel, _ timeout: Int64, _ effort: Effort) -> Point? {
         let changed = model.configured { $0.setEverywhere("cluster-node-timeout", to: "\(timeout)") }
         let faults = StandardFaults(changed)
@@ -86,9 +91,10 @@ package struct TimeoutTradeoff: Sendable {
     /// failovers both scaled to 0 ... 1 ("kneedle", Satopää et al., 2011). Left of it, a shorter timeout saves little
     /// downtime and adds many false failovers; right of it, the reverse is true. Nil if there is no curve.
     ///
-    /// - Parameter now: the model's own timeout. It is kept if it is about as far below the chord, because between such
-    ///   points an extra second is worth the false failovers that it avoids.
-    package static func knee(_ curve: [(outage: Double, falseFailovers: Double)], now: Int? = nil) -> Int? {
+    /// - Parameter currentIndex: the index in `curve` of the model's current timeout. This point is preferred if it is
+    ///   almost as far below the chord as the best one.
+    package static func knee(_ curve: [(outage: Double, falseFailovers: Double)], now currentIndex: Int? = nil) -> Int?
+    {
         let points = curve.map { (x: $0.outage, y: log10(max($0.falseFailovers, negligible))) }
         guard points.count >= 3, points.allSatisfy({ $0.x.isFinite }) else { return nil }
         let lowX = points.map(\.x).min() ?? 0
@@ -96,14 +102,19 @@ package struct TimeoutTradeoff: Sendable {
         let lowY = points.map(\.y).min() ?? 0
         let highY = points.map(\.y).max() ?? 0
         guard highX > lowX, highY > lowY else { return nil }
-        let below = points.map { 1 - ($0.x - lowX) / (highX - lowX) - ($0.y - lowY) / (highY - lowY) }
-        guard let best = below.indices.max(by: { below[$0] < below[$1] }), below[best] > 0.05 else { return nil }
-        if let now, below[now] > below[best] - TimeoutTradeoff.flat { return now }
+        // After scaling, the chord is the line x + y = 1.
+        let depths = points.map { 1 - ($0.x - lowX) / (highX - lowX) - ($0.y - lowY) / (highY - lowY) }
+        guard let best = depths.indices.max(by: { depths[$0] < depths[$1] }), depths[best] > minimumKneeDepth else {
+            return nil
+        }
+        if let currentIndex, depths[currentIndex] > depths[best] - depthTolerance { return currentIndex }
         return best
     }
 
     /// Differences in distance from the chord below this are noise, or too small to justify a change.
-    private static let flat = 0.08
+    private static let depthTolerance: Double = 0.08
+    /// A curve that dips no further than this below its chord counts as straight.
+    private static let minimumKneeDepth: Double = 0.05
 }
 
 extension TimeoutTradeoff {
@@ -111,15 +122,15 @@ extension TimeoutTradeoff {
     ///
     /// - Parameter model: the unchanged model.
     package func bestChange(for model: SystemModel) -> BestChange? {
-        let present = model.conf.nodeTimeout
-        guard let knee, let now = points.first(where: { $0.timeout == present }) else { return nil }
+        let currentTimeout = model.conf.nodeTimeout
+        guard let knee, let currentPoint = points.first(where: { $0.timeout == currentTimeout }) else { return nil }
         let point = points[knee]
         return BestChange.best(of: [
             BestChange(
-                title: "cluster-node-timeout \(point.timeout) instead of \(present)",
+                title: "cluster-node-timeout \(point.timeout) instead of \(currentTimeout)",
                 measure: Measure(
                     name: "some slot takes no writes after the loss of a master, p50", unit: .duration,
-                    before: now.outage.p50, after: point.outage.p50),
+                    before: currentPoint.outage.p50, after: point.outage.p50),
                 apply: ["cluster-node-timeout \(point.timeout)    # in redis.conf, or with CONFIG SET on every server"])
         ])
     }

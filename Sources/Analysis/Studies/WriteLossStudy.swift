@@ -26,6 +26,7 @@ package struct WriteLossStudy: Sendable {
         }
     }
 
+    /// The result of one fault under one protection.
     package struct Row: Sendable {
         package let fault: String
         package let protection: Protection
@@ -34,7 +35,7 @@ package struct WriteLossStudy: Sendable {
         package let lostP99: Estimate
         /// The fraction of faults that lose any write.
         package let anyLost: Share
-        /// All servers of some shard were on the lost worker.
+        /// The fraction of runs that lose a shard's whole dataset, for example because its servers shared a worker.
         package let wholeShard: Share
         /// How long some slot's writes are refused, or can't be confirmed, ns; infinite if that does not end.
         package let unavailable: Durations
@@ -49,34 +50,35 @@ package struct WriteLossStudy: Sendable {
 
     /// The number of runs needed, with `each` runs per case.
     package static func runCount(_ model: SystemModel, each: Int) -> Int {
-        // One run shows both the loss without protection and the writes that WAIT would have saved.
+        // Four protections need only three simulations: `none` and `wait` are measured in the same runs.
         faults(model).count * 3 * each
     }
 
     /// - Parameter load: writes per second and master, above 0.
     package init(_ model: SystemModel, load: Double, _ effort: Effort) {
-        let loaded = model.configured { $0.environment.load = load }
-        let faults = WriteLossStudy.faults(loaded)
+        let modelUnderLoad = model.configured { $0.environment.load = load }
+        let faults = WriteLossStudy.faults(modelUnderLoad)
         var rows: [Row] = []
         for fault in faults {
-            guard let found = WriteLossStudy.rows(loaded, fault, effort) else { break }
-            rows += found
+            guard let faultRows = WriteLossStudy.rows(modelUnderLoad, fault, effort) else { break }
+            rows += faultRows
         }
         self.rows = rows
         self.load = load
-        waitLatency = WriteLossStudy.latency(loaded, seed: effort.seed)
+        waitLatency = WriteLossStudy.latency(modelUnderLoad, seed: effort.seed)
         isComplete = rows.count == faults.count * Protection.allCases.count
     }
 
-    /// Faults that can depose a master that has acknowledged something.
+    /// The faults that can fail over a master before its replica has all acknowledged writes.
     static func faults(_ model: SystemModel) -> [Scenario] {
         let standard = StandardFaults(model)
         let timeout = model.conf.nodeTimeout * 1_000_000
-        let freeze = 3 * timeout
+        let freezeDuration = 3 * timeout
         var faults = [
             standard.lose(.masters(count: 1), named: "a master"),
             standard.scenario(
-                "a master hangs for \(freeze / 1_000_000_000) s", .freeze(.masters(count: 1), duration: freeze)),
+                "a master hangs for \(freezeDuration / 1_000_000_000) s",
+                .freeze(.masters(count: 1), duration: freezeDuration)),
         ]
         for worker in standard.workers where standard.workers.count > 1 {
             faults.append(standard.crash(worker))
@@ -88,33 +90,44 @@ package struct WriteLossStudy: Sendable {
         return faults
     }
 
+    /// One row per protection; nil if interrupted.
     private static func rows(_ model: SystemModel, _ fault: Scenario, _ effort: Effort) -> [Row]? {
         // The model's own redis.conf may ask for one of the protections: the baseline has none.
         let unprotected = model.configured { $0.conf.minReplicasToWrite = 0 }
         let withMinReplicas = model.configured { $0.conf.minReplicasToWrite = 1 }
         let withShortLag = withMinReplicas.configured { $0.conf.minReplicasMaxLagSeconds = 2 }
-        guard let plain = observe(unprotected, fault, effort), let refused = observe(withMinReplicas, fault, effort),
-            let soon = observe(withShortLag, fault, effort)
+        guard let baselineRuns = observe(unprotected, fault, effort),
+            let minReplicasRuns = observe(withMinReplicas, fault, effort),
+            let shortLagRuns = observe(withShortLag, fault, effort)
         else { return nil }
-        guard let whole = wholeShards(model, fault, plain.map(\.outcome)) else { return nil }
+        guard let shardLoss = wholeShards(model, fault, baselineRuns.map(\.outcome)) else { return nil }
         return [
-            row(fault, .none, whole, plain.map(\.outcome.writesLost), plain.map(\.outcome.anySlotOutage)),
-            row(fault, .minReplicas, whole, refused.map(\.outcome.writesLost), refused.map(\.outcome.anySlotOutage)),
-            row(fault, .minReplicasSoon, whole, soon.map(\.outcome.writesLost), soon.map(\.outcome.anySlotOutage)),
-            row(fault, .wait, whole, plain.map(\.outcome.confirmedWritesLost), plain.map(\.unconfirmed)),
+            row(
+                fault, .none, shardLoss, baselineRuns.map(\.outcome.writesLost),
+                baselineRuns.map(\.outcome.anySlotOutage)),
+            row(
+                fault, .minReplicas, shardLoss, minReplicasRuns.map(\.outcome.writesLost),
+                minReplicasRuns.map(\.outcome.anySlotOutage)),
+            row(
+                fault, .minReplicasSoon, shardLoss, shortLagRuns.map(\.outcome.writesLost),
+                shortLagRuns.map(\.outcome.anySlotOutage)),
+            row(
+                fault, .wait, shardLoss, baselineRuns.map(\.outcome.confirmedWritesLost),
+                baselineRuns.map(\.unconfirmed)),
         ].compactMap(\.self)
     }
 
-    /// A permanently lost worker takes its volumes with it, except those on NFS.
+    /// The fraction of runs that lose all data of a shard. A permanently lost worker takes its volumes with it, except
+    /// those on NFS.
     private static func wholeShards(_ model: SystemModel, _ fault: Scenario, _ outcomes: [Outcome]) -> Share? {
-        let isGone = fault.timeline.contains { step in
+        let losesWorkerForever = fault.timeline.contains { step in
             if case .crashNode(_, duration: nil) = step.action { true } else { false }
         }
         let shards = (0..<model.shape.masters).map { [$0] + model.shape.replicas(of: $0) }
-        let canBeLost = isGone && !model.isOnNFS
+        let losesVolumes = losesWorkerForever && !model.isOnNFS
         func losesShard(_ outcome: Outcome) -> Bool {
             if outcome.missing.contains(.keys) { return true }
-            return canBeLost && shards.contains { $0.allSatisfy(outcome.victims.contains) }
+            return losesVolumes && shards.contains { $0.allSatisfy(outcome.victims.contains) }
         }
         return Share(outcomes.count(where: losesShard), of: outcomes.count)
     }
@@ -130,13 +143,15 @@ package struct WriteLossStudy: Sendable {
             lostP99: summary.quantileEstimate(0.99), anyLost: anyLost, wholeShard: wholeShard, unavailable: durations)
     }
 
+    /// Simulates the fault; nil if interrupted. `unconfirmed` is the time in ns for which WAIT would fail for some
+    /// slot, and is infinite if WAIT still fails at the end of the run.
     private static func observe(
         _ model: SystemModel, _ fault: Scenario, _ effort: Effort
     ) -> [(outcome: Outcome, unconfirmed: Double)]? {
         effort.map(model, fault) { simulation, index in
-            var watch = ConfirmationObserver()
-            let outcome = simulation.replicate(index, observedBy: &watch, from: 0)
-            return (outcome, watch.isUnconfirmed ? .infinity : watch.total)
+            var observer = ConfirmationObserver()
+            let outcome = simulation.replicate(index, observedBy: &observer, from: 0)
+            return (outcome, observer.isUnconfirmed ? .infinity : observer.total)
         }
     }
 
@@ -157,14 +172,17 @@ package struct WriteLossStudy: Sendable {
 
 /// The time in which no replica would confirm a write to some slots, because they are unserved or have no replica.
 private struct ConfirmationObserver: WorldObserver {
+    /// The sampling interval, ns.
     static let step: Int64 = 50_000_000
+    /// The time accumulated so far, ns.
     private(set) var total = 0.0
     private(set) var isUnconfirmed = false
 
     mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         isUnconfirmed = (0..<world.slotPieceCount).contains { part in
             let server = world.server(ofPart: part)
-            return server < 0 || !world.hasReplicaInSync(server, at: time)
+            let isUnserved: Bool = server < 0
+            return isUnserved || !world.hasReplicaInSync(server, at: time)
         }
         if isUnconfirmed { total += Double(ConfirmationObserver.step) }
         return time + ConfirmationObserver.step
@@ -174,8 +192,10 @@ private struct ConfirmationObserver: WorldObserver {
 extension WriteLossStudy {
     /// The change that saves the most writes in the costliest fault; nil if no gain is significant.
     package var bestChange: BestChange? {
-        let plain = rows.filter { $0.protection == .none }
-        guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }), worst.lost.value > 0 else { return nil }
+        let baselineRows = rows.filter { $0.protection == .none }
+        guard let worst = baselineRows.max(by: { $0.lost.value < $1.lost.value }), worst.lost.value > 0 else {
+            return nil
+        }
         return BestChange.best(
             of: rows.filter { $0.fault == worst.fault && $0.protection != .none }.map { row in
                 BestChange(

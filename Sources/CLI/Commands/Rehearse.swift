@@ -14,10 +14,10 @@ import Results
 import SavedText
 import Wording
 
-/// The command and its exit statuses.
+/// The root command, which lists the subcommands. `Program`, below, runs them and maps errors to exit statuses.
 struct Rehearse: ParsableCommand {
     static let version = ResultHeader.currentVersion
-    /// The user's files, scenario or `--set` are wrong.
+    /// The exit status if the user's files, scenario or `--set` are invalid.
     static let invalidInput: Int32 = 1
 
     static let configuration = CommandConfiguration(
@@ -88,7 +88,7 @@ package enum Program {
         return (status, output, errors)
     }
 
-    /// Returns the exit status.
+    /// Runs a command line, with `overview` as the default command, and returns the exit status.
     private static func run(_ arguments: [String]) -> Int32 {
         var commandLine = arguments
         if !isCluster(commandLine.first), let text = MainHelp.text(for: commandLine) {
@@ -131,12 +131,14 @@ package enum Program {
         ResultStream.print(answer + "\n")
     }
 
-    /// Files without a command mean the overview.
+    /// Whether an argument names a cluster rather than a command: an existing path, a shipped model, or `-` for stdin.
     private static func isCluster(_ word: String?) -> Bool {
         guard let word, !Rehearse.commandNames.contains(word) else { return false }
-        return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: ShippedModels.path(word))
+        if word == "-" { return true }
+        return !word.hasPrefix("-") && FileManager.default.fileExists(atPath: ShippedModels.path(word))
     }
 
+    /// Whether the arguments start with an option and go on to name a cluster, as in `rehearse -o json cluster.yaml`.
     private static func beginsWithOverviewOption(_ arguments: [String]) -> Bool {
         guard arguments.first?.hasPrefix("-") == true else { return false }
         if arguments.contains(where: { $0 == "--chart" || $0.hasPrefix("--chart=") }) { return true }
@@ -156,7 +158,8 @@ package enum Program {
         }
     }
 
-    /// Help and the version are written like results, so incomplete output is an error. Anything else is a usage error.
+    /// Prints an error through ArgumentParser and returns its exit status. ArgumentParser also throws for --help and
+    /// --version; those count as success and go to standard output.
     private static func report(_ error: any Error) -> Int32 {
         let status = Rehearse.exitCode(for: error)
         let message = Rehearse.fullMessage(for: error)
@@ -172,15 +175,15 @@ package enum Program {
         let names = Rehearse.commandNames
         guard let word = arguments.first, !word.hasPrefix("-"), !names.contains(word) else { return }
         let hint: String
-        if let meant = CommandHint.replacing(word, before: Array(arguments.dropFirst())) {
-            hint = meant.description
+        if let suggestion = CommandHint.replacing(word, before: Array(arguments.dropFirst())) {
+            hint = suggestion.description
         } else if let nearest = Suggestion.nearest(to: word, among: names) {
             hint = "did you mean \"\(nearest)\"?"
         } else {
             hint = "rehearse help commands lists them"
         }
         // A word with a dot or a slash was probably meant as a file.
-        let what = word.contains(where: "./".contains) ? "no file and no command" : "no command"
-        throw ValidationError("there is \(what) \"\(word)\"; \(hint)")
+        let missingKind = word.contains(where: "./".contains) ? "no file and no command" : "no command"
+        throw ValidationError("there is \(missingKind) \"\(word)\"; \(hint)")
     }
 }

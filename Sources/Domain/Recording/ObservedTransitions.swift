@@ -1,6 +1,8 @@
 package import RedisCluster
 
 /// A change in one observer's view, and the two replies between which it happened.
+///
+/// An observer is a server that the recorder polls, and its view is its reply to CLUSTER NODES.
 package struct ObservedTransition: Sendable, Equatable {
     package var interval: ObservedInterval
     package var transition: Transition
@@ -15,11 +17,11 @@ extension Recording {
     /// The changes in each observer's view, in the order in which they became known. Each observer's changes keep their
     /// order.
     ///
-    /// An observer's first view is its initial state, not a change. After a silence, its new view is compared with the
+    /// An observer's first view is its initial state, not a change. After an outage, its new view is compared with the
     /// previous one.
     package var transitions: [ObservedTransition] {
         var views: [NodeName: ClusterView] = [:]
-        var found: [ObservedTransition] = []
+        var observed: [ObservedTransition] = []
         for entry in entries {
             guard let observer = entry.observer, let interval = entry.viewInterval else { continue }
             let earlier = views[observer]
@@ -28,10 +30,10 @@ extension Recording {
             guard let earlier else { continue }
             for var transition in later.transitions(since: earlier) {
                 transition.observer = observer
-                found.append(ObservedTransition(interval: interval, transition: transition))
+                observed.append(ObservedTransition(interval: interval, transition: transition))
             }
         }
-        return found
+        return observed
     }
 
     /// The last view of `observer` up to `time` (µs after the start); nil if it had none.
@@ -45,8 +47,8 @@ extension Recording {
 
     /// All polled nodes, in the order of their first entry.
     package var observers: [NodeName] {
-        var known: Set<NodeName> = []
-        return entries.compactMap(\.observer).filter { known.insert($0).inserted }
+        var seenObservers: Set<NodeName> = []
+        return entries.compactMap(\.observer).filter { seenObservers.insert($0).inserted }
     }
 
     package var notes: [Note] {
@@ -67,9 +69,10 @@ extension Recording.Entry {
         }
     }
 
+    /// The observer's view after this entry, given its previous view, if any.
     fileprivate func applied(to view: ClusterView?) -> ClusterView {
         switch self {
-        case .view(let seen): seen.view
+        case .view(let fullView): fullView.view
         case .change(let change): (view ?? ClusterView()).applying(change)
         case .server, .status, .silence, .note: view ?? ClusterView()
         }
@@ -93,10 +96,10 @@ extension ClusterView {
 
     /// The lines that differ from `earlier` in more than pings and pongs, and the removed nodes; nil if there are none.
     package func change(since earlier: ClusterView) -> (lines: [Node], gone: [NodeName])? {
-        let before = Dictionary(earlier.nodes.map { ($0.id, $0) }) { first, _ in first }
-        let lines = nodes.filter { $0.withoutPings != before[$0.id]?.withoutPings }
-        let present = Set(nodes.map(\.id))
-        let gone = earlier.nodes.map(\.id).filter { !present.contains($0) }
+        let earlierByID = Dictionary(earlier.nodes.map { ($0.id, $0) }) { first, _ in first }
+        let lines = nodes.filter { $0.withoutPings != earlierByID[$0.id]?.withoutPings }
+        let currentIDs = Set(nodes.map(\.id))
+        let gone = earlier.nodes.map(\.id).filter { !currentIDs.contains($0) }
         return lines.isEmpty && gone.isEmpty ? nil : (lines, gone)
     }
 }

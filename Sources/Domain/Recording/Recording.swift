@@ -5,6 +5,9 @@ package import RedisCluster
 /// Polling never sees the exact moment, so every change has an interval. It starts when the last query that still
 /// showed the old state was sent, and ends when the first reply with the new state was read. Times are µs after the
 /// recording's start on a monotonic clock; `Header.startedAt` ties them to the wall clock.
+///
+/// An "observer" is a polled server, identified by its node ID, and its "view" is its reply to CLUSTER NODES. A
+/// "silence" is a period in which it does not answer.
 package struct Recording: Sendable, Equatable {
     package var header: Header
     package var entries: [Entry]
@@ -49,12 +52,11 @@ package struct Recording: Sendable, Equatable {
     }
 }
 
-/// The interval between two replies, in µs after the recording's start.
-///
-/// `after` is when the query for the earlier reply was sent, so a change always falls within the interval. For a first
-/// view there is no earlier reply, and it is when the query that was answered at `before` was sent.
+/// The period in which a change happened, in µs after the recording's start.
 package struct ObservedInterval: Sendable, Equatable {
+    /// When the last query that showed the old state was sent. For a first view, when its own query was sent.
     package var after: Int64
+    /// When the first reply with the new state was read.
     package var before: Int64
 
     package init(after: Int64, before: Int64) {
@@ -125,6 +127,7 @@ package struct ObservedChange: Sendable, Equatable {
     package var observer: NodeName
     /// The complete current lines. `pingSent` shows since when a ping is unanswered.
     package var lines: [ClusterView.Node]
+    /// The IDs of the nodes that the observer no longer lists.
     package var gone: [NodeName]
 
     package init(interval: ObservedInterval, observer: NodeName, lines: [ClusterView.Node], gone: [NodeName]) {
@@ -152,7 +155,7 @@ package struct ObservedSilence: Sendable, Equatable {
     package var interval: ObservedInterval
     package var observer: NodeName
     package var kind: Kind
-    /// With `timeout`: the server rejected the recorder's login or permissions, so it is alive.
+    /// Marks a `timeout` entry in which the server is alive, but rejected the recorder's login or permissions.
     package var isRefusal: Bool
 
     package enum Kind: String, Sendable, CaseIterable {
@@ -162,6 +165,7 @@ package struct ObservedSilence: Sendable, Equatable {
         case timeout
         /// The server responds, but is loading its data.
         case loading
+        /// The server replies again, which ends the silence.
         case answers
     }
 

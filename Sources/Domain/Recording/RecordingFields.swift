@@ -33,7 +33,7 @@ struct RecordingFields {
         return number
     }
 
-    /// µs after the start. No recording is longer than a century, so sums of times can't overflow.
+    /// A time in µs. Values of a century or more are rejected, so that sums of times can't overflow.
     func time(_ name: String) throws(RecordingLineFault) -> Int64 {
         let time = try integer(name)
         guard time.magnitude < RecordingFields.centuryInMicroseconds else {
@@ -74,7 +74,7 @@ struct RecordingFields {
         return id
     }
 
-    /// Empty if there is no such member.
+    /// A list of node IDs; empty if the member is missing.
     func ids(_ name: String) throws(RecordingLineFault) -> [NodeName] {
         guard has(name) else { return [] }
         var ids: [NodeName] = []
@@ -87,6 +87,7 @@ struct RecordingFields {
         return ids
     }
 
+    /// An object whose values are all strings, as name-value pairs in their original order.
     func settings(_ name: String) throws(RecordingLineFault) -> [ObservedServer.Setting] {
         guard case .object(let members) = try value(name) else {
             throw RecordingLineFault("\(name): an object is expected")
@@ -107,7 +108,7 @@ struct RecordingFields {
         return interval
     }
 
-    /// Lines of CLUSTER NODES.
+    /// Parses the member `nodes`, a list of CLUSTER NODES lines.
     func nodes() throws(RecordingLineFault) -> [ClusterView.Node] {
         do {
             return try ClusterView(parsing: texts("nodes").joined(separator: "\n")).nodes
@@ -121,7 +122,7 @@ struct RecordingFields {
     }
 }
 
-/// An error in one line.
+/// An error in one line. `RecordingReader` adds the file name and line number.
 struct RecordingLineFault: Error {
     var what: String
 

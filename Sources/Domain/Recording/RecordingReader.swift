@@ -19,12 +19,13 @@ package struct RecordingError: Error, Equatable, CustomStringConvertible {
 package struct RecordingReader {
     private var header: Recording.Header?
     private var entries: [Recording.Entry] = []
-    /// Added to all times of the current part.
-    private var shift: Int64 = 0
+    /// The start of the current part in µs after the start of the first. It is added to all of the part's times.
+    private var partOffset: Int64 = 0
     /// The latest time so far.
-    private var latest: Int64 = 0
-    /// When each observer's view was last known, over all parts; and the observers seen in the current part.
-    private var lastKnown: [NodeName: Int64] = [:]
+    private var latestTime: Int64 = 0
+    /// The time of each polled server's latest view or change, over all parts.
+    private var lastViewTimes: [NodeName: Int64] = [:]
+    /// The polled servers that already have a view in the current part.
     private var seenInPart: Set<NodeName> = []
 
     /// Reads a file. Throws RecordingError.
@@ -39,11 +40,12 @@ package struct RecordingReader {
         var start = bytes.startIndex
         while start < bytes.endIndex {
             number += 1
-            let end = bytes[start...].firstIndex(of: UInt8(ascii: "\n"))
-            let line = bytes[start..<(end ?? bytes.endIndex)]
+            let newlineIndex = bytes[start...].firstIndex(of: UInt8(ascii: "\n"))
+            let line = bytes[start..<(newlineIndex ?? bytes.endIndex)]
             do {
                 try reader.read(line)
-            } catch  where end == nil && reader.header != nil {
+            } catch  where newlineIndex == nil && reader.header != nil {
+                // The last line is truncated.
                 break
             } catch {
                 throw RecordingError(file: file, line: number, what: error.what)
@@ -61,7 +63,7 @@ package struct RecordingReader {
         if isBlank, header != nil { return }
         let fields = try RecordingFields(line)
         if fields.has("format") {
-            try begin(Recording.Header(fields))
+            try beginPart(Recording.Header(fields))
         } else {
             guard header != nil else {
                 throw RecordingLineFault("not a recording: line 1 must contain \"format\":\"\(Recording.format)\"")
@@ -70,34 +72,35 @@ package struct RecordingReader {
         }
     }
 
-    private mutating func begin(_ found: Recording.Header) throws(RecordingLineFault) {
+    private mutating func beginPart(_ partHeader: Recording.Header) throws(RecordingLineFault) {
         if let header {
-            guard header.isRedacted == found.isRedacted else {
+            guard header.isRedacted == partHeader.isRedacted else {
                 throw RecordingLineFault("one part of the recording is redacted, the other is not")
             }
             // A wall clock that was set back must not make time run backwards here.
-            shift = max(found.startedAt - header.startedAt, latest)
-            guard shift < RecordingFields.centuryInMicroseconds else {
+            partOffset = max(partHeader.startedAt - header.startedAt, latestTime)
+            guard partOffset < RecordingFields.centuryInMicroseconds else {
                 throw RecordingLineFault("startedAt: more than a century after the recording's start")
             }
             seenInPart.removeAll()
         } else {
-            header = found
+            header = partHeader
         }
     }
 
-    private mutating func add(_ read: Recording.Entry) {
-        var entry = read.shifted(by: shift)
-        latest = max(latest, entry.time)
+    private mutating func add(_ unshifted: Recording.Entry) {
+        var entry = unshifted.shifted(by: partOffset)
+        latestTime = max(latestTime, entry.time)
         switch entry {
-        case .view(var seen):
+        case .view(var observed):
             // A change between two parts happened after the last observation in the earlier part.
-            if seenInPart.insert(seen.observer).inserted, let known = lastKnown[seen.observer] {
-                seen.interval.after = min(seen.interval.after, known)
-                entry = .view(seen)
+            let isFirstViewInPart: Bool = seenInPart.insert(observed.observer).inserted
+            if isFirstViewInPart, let known = lastViewTimes[observed.observer] {
+                observed.interval.after = min(observed.interval.after, known)
+                entry = .view(observed)
             }
-            lastKnown[seen.observer] = seen.interval.before
-        case .change(let change): lastKnown[change.observer] = change.interval.before
+            lastViewTimes[observed.observer] = observed.interval.before
+        case .change(let change): lastViewTimes[change.observer] = change.interval.before
         case .server, .status, .silence, .note: break
         }
         entries.append(entry)

@@ -3,6 +3,8 @@
 ///
 /// A "message slot" is an index into `messages`, and has nothing to do with hash slots. Those are grouped into "parts":
 /// ranges that always move as a unit.
+///
+/// Some read-only members are `mutating` for speed: otherwise the compiler copies the whole value for each call.
 package struct ClusterBus: ~Copyable {
     package var slots: SlotSets
     /// The 40 hex digits behind each `NodeID`.
@@ -21,9 +23,12 @@ package struct ClusterBus: ~Copyable {
     /// The storage for each message's gossip entries. Half of a large cluster's messages may concern a single node and
     /// have no entries, so only pings and pongs get slots with such storage.
     private var gossipBuffers: UnsafeMutablePointer<GossipBuffer>
+    /// The blocks of memory that are divided into gossip buffers, kept so that they can be freed.
     private var slabs: [UnsafeMutablePointer<GossipEntry>] = []
+    /// The unused message slots, in two lists: with and without a gossip buffer.
     private var freeWithBuffer = FlatArray<MessageRef>(minimumCapacity: 64)
     private var freeWithoutBuffer = FlatArray<MessageRef>()
+    /// The number of message slots, used or not.
     private var capacity = 0
     /// The usual maximum of entries per message: 10 % of the nodes of a large cluster.
     private let typicalEntries: Int
@@ -35,6 +40,7 @@ package struct ClusterBus: ~Copyable {
     private struct GossipBuffer {
         /// Nil if there is none.
         var start: UnsafeMutablePointer<GossipEntry>?
+        /// The capacity, in entries.
         var size: Int32
         /// Allocated separately rather than from a slab.
         var ownsAllocation = false
@@ -43,7 +49,7 @@ package struct ClusterBus: ~Copyable {
     /// The nodes already in the message being built (last_in_ping_gossip), by contact number. Only one message is built
     /// at a time, so all senders share this.
     struct GossipSelection {
-        /// Equals `stamp` if this message has the node.
+        /// Indexed by contact number. An element equals `stamp` if the message already includes that node.
         let drawn: UnsafeMutablePointer<UInt32>
         let count: Int
         /// Numbers the messages, so that `drawn` need not be cleared for each.
@@ -131,6 +137,7 @@ package struct ClusterBus: ~Copyable {
         return Address(addresses.count - 1)
     }
 
+    /// The numbered pair of a node and an address, registered on first use. Gossip entries store only the number.
     package mutating func contact(_ node: NodeID, at address: Address) -> Contact {
         let contact = contacts.contact(node, at: address)
         if Int(contact.number) >= selection.count {
@@ -201,9 +208,7 @@ package struct ClusterBus: ~Copyable {
         return start[index]
     }
 
-    /// A pointer to a message's entries, with capacity for `minimumCapacity` of them. Like other per-message functions,
-    /// it is
-    /// `mutating` only for speed: otherwise the whole value is copied.
+    /// A pointer to a message's gossip entries, after growing its buffer to `minimumCapacity` entries if necessary.
     @inline(__always)
     mutating func gossipEntries(_ ref: MessageRef, minimumCapacity: Int) -> UnsafeMutablePointer<GossipEntry> {
         if minimumCapacity <= Int(gossipBuffers[Int(ref)].size), let start = gossipBuffers[Int(ref)].start {
@@ -258,7 +263,7 @@ package struct ClusterBus: ~Copyable {
         for index in (oldCapacity..<newCapacity).reversed() { release(MessageRef(index)) }
     }
 
-    /// Needed when many nodes have failed, since pings carry all of them.
+    /// Replaces a message's gossip buffer with a larger one. Pings list every PFAIL node, so mass failures need this.
     @inline(never)
     private mutating func enlarge(_ ref: MessageRef, to size: Int) -> UnsafeMutablePointer<GossipEntry> {
         let buffer = gossipBuffers[Int(ref)]

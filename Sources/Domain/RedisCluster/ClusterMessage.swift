@@ -46,17 +46,19 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
     package var flags: NodeFlags
     /// The sender's master, or `noNode`.
     package var master: NodeID = noNode
-    /// FAIL: the failing node. UPDATE: the node whose slots are described. In a vote refusal `aboutEpoch` is the
-    /// request's.
+    /// The subject of a FAIL or UPDATE message; `noNode` if the message has none.
     package var about: NodeID = noNode
     /// The address on which the sender listens, as far as it knows it.
     package var address: Address
     /// The slots of the sender, or of its master.
     package var slots: SlotSetID
+    /// In an UPDATE, the slots of the node `about`.
     package var aboutSlots: SlotSetID = SlotSets.empty
+    /// The number of gossip entries. `ClusterBus` stores the entries themselves.
     package var gossipCount: UInt16 = 0
     package var currentEpoch: UInt64
     package var configEpoch: UInt64
+    /// In an UPDATE, the config epoch of the node `about`. In a vote refusal, the epoch of the refused request.
     package var aboutEpoch: UInt64 = 0
     /// The sender's replication offset.
     package var offset: Int64
@@ -82,7 +84,7 @@ package struct ClusterMessage: Sendable, BitwiseCopyable {
         switch type {
         case .ping, .pong, .meet: Self.headerBytes + GossipEntry.bytes * Int(gossipCount)
         case .fail: 2296
-        case .authRequest, .authAck, .manualFailoverStart: 2256
+        case .authRequest, .authAck, .manualFailoverStart: Self.headerBytes
         case .authNack: 2272
         case .update: 4352
         }

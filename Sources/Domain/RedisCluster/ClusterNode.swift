@@ -14,7 +14,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     // MARK: Fields that every message reads, stored together
 
     package var todo: Todo = []
-    /// The next tick is not quiet: it runs in full, for the peers that are due.
+    /// Forces the next tick to run all of clusterCron, not just the shortcut for quiet ticks.
     var needsFullTick = true
     /// Some peer may have no outbound link: the next tick connects, whatever else it does.
     package var lacksLinks = true
@@ -41,6 +41,7 @@ package struct ClusterNode: ~Copyable, Sendable {
 
     package var reports = FailureReports()
     package var lastVoteEpoch: UInt64 = 0
+    /// `cluster_state:ok` in CLUSTER INFO.
     package var stateIsOk = false
     /// Masters with at least one slot, as of the last full clusterUpdateState; 1 or 0 before that.
     package var size = 1
@@ -57,10 +58,12 @@ package struct ClusterNode: ~Copyable, Sendable {
     var awaitsWritableDelay = false
     /// The next tick that is not quiet looks at every peer, due or not.
     var deadlinesAreStale = true
-    /// clusterCron's condition for migration, as of the last change of roles, slots or FAIL.
+    /// The cached result of clusterCron's test for replica migration. It changes with roles, slots and FAIL flags.
     var mayNeedMigration = false
+    /// Whether `mayNeedMigration` must be recomputed.
     var migrationIsStale = true
 
+    /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
     package var conf: RedisConf {
@@ -86,7 +89,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     package mutating func address(of peer: PeerIndex) -> Address { table.peers[Int(peer)].address }
     package mutating func link(to peer: PeerIndex) -> LinkState { table.peers[Int(peer)].link }
 
-    /// A connection that a peer had opened is gone.
+    /// Clears the peer's inbound connection (-1 means none), unless a newer connection has replaced it.
     package mutating func forgetAccepted(_ connection: ConnectionID, of peer: PeerIndex) {
         if table.peers[Int(peer)].accepted == connection { table.peers[Int(peer)].accepted = -1 }
     }
@@ -138,20 +141,20 @@ package struct ClusterNode: ~Copyable, Sendable {
     private mutating func beforeSleep(
         _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let due = todo
+        let pendingWork = todo
         todo = []
-        if rules.updatesStateFirst, due.contains(.updateState) { updateState(now, &effects) }
-        if due.contains(.handleManualFailover) {
+        if rules.updatesStateFirst, pendingWork.contains(.updateState) { updateState(now, &effects) }
+        if pendingWork.contains(.handleManualFailover) {
             if isReplica {
                 continueManualFailover()
                 handleReplicaFailover(now, &rng, &bus, &effects)
             }
-        } else if due.contains(.handleFailover) {
+        } else if pendingWork.contains(.handleFailover) {
             handleReplicaFailover(now, &rng, &bus, &effects)
         }
-        if !rules.updatesStateFirst, due.contains(.updateState) { updateState(now, &effects) }
-        if due.contains(.save) { save(fsync: due.contains(.fsync), &effects) }
-        if due.contains(.broadcast) { broadcastPong(siblings: false, now, &rng, &bus, &effects) }
+        if !rules.updatesStateFirst, pendingWork.contains(.updateState) { updateState(now, &effects) }
+        if pendingWork.contains(.save) { save(fsync: pendingWork.contains(.fsync), &effects) }
+        if pendingWork.contains(.broadcast) { broadcastPong(siblings: false, now, &rng, &bus, &effects) }
     }
 
     /// clusterSaveConfigOrDie. It makes a pending save before sleep unnecessary.

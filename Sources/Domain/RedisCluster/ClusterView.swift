@@ -1,4 +1,4 @@
-/// CLUSTER NODES or nodes.conf as data: one observer's view of the cluster, as servers write it.
+/// CLUSTER NODES or nodes.conf as data: the cluster as seen by one server, the "observer".
 ///
 /// Reads what Redis 4 to 8 and Valkey print (hostnames, auxiliary fields, slots in migration, `noaddr`, IPv6), and
 /// prints it back unchanged. The simulator renders its own nodes through the same type, so that simulated and real
@@ -21,12 +21,12 @@ package struct ClusterView: Sendable, Equatable {
         return view
     }
 
-    /// One line (clusterGenNodeDescription).
+    /// One line of the text, which describes one node (clusterGenNodeDescription).
     package struct Node: Sendable, Equatable {
         package var id: NodeName
         package var address: NodeAddress
         package var flags: NodeFlags
-        /// nil is printed as `-`.
+        /// The ID of a replica's master. Nil, printed as `-`, for a master or if the master is unknown.
         package var master: NodeName?
         /// Unix ms of the unanswered ping; 0 if none.
         package var pingSent: Int64
@@ -112,7 +112,7 @@ package struct ClusterView: Sendable, Equatable {
         package var text: String { (["vars"] + pairs.flatMap { [$0.name, $0.value] }).joined(separator: " ") }
     }
 
-    /// The observer, if the text identifies it.
+    /// The ID on the line flagged `myself`; nil if there is no such line.
     package var myself: NodeName? { nodes.first { $0.flags.has(.myself) }?.id }
 
     package subscript(_ id: NodeName) -> Node? { nodes.first { $0.id == id } }
@@ -130,7 +130,7 @@ package struct NodeAddress: Sendable, Equatable {
     /// Empty if the node has no address, or does not know its own.
     package var ip: String
     package var port: Int
-    /// Absent before Redis 4: the port plus 10000.
+    /// Nil before Redis 4, which does not print it. The bus then uses `port + busPortOffset`.
     package var busPort: Int?
     /// Since Redis 7.0; empty if only auxiliary fields follow.
     package var hostname: String?
@@ -148,6 +148,7 @@ package struct NodeAddress: Sendable, Equatable {
     /// CLUSTER_PORT_INCR: from the client port to the bus port.
     package static let busPortOffset = 10_000
 
+    /// The address of a `noaddr` node, printed as `:0@0`.
     package static let none = NodeAddress(ip: "", port: 0, busPort: 0)
 
     package var text: String {

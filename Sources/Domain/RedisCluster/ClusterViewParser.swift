@@ -1,6 +1,6 @@
 /// A syntax error in CLUSTER NODES or nodes.conf, with its position.
 package struct ClusterViewError: Error, Equatable, CustomStringConvertible {
-    /// Both from 1; the column counts bytes.
+    /// The line and column both count from 1, and the column counts bytes.
     package var line: Int
     package var column: Int
     package var what: Reason
@@ -45,7 +45,7 @@ extension ClusterView {
     /// Reads CLUSTER NODES or nodes.conf. Blank lines are skipped, as clusterLoadConfig skips the padding of a file
     /// that has become shorter.
     package init(parsing text: String) throws(ClusterViewError) {
-        var known = Set<NodeName>()
+        var seenIDs = Set<NodeName>()
         var number = 0
         for bytes in text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
             number += 1
@@ -59,34 +59,36 @@ extension ClusterView {
                 continue
             }
             let node = try words.node()
-            guard known.insert(node.id).inserted else { throw words.error(.duplicateNode(node.id.text)) }
+            guard seenIDs.insert(node.id).inserted else { throw words.error(.duplicateNode(node.id.text)) }
             guard nodes.count < ClusterView.maximumNodes else { throw words.error(.tooManyNodes) }
             nodes.append(node)
         }
     }
 }
 
-/// One line, split at blanks.
+/// Parses one line, which is split into words at whitespace. A `position` is an index into `words`.
+///
+/// A node's line is `ID ADDRESS FLAGS MASTER PING-SENT PONG-RECEIVED CONFIG-EPOCH LINK-STATE [SLOTS ...]`.
 private struct ClusterViewLine {
-    private let number: Int
+    private let lineNumber: Int
     private var words: [(text: String, column: Int)] = []
 
     init(_ bytes: Substring.UTF8View, number: Int) {
-        self.number = number
+        lineNumber = number
         var column = 1
         var word: [UInt8] = []
         for byte in bytes {
-            if byte == 0x20 || byte == 0x09 || byte == 0x0D {
-                close(&word, at: column)
+            if byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t") || byte == UInt8(ascii: "\r") {
+                finishWord(&word, at: column)
             } else {
                 word.append(byte)
             }
             column += 1
         }
-        close(&word, at: column)
+        finishWord(&word, at: column)
     }
 
-    private mutating func close(_ word: inout [UInt8], at column: Int) {
+    private mutating func finishWord(_ word: inout [UInt8], at column: Int) {
         guard !word.isEmpty else { return }
         words.append((String(decoding: word, as: UTF8.self), column - word.count))
         word.removeAll(keepingCapacity: true)
@@ -95,7 +97,7 @@ private struct ClusterViewLine {
     var first: String? { words.first?.text }
 
     func error(_ what: ClusterViewError.Reason, word: Int = 0) -> ClusterViewError {
-        ClusterViewError(line: number, column: word < words.count ? words[word].column : 1, what: what)
+        ClusterViewError(line: lineNumber, column: word < words.count ? words[word].column : 1, what: what)
     }
 
     func vars() throws(ClusterViewError) -> ClusterView.Vars {
@@ -181,6 +183,7 @@ private struct ClusterViewLine {
         }
     }
 
+    /// Parses a single slot, `42`, or a range, `0-5460`.
     private func slots(_ position: Int) throws(ClusterViewError) -> ClosedRange<Int> {
         let word = words[position].text
         let ends = word.split(separator: "-", omittingEmptySubsequences: false)
@@ -190,6 +193,7 @@ private struct ClusterViewLine {
         return first...last
     }
 
+    /// Parses a migrating slot, `[SLOT->-ID]`, or an importing one, `[SLOT-<-ID]`.
     private func move(_ position: Int) throws(ClusterViewError) -> ClusterView.SlotMove {
         let word = words[position].text
         let parts = word.dropFirst().dropLast().split(separator: "-", omittingEmptySubsequences: false)
@@ -202,7 +206,9 @@ private struct ClusterViewLine {
 
     /// Digits only: no sign, no blanks.
     private func decimal(_ text: Substring) -> Int? {
-        guard !text.isEmpty, text.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else { return nil }
+        guard !text.isEmpty, text.utf8.allSatisfy({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) else {
+            return nil
+        }
         return Int(text)
     }
 }

@@ -14,7 +14,8 @@ extension ClusterNode {
         if index == noPeer { return refuse(.unknownNode, about: target, &effects) }
         if index == ClusterNode.myself { return refuse(.ownReplica, &effects) }
         if table.peers[Int(index)].isReplica { return refuse(.replicaOfReplica, about: target, &effects) }
-        if isMaster, table.peers[0].ownsSlots || hasKeys { return refuse(.notEmpty, &effects) }
+        let hasData: Bool = table.peers[0].ownsSlots || hasKeys
+        if isMaster, hasData { return refuse(.notEmpty, &effects) }
         if rules.keepsOwnMaster, isReplica, master == index { return }
         becomeReplica(of: index, &effects)
         if rules.forgetsOffsetOfOldShard { effects.append(.forgetOffset) }
@@ -110,7 +111,7 @@ extension ClusterNode {
         announce(now, &rng, &bus, &effects)
     }
 
-    /// A shard that loses its last slot follows that slot's new owner.
+    /// Makes this node a replica of the peer at `index` if that peer took the last slot of this node's shard.
     private mutating func followLastSlot(of shardMaster: PeerIndex, to index: PeerIndex, _ effects: inout Effects) {
         guard rules.followsLastSlot, conf.allowReplicaMigration, !table.peers[Int(shardMaster)].ownsSlots else {
             return
@@ -120,7 +121,7 @@ extension ClusterNode {
         schedule(rules.announcesMoves ? [.fsync, .broadcast] : .fsync)
     }
 
-    /// Splits a slot range in two; the new part is appended.
+    /// Mirrors `ClusterBus.cutSlots`, which splits a part in two: the new last part gets the same owner as `part`.
     package mutating func cutSlots(_ part: Int) {
         // A node that has never started has no slot table.
         guard part < owners.count else { return }

@@ -7,9 +7,12 @@
 ///
 /// The deadlines are only a cache: anything that could make a tick act earlier calls `wakeCron`, after which a tick
 /// checks every peer. A test compares runs with and without the cache.
+///
+/// `rules` has the differences from Redis 7.0.15. A `pingSent` of 0 means that no ping is unanswered, and
+/// `flags.has([...])` is true if any of the flags is set.
 extension ClusterNode {
-    /// The simulator calls this before `cron`. True if the tick has no work except for missing links; see
-    /// `nextToConnect`.
+    /// Counts a quiet tick without running `cron`, and returns true. The caller must still reconnect missing links with
+    /// `nextToConnect`. Returns false, and changes nothing, if a deadline or the random ping is due.
     package mutating func passQuietTick(at now: Milliseconds) -> Bool {
         guard now <= quietUntil, ticksUntilRandomPing > 1 else { return false }
         ticksUntilRandomPing -= 1
@@ -32,7 +35,7 @@ extension ClusterNode {
         return true
     }
 
-    /// A fast path for `Input.cron`.
+    /// Runs one tick. The simulator may call this directly, to avoid the dispatch in `handle`.
     package mutating func cron(
         _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -64,6 +67,7 @@ extension ClusterNode {
             if flags.has(.handshake), now - table.rareTimestamps(index).handshakeStarted > handshakeTimeout {
                 effects.append(.observed(Observation(.handshakeEnded, table.peers[Int(index)].id)))
                 removePeer(index, &bus, &effects)
+                // The removal moved the next peer into this position.
                 position -= 1
                 continue
             }
@@ -91,7 +95,7 @@ extension ClusterNode {
         return noPeer
     }
 
-    /// Whether the addresses of all peers that ticks try to reconnect to pass `satisfy`.
+    /// Whether `satisfy` is true for the address of every peer that has an address but no established link.
     package mutating func missingPeers(_ satisfy: (Address) -> Bool) -> Bool {
         for position in table.order.indices {
             let flags = table.gossipState(inOrder: position).flags
@@ -112,15 +116,16 @@ extension ClusterNode {
         package init() {}
     }
 
-    /// Whether the pass connects to a peer without a link now.
+    /// Marks the peer's link as connecting and returns true, unless reconnects to it are throttled.
     @inline(__always)
     private mutating func beginsConnect(
         to index: PeerIndex, _ now: Milliseconds, _ attemptsLeft: inout Milliseconds
     ) -> Bool {
         let peer = table.peers.start + Int(index)
+        let lacksInboundLink: Bool = peer.pointee.accepted < 0
         // Valkey 9 retries a peer without an inbound link only ten times per half node timeout, once the tick's
         // attempts are used up. The counter can go negative, and then nothing is throttled, as in Valkey's source.
-        if rules.throttlesReconnects, peer.pointee.accepted < 0, attemptsLeft == 0,
+        if rules.throttlesReconnects, lacksInboundLink, attemptsLeft == 0,
             now - table.rareTimestamps(index).connectTried < conf.nodeTimeout / 2 / 10
         {
             lacksLinks = true
@@ -193,6 +198,7 @@ extension ClusterNode {
         quietUntil = nextDeadline()
     }
 
+    /// The end of clusterCron: replication, manual and automatic failover, replica migration and the cluster state.
     private mutating func finishTick(
         didSetPFail: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
@@ -211,7 +217,7 @@ extension ClusterNode {
         }
     }
 
-    /// One node of the failure pass. True if PFAIL was set.
+    /// Checks one peer: closes a silent link, sends an overdue ping, or flags PFAIL. Returns true if it flagged PFAIL.
     private mutating func examine(
         _ index: PeerIndex, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
@@ -222,22 +228,20 @@ extension ClusterNode {
         let pingDelay = now - pingSent
         let dataDelay = rules.anyDataDelaysPFail ? now - peer.pointee.dataReceived : pingDelay
         // An old link with an unanswered ping may be broken while the peer is fine, so it is opened again.
-        if pingSent != 0, pingDelay > timeout / 2, dataDelay > timeout / 2, peer.pointee.link != .none,
-            now - table.linksCreated[Int(index)] > timeout
-        {
-            closeLink(index, &effects)
-        } else if rules.renewsUnansweredLinks, pingSent != 0, pingDelay > timeout, peer.pointee.link != .none,
+        let isSilent: Bool = pingDelay > timeout / 2 && dataDelay > timeout / 2
+        let isPongOverdue: Bool = rules.renewsUnansweredLinks && pingDelay > timeout
+        if pingSent != 0, isSilent || isPongOverdue, peer.pointee.link != .none,
             now - table.linksCreated[Int(index)] > timeout
         {
             closeLink(index, &effects)
         }
-        let linked = peer.pointee.link != .none
-        if linked, pingSent == 0, now - table.pongReceived(index) > conf.maxPongAge {
+        let hasLink = peer.pointee.link != .none
+        if hasLink, pingSent == 0, now - table.pongReceived(index) > conf.maxPongAge {
             sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
         }
         // During a manual failover, the master keeps sending its offset to the replica.
-        if manualFailover.end != 0, isMaster, manualFailover.replica == index, linked {
+        if manualFailover.end != 0, isMaster, manualFailover.replica == index, hasLink {
             sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
         }
@@ -254,9 +258,9 @@ extension ClusterNode {
     /// A replica whose replication is off follows its master as soon as it knows an address (a restart's first tick).
     private mutating func startReplicationIfOff(_ effects: inout Effects) {
         guard isReplica, replication.following == noAddress, master != noPeer else { return }
-        let source = table.peers[Int(master)]
-        guard !source.flags.has(.noAddress), source.address != noAddress else { return }
-        follow(source.id, source.address, &effects)
+        let masterEntry = table.peers[Int(master)]
+        guard !masterEntry.flags.has(.noAddress), masterEntry.address != noAddress else { return }
+        follow(masterEntry.id, masterEntry.address, &effects)
     }
 
     /// The earliest time at which the failure pass may have to act on a peer; 0 means at every tick.

@@ -1,7 +1,7 @@
 /// The effects of one input, in order.
 package typealias Effects = FlatArray<Effect>
 
-/// The actions that a node can ask its host to perform.
+/// The I/O that a `ClusterNode` requests. The node does no I/O itself: its caller, the "host", performs each effect.
 ///
 /// Sends are performed after any save of the same loop iteration: Redis queues the bytes and writes them in the next
 /// iteration, after clusterBeforeSleep (measured by strace). A `save` blocks the process that performs it.
@@ -14,7 +14,7 @@ package enum Effect: Sendable, BitwiseCopyable {
     case connect(PeerIndex)
     /// Close the outbound link (the node has already forgotten it).
     case disconnect(PeerIndex)
-    /// This accepted link belongs to that peer from now on.
+    /// Associate an accepted connection with the peer that opened it.
     case identify(ConnectionID, PeerIndex)
     /// Close an accepted link.
     case closeAccepted(ConnectionID)
@@ -36,13 +36,14 @@ package enum Effect: Sendable, BitwiseCopyable {
 /// An accepted or outbound TCP connection of the host, by number.
 package typealias ConnectionID = Int32
 
-/// Something a server's log or CLUSTER NODES would show. The only thing a recorder or report may read.
+/// An event that a real server's log or CLUSTER NODES would show. Reports read these, not a node's internal state.
 package struct Observation: Sendable, Equatable, BitwiseCopyable {
     package var kind: Kind
     /// The node it is about, or `noNode`.
     package var subject: NodeID
     /// A delay in ms, an epoch, a rank or an offset, depending on the kind.
     package var value: Int64
+    /// A second node that is involved, such as the sender of a failure report; otherwise `noNode`.
     package var other: NodeID
 
     package init(_ kind: Kind, _ subject: NodeID = noNode, value: Int64 = 0, other: NodeID = noNode) {
@@ -57,9 +58,9 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case suspected
         /// PFAIL cleared.
         case unsuspected
-        /// A master's (`other`) new failure report about `subject` arrived.
+        /// The master `other` newly reports `subject` as failing.
         case reported
-        /// That report was withdrawn.
+        /// The node `other` no longer reports `subject` as failing.
         case reportWithdrawn
         /// The quorum was reached, and this node set FAIL.
         case failed
@@ -94,14 +95,17 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case addressChanged
         /// `subject` lost its address: another node answers there.
         case addressLost
-        /// A node was added to, or a handshake removed from the table.
+        /// `subject` was added to the node table.
         case nodeAdded
+        /// The handshake with `subject` timed out, and its entry was removed.
         case handshakeEnded
         /// Own config epoch became `value` after a collision with `subject`.
         case epochBumped
-        /// `subject` now owns slots in this node's view, or a role change was seen.
+        /// `subject` has gained slots in this node's view.
         case slotsMoved
+        /// This node learned that `subject` is now a master.
         case becameMaster
+        /// This node learned that `subject` is now a replica.
         case becameReplica
         /// The replica may not start an election: `value` is a `CantFailoverReason`.
         case cannotFailover

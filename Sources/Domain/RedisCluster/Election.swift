@@ -9,10 +9,12 @@ package struct Election: Sendable, Equatable {
     /// Voters that have refused, in versions that send refusals.
     package var refusals = 0
     package var requestSent = false
+    /// The number of sibling replicas that are ahead of this one. Each adds to the election's delay.
     package var rank = 0
     /// How many shards with dead masters come before this one's (failover_failed_primary_rank).
     package var shardRank = 0
     package var epoch: UInt64 = 0
+    /// The last reported reason why the failover can't proceed.
     package var obstacle = CantFailoverReason.none
 
     package init() {}
@@ -28,8 +30,8 @@ extension ClusterNode {
         _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         todo.remove(.handleFailover)
-        var age = now - election.time
-        let timeout = max(conf.nodeTimeout * 2, 2000)
+        var electionAge = now - election.time
+        let electionTimeout = max(conf.nodeTimeout * 2, 2000)
         let manual = manualFailover.end != 0 && manualFailover.canStart
         guard mayReplaceMaster(manual: manual) else {
             election.obstacle = .none
@@ -44,10 +46,10 @@ extension ClusterNode {
             return
         }
         // The previous attempt, if any, is old enough for a new one (auth_retry_time).
-        if age > timeout * 2 {
+        if electionAge > electionTimeout * 2 {
             scheduleElection(now, &rng, &bus, &effects)
             guard rules.startsDueElectionAtOnce, election.time <= now else { return }
-            age = 0
+            electionAge = 0
         }
         let startsNow = rules.startsDueElectionAtOnce && election.time == now
         if !election.requestSent, manualFailover.end == 0, !startsNow {
@@ -55,7 +57,7 @@ extension ClusterNode {
         }
         if now < election.time {
             reportObstacle(.waitingDelay, &effects)
-        } else if age > timeout {
+        } else if electionAge > electionTimeout {
             reportObstacle(.expired, &effects)
         } else if !election.requestSent {
             requestVotes(&bus, &effects)
@@ -76,11 +78,12 @@ extension ClusterNode {
     /// The data's age is the whole seconds since the master was last heard, minus the node timeout. If no link was ever
     /// up, it counts from the Unix epoch, so a replica that restarted while its master was down is never elected.
     private func dataIsTooOld(_ now: Milliseconds) -> Bool {
-        let since = replication.linkUp ? replication.lastInteraction : replication.downSince
-        var age = (now / 1000 - since) * 1000
-        if age > conf.nodeTimeout { age -= conf.nodeTimeout }
-        return conf.replicaValidityFactor != 0
-            && age > conf.replicationPingPeriodSeconds * 1000 + conf.nodeTimeout * conf.replicaValidityFactor
+        let lastHeardSecond = replication.linkUp ? replication.lastInteraction : replication.downSince
+        var dataAge: Milliseconds = (now / 1000 - lastHeardSecond) * 1000
+        if dataAge > conf.nodeTimeout { dataAge -= conf.nodeTimeout }
+        guard conf.replicaValidityFactor != 0 else { return false }
+        let pingPeriod: Milliseconds = conf.replicationPingPeriodSeconds * 1000
+        return dataAge > pingPeriod + conf.nodeTimeout * conf.replicaValidityFactor
     }
 
     /// clusterLogCantFailover: reports why no failover happens, if the reason has changed.
@@ -144,24 +147,23 @@ extension ClusterNode {
     /// clusterGetFailedPrimaryRank: dead masters with slots and replicas whose shards come before this one's, as long
     /// as their replicas may still start an election.
     private func shardRank(_ now: Milliseconds, _ bus: borrowing ClusterBus) -> Int {
-        guard rules.ranksFailedMasters, let ownShard = shard(of: master, bus) else { return 0 }
-        var before = 0
+        guard rules.ranksFailedMasters, let ownShard = shardSortKey(of: master, bus) else { return 0 }
+        var shardsAhead = 0
         for index in table.peers.indices {
             let peer = table.peers[index]
             guard peer.inUse, peer.isMaster, peer.flags.has(.fail), hasReplicas(PeerIndex(index)),
-                let other = shard(of: PeerIndex(index), bus)
+                let otherShard = shardSortKey(of: PeerIndex(index), bus)
             else { continue }
-            let age = now - table.rareTimestamps(PeerIndex(index)).failed
-            let isTooOldForElection = age > conf.nodeTimeout * conf.replicaValidityFactor
+            let timeSinceFail = now - table.rareTimestamps(PeerIndex(index)).failed
+            let isTooOldForElection = timeSinceFail > conf.nodeTimeout * conf.replicaValidityFactor
             if conf.replicaValidityFactor != 0, isTooOldForElection { continue }
-            if other < ownShard { before += 1 }
+            if otherShard < ownShard { shardsAhead += 1 }
         }
-        return before
+        return shardsAhead
     }
 
-    /// The position of a master's shard in the order of shard ids; nil without slots, since slots never leave their
-    /// shard.
-    private func shard(of index: PeerIndex, _ bus: borrowing ClusterBus) -> UInt64? {
+    /// A key that orders a master's shard by shard ID; nil if the master has no slots.
+    private func shardSortKey(of index: PeerIndex, _ bus: borrowing ClusterBus) -> UInt64? {
         owners.firstIndex { $0 == index }.map { bus.shardKey(ofPart: $0) }
     }
 
@@ -225,11 +227,11 @@ extension ClusterNode {
     mutating func replaceMaster(
         _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let old = master
-        guard !isMaster, old != noPeer else { return }
+        let oldMaster = master
+        guard !isMaster, oldMaster != noPeer else { return }
         setAsMaster(ClusterNode.myself, &effects)
         stopFollowing(&effects)
-        for part in owners.indices where owners[part] == old { setOwner(of: part, to: ClusterNode.myself, &bus) }
+        for part in owners.indices where owners[part] == oldMaster { setOwner(of: part, to: ClusterNode.myself, &bus) }
         updateState(now, &effects)
         if rules.savesBeforeSleep { schedule([.save, .fsync]) } else { save(fsync: true, &effects) }
         announce(now, &rng, &bus, &effects)
@@ -257,13 +259,15 @@ extension ClusterNode {
         endRefusedElection()
     }
 
+    /// Abandons the election if failed and refusing voters make a quorum impossible, so that a new one can start.
     mutating func endRefusedElection() {
         guard rules.sendsVoteRefusals, election.time != 0, election.requestSent else { return }
-        let failed = table.peers.indices.count { index in
+        let failedVoters = table.peers.indices.count { index in
             let peer = table.peers[index]
             return peer.inUse && peer.isMaster && peer.ownsSlots && peer.flags.has(.fail)
         }
-        guard size - failed - election.refusals < quorum else { return }
+        let possibleVotes: Int = size - failedVoters - election.refusals
+        guard possibleVotes < quorum else { return }
         election.time = 0
         schedule(.handleFailover)
         wakeCron()

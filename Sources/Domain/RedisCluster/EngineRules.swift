@@ -1,8 +1,11 @@
 /// The rules by which the modelled servers differ from each other; all else is as in 7.0.15.
 ///
-/// Chosen once for each node and read as stored values. Each field states since when its rule holds and its source in
-/// the releases that `EngineVersion` names. The default file is `cluster.c`, or `cluster_legacy.c` since Valkey 8. The
-/// initial values are those of 7.0.15.
+/// The initial values describe Redis 7.0.15, and `EngineVersion` sets those of other versions. A flag's comment
+/// describes the behaviour if the flag is true. Parentheses give the version that introduced it, the pull request, and
+/// the C function, which is in `cluster.c` (`cluster_legacy.c` since Valkey 8) unless another file is named.
+///
+/// A "tick" is one call of clusterCron, "before sleep" is clusterBeforeSleep, and a "header" is the part of every bus
+/// message that describes its sender.
 ///
 /// Not modelled:
 /// - Valkey's second 100 ms timer since 8.1 (clientsTimeProc). It starts together with serverCron, and on five of six
@@ -62,7 +65,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// Any node that counts a majority broadcasts FAIL, even a replica (markNodeAsFailingIfNeeded, 6.0.6); before, only
     /// masters: a replica that counts first requests votes in vain, and retries after four node timeouts.
     var replicasBroadcastFail = true
-    /// The size before the first count: 0 since 7.2, 1 before (clusterInit).
+    /// The value of `cluster_size` until it is first computed: 0 since 7.2, 1 before (clusterInit).
     var initialSize = 1
     /// A cluster's only master promotes its own PFAIL flags to FAIL at once (clusterCron, 7.2).
     var loneMasterMarksFail = false
@@ -84,13 +87,13 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A demoted master's header marks its new master as a master in the receiver's table, with its epoch (Redis 7.4;
     /// Valkey 8, #754); before, the slots had no owner until the new master was heard.
     var demotionNamesMaster = false
-    /// The slots move to the new master at the same time (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
+    /// With `demotionNamesMaster`, the slots move to the new master too (clusterMoveNodeSlots; Redis 7.4, Valkey 9).
     var demotionMovesSlots = false
     /// A header that announces its sender as a replica, with an epoch older than the known one, ends the packet's
     /// processing (Valkey 8.0.3); before, the role is accepted and only the slots are ignored.
     var dropsStaleDemotions = false
-    /// Likewise a header whose sender is itself known in a newer epoch: it was sent while that node was still the
-    /// other's replica (Valkey 9.1).
+    /// Extends `dropsStaleDemotions` to a header that is older than the sender's own known epoch. Such a header was
+    /// sent before the sender's promotion (Valkey 9.1).
     var dropsLateHeaders = false
     /// A node that becomes a replica because of slots, and a master that resolves an epoch collision, broadcasts that
     /// before it sleeps (Valkey 8.1, #1295; Redis 8.6, #14504).
@@ -241,6 +244,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// Masters log PFAIL too. Not since Valkey 8.1 (clusterCron).
     package var mastersLogPFail = true
 
+    /// When a replica checks whether its master has itself become a replica: never, on slot updates or on role updates.
     enum GrandMasterCheck: UInt8, Sendable, BitwiseCopyable { case never, withSlots, withRoles }
 
     package init() {}

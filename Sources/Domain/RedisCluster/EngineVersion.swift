@@ -4,8 +4,8 @@
 /// version names in messages. To add a version, add an entry here.
 package struct EngineVersion: Sendable {
     package let version: ServerVersion
-    /// The release whose sources were read. For 8.2.0, 8.4.0 and 8.8.0, the sources are from a few days before the
-    /// release.
+    /// The exact release whose source code the rules are based on (`read:` in the table). For 8.2.0, 8.4.0 and 8.8.0,
+    /// that code is from a few days before the release.
     package let release: String
     /// The oldest version for which the table of directives is known to be complete. It is this version itself, except
     /// before Redis 6.0.5, whose config.c is the oldest that the table is based on.
@@ -205,20 +205,21 @@ package struct EngineVersion: Sendable {
         }
     }
 
+    /// Builds each version by copying its predecessor's values and applying its entry's changes.
     private static func resolving(_ entries: [Entry]) -> [EngineVersion] {
         entries.reduce(into: []) { all, entry in
-            var new = EngineVersion(version: entry.version, release: entry.release, oldestRead: entry.version)
+            var engine = EngineVersion(version: entry.version, release: entry.release, oldestRead: entry.version)
             if let predecessor = entry.predecessor {
-                guard let known = all.first(where: { $0.version == predecessor }) else {
+                guard let inherited = all.first(where: { $0.version == predecessor }) else {
                     preconditionFailure(
                         "\(entry.version.name) comes after \(predecessor.name), which must be listed above it")
                 }
-                new.rules = known.rules
-                new.defaults = known.defaults
-                new.allocator = known.allocator
+                engine.rules = inherited.rules
+                engine.defaults = inherited.defaults
+                engine.allocator = inherited.allocator
             }
-            entry.change(&new)
-            all.append(new)
+            entry.change(&engine)
+            all.append(engine)
         }
     }
 }

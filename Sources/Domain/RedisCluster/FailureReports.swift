@@ -12,7 +12,7 @@ package struct FailureReports: ~Copyable, Sendable {
     /// Stamps per block: more than the highest reporter index.
     private var width = 8
 
-    /// Not private, because other modules destroy values that contain it.
+    /// The summary of one peer's reports. It can't be private, because other modules destroy values that contain it.
     package struct ReportBlock: Sendable, BitwiseCopyable {
         var count: Int32 = 0
         /// A lower bound on the times of the block's reports.
@@ -38,13 +38,14 @@ package struct FailureReports: ~Copyable, Sendable {
         /// The difference from another stamp, ms. Negative if this one is earlier, by at most a day.
         @inline(__always)
         func later(than other: Stamp) -> Milliseconds {
+            // Times are stored shifted left by one bit, and the marker bits cancel out.
             let doubledDifference = bits &- other.bits
             let isEarlier = doubledDifference > UInt32.max - Stamp.maxNegativeDifference
             return isEarlier ? -Milliseconds((0 &- doubledDifference) / 2) : Milliseconds(doubledDifference / 2)
         }
 
-        /// 28 hours in half milliseconds. A report may be dated up to 1 s ahead (`roundsReportTimes`), so the time that
-        /// it is compared with can be earlier.
+        /// A wrapped difference within this bound, about 28 hours in the shifted form, counts as negative. Reports can
+        /// be dated up to 1 s in the future (`EngineRules.roundsReportTimes`).
         private static var maxNegativeDifference: UInt32 { @inline(__always) get { 200_000_000 } }
     }
 
@@ -92,19 +93,19 @@ package struct FailureReports: ~Copyable, Sendable {
     /// Drops all reports about a removed peer.
     package mutating func drop(_ reportBlock: inout Int16) {
         guard reportBlock >= 0 else { return }
-        for index in Int(reportBlock) * width..<Int(reportBlock) * width + width { stamps[index] = .none }
+        for index in stampIndices(of: reportBlock) { stamps[index] = .none }
         reportBlocks[Int(reportBlock)].count = 0
         freeIfEmpty(&reportBlock)
     }
 
-    /// Reports not older than `validity` ms; older ones are forgotten.
+    /// Removes the reports that are older than `validity` ms, and returns the number of remaining ones.
     package mutating func count(_ reportBlock: inout Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard reportBlock >= 0 else { return 0 }
         let nowStamp = Stamp(now)
         let block = reportBlocks.start + Int(reportBlock)
         if nowStamp.later(than: block.pointee.oldest) <= validity { return Int(block.pointee.count) }
         var oldest = nowStamp
-        for index in (Int(reportBlock) * width)..<(Int(reportBlock) * width + width) where stamps[index].isReport {
+        for index in stampIndices(of: reportBlock) where stamps[index].isReport {
             if nowStamp.later(than: stamps[index]) > validity {
                 stamps[index] = .none
                 block.pointee.count -= 1
@@ -118,13 +119,19 @@ package struct FailureReports: ~Copyable, Sendable {
         return remaining
     }
 
-    /// Like `count`, but keeps expired reports.
+    /// The number of reports that are at most `validity` ms old. Unlike `count`, it removes nothing.
     package func valid(_ reportBlock: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard reportBlock >= 0 else { return 0 }
         let nowStamp = Stamp(now)
-        return (Int(reportBlock) * width..<Int(reportBlock) * width + width).count { index in
+        return stampIndices(of: reportBlock).count { index in
             stamps[index].isReport && nowStamp.later(than: stamps[index]) <= validity
         }
+    }
+
+    @inline(__always)
+    private func stampIndices(of reportBlock: Int16) -> Range<Int> {
+        let first = Int(reportBlock) * width
+        return first..<first + width
     }
 
     private mutating func allocateBlock() -> Int16 {
@@ -140,14 +147,15 @@ package struct FailureReports: ~Copyable, Sendable {
         reportBlock = -1
     }
 
+    /// Enlarges every block to at least `needed` stamps. Block indices stay valid.
     private mutating func widen(to needed: Int) {
-        var wider = width
-        while wider < needed { wider *= 2 }
-        var moved = FlatArray<Stamp>(minimumCapacity: max(1, reportBlocks.count) * wider)
+        var newWidth = width
+        while newWidth < needed { newWidth *= 2 }
+        var newStamps = FlatArray<Stamp>(minimumCapacity: max(1, reportBlocks.count) * newWidth)
         for reportBlock in reportBlocks.indices {
-            for index in 0..<wider { moved.append(index < width ? stamps[reportBlock * width + index] : .none) }
+            for index in 0..<newWidth { newStamps.append(index < width ? stamps[reportBlock * width + index] : .none) }
         }
-        stamps = moved
-        width = wider
+        stamps = newStamps
+        width = newWidth
     }
 }

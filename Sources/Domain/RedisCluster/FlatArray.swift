@@ -1,4 +1,4 @@
-/// A growable array of plain values with a single owner: an index is a load, and a change is a store.
+/// A growable array of plain values without reference counting or copy-on-write, for the simulation's hot paths.
 ///
 /// Swift's own array checks before each change whether its storage is shared, which costs more than most changes a
 /// simulated event makes. This one cannot be shared, because it cannot be copied. Storage is kept when elements are
@@ -8,7 +8,8 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     @usableFromInline var base: UnsafeMutablePointer<Element>
     @usableFromInline var capacity: Int
     @usableFromInline var length = 0
-    /// False if the storage belongs to a slab.
+    /// Whether the array must free its storage. False if the storage is part of a `Slab`, a block shared by many
+    /// arrays.
     @usableFromInline var isOwner = true
 
     @inlinable

@@ -2,6 +2,9 @@
 ///
 /// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15. Most entries only carry a newer
 /// pong time, and take a fast path that touches nothing but the peer's packed `GossipState`.
+///
+/// `flags.has` is true if any of the given flags is set, and `.failing` is PFAIL or FAIL. A peer's `reports` is its
+/// block index in `FailureReports`, or -1 if it has no reports.
 extension ClusterNode {
     /// clusterProcessGossipSection. `sender` may be `noPeer` only for a MEET from an unknown node.
     @inline(__always)
@@ -49,7 +52,7 @@ extension ClusterNode {
         let gossipStates = table.peers.gossipStates
         let count = table.peers.gossipStateCount
         let baseSecond = table.peers.firstSecond
-        let slowPath = rules.gossipsAboutReceiver ? NodeFlags.slowPath : NodeFlags.slowPath.union(.myself)
+        let slowPathFlags = rules.gossipsAboutReceiver ? NodeFlags.slowPath : NodeFlags.slowPath.union(.myself)
         var position = start
         while position < end {
             let entry = entries + position
@@ -58,16 +61,17 @@ extension ClusterNode {
             let gossipState = gossipStates + contact
             // Seconds after `baseSecond`; 0 means that the pong is too old for the packed form.
             let knownOffset = gossipState.pointee.seconds
-            if gossipState.pointee.flags.union(entry.pointee.flags).has(slowPath) || knownOffset == 0 { break }
+            if gossipState.pointee.flags.union(entry.pointee.flags).has(slowPathFlags) || knownOffset == 0 { break }
             let pong = entry.pointee.pongSecond
             let acceptsPong =
                 pong > baseSecond &+ knownOffset && pong <= latestPlausible
                 && !gossipState.pointee.flags.has(.awaitingPong)
             // Which pong is later is unpredictable, so the code selects a store address instead of branching. A stale
             // entry is written over itself, which is free; writing to the table would dirty most of its cache lines.
-            let pointer = acceptsPong ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
+            let destination = acceptsPong ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
+            // The layout of `GossipState`: flags in the low 16 bits, and the pong's offset in the high 16.
             let updatedBits = UInt32(gossipState.pointee.flags.rawValue) | (pong &- baseSecond) &<< 16
-            pointer.storeBytes(
+            destination.storeBytes(
                 of: acceptsPong ? updatedBits : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
             position &+= 1
         }
@@ -86,7 +90,9 @@ extension ClusterNode {
         if isFailing { return }
         let acceptsPong = rules.trustsPongsOfFailed || !table.peers[Int(index)].flags.has(.failing)
         if acceptsPong, table.peers[Int(index)].pingSent == 0, reportCount(index, now) == 0 {
-            if Milliseconds(entry.pongSecond) <= (now + 500) / 1000, entry.pongSecond > table.peers.pongSecond(index) {
+            // As in `learnPongs`, 500 ms of clock skew are allowed.
+            let isPlausible: Bool = Milliseconds(entry.pongSecond) <= (now + 500) / 1000
+            if isPlausible, entry.pongSecond > table.peers.pongSecond(index) {
                 table.peers.set(pongSecond: entry.pongSecond, of: index)
             }
         }
@@ -116,8 +122,8 @@ extension ClusterNode {
         isFailing: Bool, about index: PeerIndex, sender: PeerIndex, _ now: Milliseconds,
         _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        let isReport = isReporter(sender)
-        guard isReport || rules.recountsOnEveryEntry else { return }
+        let senderMayReport = isReporter(sender)
+        guard senderMayReport || rules.recountsOnEveryEntry else { return }
         let subject = table.peers[Int(index)].id
         let reporter = table.peers[Int(sender)].id
         guard isFailing else {
@@ -126,7 +132,7 @@ extension ClusterNode {
             }
             return
         }
-        if isReport, rules.keepsReportsOfFailed || !table.peers[Int(index)].flags.has(.fail) {
+        if senderMayReport, rules.keepsReportsOfFailed || !table.peers[Int(index)].flags.has(.fail) {
             // Valkey 9 dates a report at the end of the current second.
             let time = rules.roundsReportTimes ? now / 1000 * 1000 + 999 : now
             let isNew = reports.add(&table.peers[Int(index)].reports, from: sender, at: time)
@@ -141,7 +147,9 @@ extension ClusterNode {
         _ index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         guard isMaster else { return }
-        if (rules.checksQuorumOnPFail && table.peers[0].ownsSlots) || (rules.loneMasterMarksFail && size == 1) {
+        let checksAsVoter: Bool = rules.checksQuorumOnPFail && table.peers[0].ownsSlots
+        let checksAsOnlyMaster: Bool = rules.loneMasterMarksFail && size == 1
+        if checksAsVoter || checksAsOnlyMaster {
             markFailingIfNeeded(index, now, &bus, &effects)
         }
     }
@@ -172,10 +180,10 @@ extension ClusterNode {
     ) {
         let flags = table.peers[Int(index)].flags
         guard flags.has(.pfail), !flags.has(.fail) else { return }
-        let failures = reportCount(index, now) + (isReporter(ClusterNode.myself) ? 1 : 0)
-        guard failures >= quorum else { return }
+        let agreeingMasters = reportCount(index, now) + (isReporter(ClusterNode.myself) ? 1 : 0)
+        guard agreeingMasters >= quorum else { return }
         setFail(index, now)
-        effects.append(.observed(Observation(.failed, table.peers[Int(index)].id, value: Int64(failures))))
+        effects.append(.observed(Observation(.failed, table.peers[Int(index)].id, value: Int64(agreeingMasters))))
         if isMaster || rules.replicasBroadcastFail { broadcastFail(of: index, &bus, &effects) }
     }
 

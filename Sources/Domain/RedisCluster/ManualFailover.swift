@@ -6,14 +6,18 @@ package struct ManualFailover: Sendable, Equatable {
     package var replica: PeerIndex = noPeer
     /// Replica side: the paused master's offset, once heard.
     package var masterOffset: Int64?
+    /// Replica side: the election may start, because the replica has caught up or FORCE was given.
     package var canStart = false
 
     package init() {}
 
-    /// How much longer than the failover's timeout the clients' pause may last (CLUSTER_MF_PAUSE_MULT).
+    /// The longest pause of writes, as a multiple of the failover's timeout (CLUSTER_MF_PAUSE_MULT).
     package static let pauseFactor: Int64 = 2
 }
 
+/// In a plain CLUSTER FAILOVER, the replica sends MFSTART, the master pauses writes and reports its offset, and the
+/// replica starts an election once it reaches that offset. FORCE skips the master, and TAKEOVER skips the election too.
+///
 /// `table.peers[0]` is this node, and `rules` has the differences from Redis 7.0.15.
 extension ClusterNode {
     /// Handles CLUSTER FAILOVER. It changes nothing unless this is a replica with a known master. Without FORCE or
@@ -23,16 +27,16 @@ extension ClusterNode {
         _ effects: inout Effects
     ) {
         guard isReplica, master != noPeer else { return }
-        let target = table.peers[Int(master)]
-        if request == .plain, target.flags.has(.fail) || target.link == .none { return }
+        let masterEntry = table.peers[Int(master)]
+        if request == .plain, masterEntry.flags.has(.fail) || masterEntry.link == .none { return }
         resetManualFailover(&effects)
         manualFailover.end = now + conf.manualFailoverTimeout
-        effects.append(.observed(Observation(.manualFailoverStarted, target.id, value: Int64(request.rawValue))))
+        effects.append(.observed(Observation(.manualFailoverStarted, masterEntry.id, value: Int64(request.rawValue))))
         wakeCron()
         switch request {
         case .takeover:
             bumpEpochWithoutConsensus()
-            effects.append(.observed(Observation(.takenOver, target.id, value: Int64(table.peers[0].configEpoch))))
+            effects.append(.observed(Observation(.takenOver, masterEntry.id, value: Int64(table.peers[0].configEpoch))))
             replaceMaster(now, &rng, &bus, &effects)
         case .force:
             allowManualElection()
@@ -93,13 +97,14 @@ extension ClusterNode {
         manualFailover = ManualFailover()
     }
 
-    /// clusterBumpConfigEpochWithoutConsensus.
+    /// Takes a new config epoch without a vote, unless this node already has the greatest nonzero epoch
+    /// (clusterBumpConfigEpochWithoutConsensus).
     mutating func bumpEpochWithoutConsensus() {
-        var greatest = currentEpoch
+        var greatestEpoch = currentEpoch
         for index in table.peers.indices where table.peers[index].inUse {
-            greatest = max(greatest, table.peers[index].configEpoch)
+            greatestEpoch = max(greatestEpoch, table.peers[index].configEpoch)
         }
-        guard table.peers[0].configEpoch == 0 || table.peers[0].configEpoch != greatest else { return }
+        guard table.peers[0].configEpoch == 0 || table.peers[0].configEpoch != greatestEpoch else { return }
         currentEpoch += 1
         table.peers[0].configEpoch = currentEpoch
         schedule([.save, .fsync])

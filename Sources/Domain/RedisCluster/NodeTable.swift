@@ -27,7 +27,8 @@ package struct NodeTable: ~Copyable, Sendable {
     private var indexByID = FlatArray<PeerIndex>()
     /// Index by the contact number that this table has for the peer.
     private var indexByContact = FlatArray<PeerIndex>()
-    private var buckets = 4
+    /// The size of the emulated hash table, always a power of two.
+    private var bucketCount = 4
     package private(set) var count = 0 {
         didSet { updateGossipWanted() }
     }
@@ -36,6 +37,7 @@ package struct NodeTable: ~Copyable, Sendable {
         didSet { updateGossipWanted() }
     }
 
+    /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
     package init() {}
@@ -55,7 +57,8 @@ package struct NodeTable: ~Copyable, Sendable {
         indexByContact.reserve(nodes, in: &slab)
     }
 
-    /// The bytes that `reserve` takes from a slab.
+    /// The bytes that `reserve` takes from a slab: the ping data, the peers, two arrays of times (`deadlines` and
+    /// `linksCreated`), and four of `PeerIndex` size (`shards`, `order`, `indexByID` and `indexByContact`).
     package static func byteCount(_ nodes: Int) -> Int {
         pingByteCount(nodes) + Slab.rounded(nodes * MemoryLayout<Peer>.stride)
             + 2 * Slab.rounded(nodes * MemoryLayout<Milliseconds>.stride)
@@ -79,7 +82,7 @@ package struct NodeTable: ~Copyable, Sendable {
         order.removeAll()
         contactsInOrder.removeAll()
         chains.removeAll()
-        buckets = 4
+        bucketCount = 4
         count = 0
     }
 
@@ -102,8 +105,8 @@ package struct NodeTable: ~Copyable, Sendable {
         let count = deadlines.count
         var earliest = Milliseconds.max
         var index = 0
-        // No deadline is below 0. Testing for that prevents vectorisation, since 64-bit vector comparisons are slower
-        // on baseline x86-64.
+        // The early exit at 0, the least possible deadline, deliberately keeps the compiler from vectorising this loop:
+        // 64-bit vector comparisons are slower on baseline x86-64.
         while index < count, earliest > 0 {
             earliest = min(earliest, start[index])
             index &+= 1
@@ -133,6 +136,7 @@ package struct NodeTable: ~Copyable, Sendable {
         peers.set(pongSecond: UInt32(truncatingIfNeeded: time / 1000), of: index)
     }
 
+    /// The timestamps that few peers have, such as the time of FAIL; 0 if unset. `note` sets them.
     func rareTimestamps(_ index: PeerIndex) -> RareTimestamps { peers.rareTimestamps(of: index) }
 
     mutating func note(
@@ -160,7 +164,7 @@ package struct NodeTable: ~Copyable, Sendable {
         shards[Int(index)] = entry.id
         addToIndexes(entry.contact, as: index)
         // _dictExpandIfNeeded: a full table grows to the next power of two above its size.
-        if count >= buckets { buckets *= 2 }
+        if count >= bucketCount { bucketCount *= 2 }
         count += 1
         rebuildOrder(newest: index)
         return index
@@ -177,7 +181,7 @@ package struct NodeTable: ~Copyable, Sendable {
             deadlines.append(0)
             linksCreated.append(time)
             shards.append(entry.id)
-            if count >= buckets { buckets *= 2 }
+            if count >= bucketCount { bucketCount *= 2 }
             count += 1
         }
         rebuildOrder(newest: noPeer)
@@ -228,13 +232,14 @@ package struct NodeTable: ~Copyable, Sendable {
     @inline(__always)
     mutating func entry(about contact: ContactNumber) -> GossipEntry {
         let gossipState = peers.gossipStates[Int(contact)]
+        // Zero seconds mean that the pong is too old for the packed state, and is stored separately.
         let second =
             gossipState.seconds != 0
             ? peers.firstSecond &+ gossipState.seconds : peers.pongSecond(indexByContact[Int(contact)])
         return gossipState.entry(contact, pongSecond: second)
     }
 
-    /// The table's random picks, until it next changes.
+    /// A sampler of random peers; valid until the table next changes.
     var picks: RandomPicks {
         @inline(__always) mutating get {
             RandomPicks(
@@ -246,8 +251,8 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Where dictGetSomeKeys begins: at a uniformly drawn bucket, and if that is empty at the next that is not. A
     /// position in `order`.
     func randomStart(_ rng: inout RandomStream) -> Int {
-        let drawn = rng.below(buckets)
-        return order.indices.first { bucket(of: order[$0]) >= drawn } ?? 0
+        let startBucket = rng.below(bucketCount)
+        return order.indices.first { bucket(of: order[$0]) >= startBucket } ?? 0
     }
 
     private mutating func addToIndexes(_ contact: Contact, as index: PeerIndex) {
@@ -275,7 +280,7 @@ package struct NodeTable: ~Copyable, Sendable {
                 length += 1
             }
             order.reset(to: noPeer, count: length)
-            withUnsafeTemporaryAllocation(of: UInt16.self, capacity: buckets) { ends in
+            withUnsafeTemporaryAllocation(of: UInt16.self, capacity: bucketCount) { ends in
                 fillOrder(UnsafeMutableBufferPointer(rebasing: sequence[..<length]), ends)
             }
         }
@@ -310,7 +315,7 @@ package struct NodeTable: ~Copyable, Sendable {
         for index in order.indices { contactsInOrder.append(peers[Int(order[index])].contact.number) }
     }
 
-    private func bucket(of index: PeerIndex) -> Int { Int(peers[Int(index)].hash) & (buckets - 1) }
+    private func bucket(of index: PeerIndex) -> Int { Int(peers[Int(index)].hash) & (bucketCount - 1) }
 }
 
 /// Maps contacts to peers, for a table that does not change meanwhile.
@@ -328,6 +333,7 @@ struct RandomPicks {
     let order: UnsafeMutablePointer<PeerIndex>
     let contacts: UnsafeMutablePointer<ContactNumber>
     let chains: UnsafeMutablePointer<UInt16>
+    /// The number of non-empty buckets.
     let count: UInt64
 
     /// A uniformly drawn non-empty bucket, then uniform inside its chain. May be the table's owner.

@@ -20,7 +20,9 @@ package struct SavedConfig: Sendable {
     }
 }
 
-/// Starting, with or without a nodes.conf (clusterInit, clusterLoadConfig).
+/// Saving nodes.conf, and starting with or without it (clusterInit, clusterLoadConfig).
+///
+/// `table.peers[0]` is this node, and a "part" is a range of slots that moves as a unit.
 extension ClusterNode {
     /// Writes the table into `saved`, whose storage is reused.
     package mutating func save(into saved: inout SavedConfig, _ bus: inout ClusterBus) {
@@ -70,8 +72,9 @@ extension ClusterNode {
         clear(parts: bus.slots.layout.parts.count)
         let lines = saved.lines.map { bus.savedLines[$0] }
         guard let ownLine = lines.first(where: { $0.flags.has(.myself) }) else { return }
-        restore(ownLine, now, &rng)
-        for line in lines where !line.flags.has(.myself) { restore(line, now, &rng) }
+        // This node must get index 0. Masters and slots are assigned afterwards, once every node has an index.
+        addPeer(ownLine, now, &rng)
+        for line in lines where !line.flags.has(.myself) { addPeer(line, now, &rng) }
         for line in lines {
             let index = table.index(of: line.contact.node)
             if line.master != noNode, table.index(of: line.master) != noPeer {
@@ -87,13 +90,13 @@ extension ClusterNode {
 
     /// clusterUpdateMyselfFlags.
     private mutating func updateNoFailoverFlag() {
-        let before = table.peers[0].flags
+        let oldFlags = table.peers[0].flags
         table.peers[0].flags.remove(.noFailover)
         if conf.replicaNoFailover { table.peers[0].flags.insert(.noFailover) }
-        if table.peers[0].flags != before { schedule([.save, .updateState]) }
+        if table.peers[0].flags != oldFlags { schedule([.save, .updateState]) }
     }
 
-    private mutating func restore(_ line: NodesConfLine, _ now: Milliseconds, _ rng: inout NodeRNGs) {
+    private mutating func addPeer(_ line: NodesConfLine, _ now: Milliseconds, _ rng: inout NodeRNGs) {
         var peer = Peer(line.contact, flags: line.flags)
         peer.pingSent = line.isAwaitingPong ? now : 0
         let isReplica = line.flags.has(.replica) && line.master != noNode

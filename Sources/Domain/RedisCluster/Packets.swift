@@ -4,7 +4,9 @@
 /// clusterBeforeSleep. Hot paths reach a peer through the pointer `table.peers.start`, but change its flags through the
 /// subscript, which also updates the copy that gossip reads.
 extension ClusterNode {
-    /// A fast path for `Input.received`.
+    /// Processes one message. The simulator may call this directly, to avoid the dispatch in `handle`.
+    ///
+    /// `address` is the sender's end of the connection, and `local` is this node's end.
     package mutating func receive(
         _ ref: MessageRef, _ link: LinkRef, from address: Address, local: Address, at now: Milliseconds,
         rng: inout NodeRNGs, bus: inout ClusterBus, effects: inout Effects
@@ -36,12 +38,14 @@ extension ClusterNode {
         }
     }
 
+    /// Copies the header's `masterFailed` flag, by which a replica says that its master is FAIL, to the sender's entry.
     private mutating func copyMasterFailed(from flags: NodeFlags, to sender: PeerIndex) {
         guard table.peers[Int(sender)].flags.has(.masterFailed) != flags.has(.masterFailed) else { return }
         table.peers[Int(sender)].flags.formSymmetricDifference(.masterFailed)
     }
 
-    /// getNodeFromLinkAndMsg: once a link's node is known, it takes precedence over the header. Not in 6.2.
+    /// The sender's entry, or `noPeer` if it is unknown (getNodeFromLinkAndMsg). Since 7.0, a link that is tied to a
+    /// node identifies the sender, whatever the header says.
     @inline(__always)
     private mutating func senderIndex(
         of message: ClusterMessage, _ link: LinkRef, _ effects: inout Effects
@@ -53,14 +57,15 @@ extension ClusterNode {
         case .accepted(_, let peer) where peer != noPeer && !table.peers[Int(peer)].flags.has(.handshake):
             return peer
         case .outbound, .accepted:
-            let known = table.index(of: message.sender)
-            if case .accepted(let connection, noPeer) = link, known != noPeer {
-                let previous = table.peers[Int(known)].accepted
+            let knownSender = table.index(of: message.sender)
+            // Tie a new inbound link to its sender, and close the sender's previous one (-1 if none).
+            if case .accepted(let connection, noPeer) = link, knownSender != noPeer {
+                let previous = table.peers[Int(knownSender)].accepted
                 if previous >= 0, previous != connection { effects.append(.closeAccepted(previous)) }
-                table.peers[Int(known)].accepted = connection
-                effects.append(.identify(connection, known))
+                table.peers[Int(knownSender)].accepted = connection
+                effects.append(.identify(connection, knownSender))
             }
-            return known
+            return knownSender
         }
     }
 
@@ -69,12 +74,14 @@ extension ClusterNode {
     private mutating func applyHeader(_ message: ClusterMessage, _ sender: PeerIndex) {
         let peer = table.peers.start + Int(sender)
         if message.currentEpoch > currentEpoch { currentEpoch = message.currentEpoch }
-        if message.configEpoch > peer.pointee.configEpoch, !rules.onlyMastersUpdateSlots || message.master == noNode {
+        let senderClaimsMaster: Bool = message.master == noNode
+        if message.configEpoch > peer.pointee.configEpoch, !rules.onlyMastersUpdateSlots || senderClaimsMaster {
             peer.pointee.configEpoch = message.configEpoch
             schedule([.save, .fsync])
             if rules.claimEndsElection { endLostElection(to: message.configEpoch) }
         }
         peer.pointee.replicationOffset = message.offset
+        // In a manual failover, the first header from the paused master has the offset that this replica must reach.
         if manualFailover.end != 0, isReplica, master == sender, message.paused, manualFailover.masterOffset == nil {
             manualFailover.masterOffset = message.offset
             if rules.handsOverBetweenTicks { schedule(.handleManualFailover) }
@@ -84,11 +91,11 @@ extension ClusterNode {
     /// Handles a PING, PONG or MEET: the reply, the handshake, and then the sender's address, role, slots and gossip.
     @inline(__always)
     private mutating func processPing(
-        _ ref: MessageRef, _ message: ClusterMessage, _ link: LinkRef, sender known: PeerIndex,
+        _ ref: MessageRef, _ message: ClusterMessage, _ link: LinkRef, sender knownSender: PeerIndex,
         from address: Address, local: Address, _ now: Milliseconds,
         _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        var sender = known
+        var sender = knownSender
         if message.type != .pong {
             answer(ref, message, link, sender: sender, from: address, local: local, now, &rng, &bus, &effects)
         }
@@ -131,7 +138,8 @@ extension ClusterNode {
     ) {
         // A node learns its own address from a MEET (or from a PING if it has none); a later PING never corrects it,
         // which is why a pod that returned elsewhere shows its old address for itself.
-        if message.type == .meet || table.peers[0].address == noAddress, table.peers[0].address != local {
+        let learnsOwnAddress: Bool = message.type == .meet || table.peers[0].address == noAddress
+        if learnsOwnAddress, table.peers[0].address != local {
             table.move(ClusterNode.myself, to: local, &bus)
             schedule(.save)
         }

@@ -7,7 +7,9 @@ package struct Peers: ~Copyable, Sendable {
     private var gossipStateStorage = FlatArray<GossipState>()
     /// The Unix second from which the 16-bit pong times of the gossip states count.
     private(set) var firstSecond: UInt32 = 0
+    /// A side table for timestamps that few peers have, indexed by `Peer.rareIndex`, which is -1 for the other peers.
     private var rareTimestamps = FlatArray<RareTimestamps>()
+    /// The unused indices of `rareTimestamps`.
     private var freeRareTimestamps = FlatArray<Int16>()
 
     package var count: Int { @inline(__always) get { entries.count } }
@@ -49,7 +51,7 @@ package struct Peers: ~Copyable, Sendable {
     }
     mutating func reserve(_ count: Int, in slab: inout Slab) { entries.reserve(count, in: &slab) }
 
-    /// Stores a peer in a hole, or appends it at the next index.
+    /// Stores a peer at `index`, which is either that of a removed entry or `count`.
     mutating func put(_ peer: Peer, at index: Int, pongReceived: Milliseconds) {
         if index == entries.count { entries.append(peer) } else { entries[index] = peer }
         entries[index].directPongTime = UInt32(truncatingIfNeeded: pongReceived)
@@ -70,7 +72,7 @@ package struct Peers: ~Copyable, Sendable {
         }
     }
 
-    /// The same peer under another contact.
+    /// Changes a peer's ID or address, and moves its gossip state to the new contact's number.
     mutating func replaceContact(of index: PeerIndex, by contact: Contact) {
         let gossipState = gossipState(index).pointee
         self.gossipState(index).pointee = .absent
@@ -97,6 +99,9 @@ package struct Peers: ~Copyable, Sendable {
 }
 
 /// Each peer's last pong, received directly or by gossip.
+///
+/// The time is normally a 16-bit offset from `firstSecond`. An offset of 0 marks an "early" pong, at or before
+/// `firstSecond`, whose time is in `RareTimestamps.earlyPong`.
 extension Peers {
     @inline(__always)
     func pongSecond(_ index: PeerIndex) -> UInt32 {
@@ -131,6 +136,7 @@ extension Peers {
         if second > firstSecond, second &- firstSecond > GossipState.lastSecond { rebaseGossipStates(before: second) }
     }
 
+    /// Advances `firstSecond` so that `second` is in the middle of the 16-bit range, and recomputes all offsets.
     @inline(never)
     private mutating func rebaseGossipStates(before second: UInt32) {
         let newBase = second - GossipState.lastSecond / 2
@@ -150,6 +156,7 @@ extension Peers {
         return position < 0 ? RareTimestamps() : rareTimestamps[Int(position)]
     }
 
+    /// Sets one of a peer's timestamps, allocating the peer's row in the side table on first use.
     mutating func note(
         _ time: Milliseconds, as kind: WritableKeyPath<RareTimestamps, Milliseconds>, of index: PeerIndex
     ) {

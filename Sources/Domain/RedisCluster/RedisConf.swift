@@ -5,7 +5,7 @@
 package struct RedisConf: Sendable, Equatable {
     /// `cluster-node-timeout`, ms.
     package var nodeTimeout: Int64 = 15_000
-    /// `cluster-ping-interval`, ms, a hidden directive since 7.2; 0 is half the node timeout.
+    /// `cluster-ping-interval`, ms, a hidden directive since 7.2. With 0, half the node timeout is used.
     package var pingInterval: Int64 = 0
     /// `cluster-replica-validity-factor`; 0 lets any replica start an election, however old its data.
     package var replicaValidityFactor: Int64 = 10
@@ -35,7 +35,7 @@ package struct RedisConf: Sendable, Equatable {
     package var disklessSync = true
     /// `repl-diskless-sync-delay`, s.
     package var disklessSyncDelaySeconds: Int64 = 5
-    /// `repl-diskless-sync-max-replicas`: this many waiting replicas end the delay; 0 never does.
+    /// `repl-diskless-sync-max-replicas`: the sync starts early once this many replicas wait; 0 disables that.
     package var disklessSyncMaxReplicas: Int = 0
     /// `replica-lazy-flush`: a replica's old data are freed on another thread.
     package var replicaLazyFlush = false
@@ -49,7 +49,7 @@ package struct RedisConf: Sendable, Equatable {
     package var minReplicasMaxLagSeconds: Int64 = 10
     package var appendOnly = false
     package var appendFsync = AppendFsync.everysec
-    /// When snapshots are due; none with `save ""`.
+    /// The `save` points at which an RDB snapshot is written; empty with `save ""`.
     package var snapshotRules = SavePoint.usual
     /// `stop-writes-on-bgsave-error`.
     package var stopsWritesOnSaveError = true
@@ -64,8 +64,8 @@ package struct RedisConf: Sendable, Equatable {
     package var directory = "."
     package var clusterEnabled = false
     package var clusterConfigFile = "nodes.conf"
-    /// Not a directive: a deliberately wrong rule, to show that a comparison with real clusters detects it. Replicas
-    /// start elections even if others have newer data.
+    /// Not a directive. If true, replicas don't delay their election for siblings with newer data. This deliberate
+    /// error exists to show that comparisons with real clusters detect a wrong model.
     package var ignoresRank = false
 
     /// `repl-diskless-load`: when a replica loads its master's data from the socket, and leaves no file.
@@ -87,6 +87,7 @@ package struct RedisConf: Sendable, Equatable {
 extension RedisConf {
     /// Whether replicas start elections automatically, per `cluster-replica-no-failover`.
     package enum ReplicaFailover: String, Sendable {
+        /// The default: the replica runs for election when its master fails.
         case stands = "no"
         case never = "yes"
         /// Only if the replica has data (Valkey 9.2).

@@ -9,11 +9,11 @@ extension ClusterNode {
     mutating func header(_ type: MessageType) -> ClusterMessage {
         let master = table.peers[0].master
         // A replica reports its master's slots and epoch.
-        let source = table.peers[0].isReplica && master != noPeer ? Int(master) : 0
+        let shardMasterIndex = table.peers[0].isReplica && master != noPeer ? Int(master) : 0
         var message = ClusterMessage(
             type: type, sender: table.peers[0].id, flags: table.peers[0].flags, address: table.peers[0].address,
-            slots: table.peers[source].slots, currentEpoch: currentEpoch,
-            configEpoch: table.peers[source].configEpoch, offset: replication.offset)
+            slots: table.peers[shardMasterIndex].slots, currentEpoch: currentEpoch,
+            configEpoch: table.peers[shardMasterIndex].configEpoch, offset: replication.offset)
         if master != noPeer { message.master = table.peers[Int(master)].id }
         message.paused = manualFailover.end != 0 && table.peers[0].isMaster
         return message
@@ -92,8 +92,8 @@ extension ClusterNode {
             return ref
         }
         let entries = bus.gossipEntries(ref, minimumCapacity: table.gossipWanted)
-        let carried = drawEntries(entries, besides: receiver, bus.nextSelection(), &rng.gossip)
-        bus[ref].gossipCount = UInt16(truncatingIfNeeded: carried)
+        let entryCount = drawEntries(entries, besides: receiver, bus.nextSelection(), &rng.gossip)
+        bus[ref].gossipCount = UInt16(truncatingIfNeeded: entryCount)
         if gossipedPfailCount > 0 { appendPFailEntries(ref, &bus) }
         if !forgotten.isEmpty { appendForgotten(ref, &bus) }
         return ref
@@ -104,11 +104,11 @@ extension ClusterNode {
     private mutating func gossipNeighbours(
         _ ref: MessageRef, to receiver: PeerIndex, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
-        let wanted = table.gossipWanted
-        let candidates = min(wanted + 2, table.count)
+        let wantedCount = table.gossipWanted
+        let candidates = min(wantedCount + 2, table.count)
         var position = table.randomStart(&rng.gossip)
-        var carried = 0
-        for _ in 0..<candidates where carried < wanted {
+        var entryCount = 0
+        for _ in 0..<candidates where entryCount < wantedCount {
             let index = table.order[position]
             let contact = table.contact(inOrder: position)
             let flags = table.gossipState(inOrder: position).flags
@@ -116,13 +116,13 @@ extension ClusterNode {
             if index == receiver || flags.has([.myself, .pfail, .handshake, .noAddress]) { continue }
             if flags.has(.unlinked), !table.peers[Int(index)].ownsSlots { continue }
             bus.addGossip(ref, table.entry(about: contact))
-            carried += 1
+            entryCount += 1
         }
         if gossipedPfailCount > 0 { appendPFailEntries(ref, &bus) }
         if !forgotten.isEmpty { appendForgotten(ref, &bus) }
     }
 
-    /// Writes entries about different nodes, and returns how many.
+    /// Fills `entries` with gossip about distinct random nodes, and returns their number.
     ///
     /// At least as many nodes are drawn as are gossiped, so those draws are made first and the nodes looked up
     /// afterwards: in a large cluster each lookup misses the cache, and this lets the misses overlap. Until then an
@@ -140,68 +140,76 @@ extension ClusterNode {
         let gossipStates = table.peers.gossipStates
         let baseSecond = table.peers.firstSecond
         let picks = table.picks
-        let wanted = table.gossipWanted
+        let wantedCount = table.gossipWanted
         var stream = rng
-        for position in 0..<wanted { entries[position] = .drawn(picks.drawContact(&stream)) }
+        for position in 0..<wantedCount { entries[position] = .drawn(picks.drawContact(&stream)) }
         // It is unpredictable whether a draw hits this node, an excluded one or a duplicate. So the entry is always
         // written, but only counted if its node is new.
         drawn[Int(table.peers[0].contact.number)] = stamp
         if excluded != noPeer { drawn[Int(table.peers[Int(excluded)].contact.number)] = stamp }
         var position = 0
-        var carried = 0
-        while position < wanted {
+        var entryCount = 0
+        while position < wantedCount {
             let contact = entries[position].contact
             let gossipState = gossipStates[Int(contact)]
             // Zero seconds mean that the pong is too old for the packed state, which also needs the slow path.
             if gossipState.flags.has(ClusterNode.excludedFromGossip) || gossipState.seconds == 0 { break }
             position &+= 1
-            entries[carried] = gossipState.entry(contact, pongSecond: baseSecond &+ gossipState.seconds)
-            carried &+= drawn[Int(contact)] == stamp ? 0 : 1
+            entries[entryCount] = gossipState.entry(contact, pongSecond: baseSecond &+ gossipState.seconds)
+            entryCount &+= drawn[Int(contact)] == stamp ? 0 : 1
             drawn[Int(contact)] = stamp
         }
-        if carried < wanted { drawOneByOne(entries, from: &position, &carried, besides: excluded, selection, &stream) }
-        if position >= wanted {
+        if entryCount < wantedCount {
+            drawOneByOne(entries, from: &position, &entryCount, besides: excluded, selection, &stream)
+        }
+        if position >= wantedCount {
             rng = stream
         } else {
             // The server would have made fewer draws: the random stream continues after its last one.
             for _ in 0..<position { _ = rng.next() }
         }
-        return carried
+        return entryCount
     }
 
+    /// Any of these flags sends a draw to `drawOneByOne`, which skips the node unless it only lacks a link and owns
+    /// slots.
     private static let excludedFromGossip: NodeFlags = [.pfail, .handshake, .noAddress, .unlinked]
 
     /// The slow path for the draws from `position` on, when a node is not to be gossiped or was drawn twice.
+    ///
+    /// `position` counts the draws used so far, and `entryCount` the entries written. The first `gossipWanted` draws
+    /// were made in advance and are read from `entries`.
     private mutating func drawOneByOne(
-        _ entries: UnsafeMutablePointer<GossipEntry>, from position: inout Int, _ carried: inout Int,
+        _ entries: UnsafeMutablePointer<GossipEntry>, from position: inout Int, _ entryCount: inout Int,
         besides excluded: PeerIndex, _ selection: ClusterBus.GossipSelection, _ rng: inout RandomStream
     ) {
         let picks = table.picks
         let contacts = table.contacts
-        let wanted = table.gossipWanted
+        let wantedCount = table.gossipWanted
         // Nodes besides this one and the receiver; those that may not be gossiped are subtracted.
-        var eligible = table.count &- 2
-        var limit = wanted
+        var eligibleCount = table.count &- 2
+        var limit = wantedCount
         // Like Redis, it gives up after three draws per wanted entry (maxiterations).
-        while carried < limit, position < wanted &* 3 {
-            let contact = position < wanted ? entries[position].contact : picks.drawContact(&rng)
+        while entryCount < limit, position < wantedCount &* 3 {
+            let contact = position < wantedCount ? entries[position].contact : picks.drawContact(&rng)
             position &+= 1
             let flags = table.peers.gossipStates[Int(contact)].flags
             if flags.has(ClusterNode.excludedFromGossip) {
                 let index = contacts[contact]
                 if index == excluded || flags.has([.pfail, .myself]) { continue }
                 if flags.has([.handshake, .noAddress]) || !table.peers[Int(index)].ownsSlots {
-                    eligible &-= 1
-                    limit = min(limit, eligible)
+                    eligibleCount &-= 1
+                    limit = min(limit, eligibleCount)
                     continue
                 }
             }
-            entries[carried] = table.entry(about: contact)
-            carried &+= selection.drawn[Int(contact)] == selection.stamp ? 0 : 1
+            entries[entryCount] = table.entry(about: contact)
+            entryCount &+= selection.drawn[Int(contact)] == selection.stamp ? 0 : 1
             selection.drawn[Int(contact)] = selection.stamp
         }
     }
 
+    /// Appends the PFAIL nodes, which every gossip section includes so that failure reports spread quickly.
     private mutating func appendPFailEntries(_ ref: MessageRef, _ bus: inout ClusterBus) {
         var remaining = gossipedPfailCount
         for position in table.order.indices where remaining > 0 {

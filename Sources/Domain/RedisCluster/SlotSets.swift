@@ -24,17 +24,17 @@ package struct SlotLayout: Sendable, Equatable {
 
     package static let slotCount = 16384
 
-    /// `redis-cli --cluster create`: `lround` of multiples of 16384 / masters (clusterManagerCommandCreate).
+    /// One part per master, rounded as `redis-cli --cluster create` does (clusterManagerCommandCreate).
     package static func evenly(masters: Int) -> SlotLayout {
         var parts: [ClosedRange<Int>] = []
-        let share = Double(slotCount) / Double(masters)
+        let slotsPerMaster = Double(slotCount) / Double(masters)
         var first = 0
         var cursor = 0.0
         for master in 0..<masters {
-            let last = master == masters - 1 ? slotCount - 1 : Int((cursor + share - 1).rounded())
+            let last = master == masters - 1 ? slotCount - 1 : Int((cursor + slotsPerMaster - 1).rounded())
             parts.append(first...max(first, last))
             first = last + 1
-            cursor += share
+            cursor += slotsPerMaster
         }
         return SlotLayout(parts: parts)
     }
@@ -66,13 +66,15 @@ package struct SlotSets: Sendable {
     /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
     /// It is used to compute the length of a set's text, such as `0-5460 10923-16383`, without building the text.
     package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
-        let owned = members[Int(set)]
+        let containsPart = members[Int(set)]
         let order = layout.order
         var sum = 0
-        for index in order.indices where owned[order[index]] {
+        for index in order.indices where containsPart[order[index]] {
             let part = layout.parts[order[index]]
-            if index == 0 || !owned[order[index - 1]] { sum += value(part.lowerBound) }
-            if index + 1 == order.count || !owned[order[index + 1]] { sum += value(part.upperBound) }
+            let startsRange: Bool = index == 0 || !containsPart[order[index - 1]]
+            let endsRange: Bool = index + 1 == order.count || !containsPart[order[index + 1]]
+            if startsRange { sum += value(part.lowerBound) }
+            if endsRange { sum += value(part.upperBound) }
         }
         return sum
     }
@@ -87,8 +89,8 @@ package struct SlotSets: Sendable {
     /// The set with `part` put in or taken out. A linear search is enough, because parts seldom change their owner,
     /// mainly in failovers and resharding.
     package mutating func changing(_ set: SlotSetID, part: Int, to present: Bool) -> SlotSetID {
-        if let known = members.indices.first(where: { matches($0, set, withPart: part, present: present) }) {
-            return SlotSetID(known)
+        if let candidate = members.indices.first(where: { matches($0, set, withPart: part, present: present) }) {
+            return SlotSetID(candidate)
         }
         var changed = members[Int(set)]
         changed[part] = present
@@ -96,10 +98,11 @@ package struct SlotSets: Sendable {
         return SlotSetID(members.count - 1)
     }
 
-    /// Whether the set at index `known` equals `set` with `part` put in (if `present`) or taken out.
-    private func matches(_ known: Int, _ set: SlotSetID, withPart part: Int, present: Bool) -> Bool {
-        guard members[known][part] == present else { return false }
-        for other in members[known].indices where other != part && members[known][other] != members[Int(set)][other] {
+    /// Whether the set at index `candidate` equals `set` with `part` put in (if `present`) or taken out.
+    private func matches(_ candidate: Int, _ set: SlotSetID, withPart part: Int, present: Bool) -> Bool {
+        guard members[candidate][part] == present else { return false }
+        for other in members[candidate].indices
+        where other != part && members[candidate][other] != members[Int(set)][other] {
             return false
         }
         return true
@@ -115,7 +118,7 @@ package struct SlotSets: Sendable {
         members[0] = [Bool](repeating: false, count: layout.parts.count)
     }
 
-    /// The first `count` slots of a part become the last part, in every set that has them.
+    /// Splits off the first `count` slots of `part` as a new part, which joins every set that contains `part`.
     mutating func cut(_ part: Int, first count: Int) {
         layout.cut(part, first: count)
         for set in members.indices { members[set].append(members[set][part]) }

@@ -3,7 +3,7 @@
 /// Slots are handled in "parts": ranges that always move as a unit. `table.peers[0]` is this node, and `rules` has the
 /// differences from Redis 7.0.15.
 extension ClusterNode {
-    /// Binds or unbinds one part, keeping the owners' sets in step.
+    /// Assigns a part to `owner`, or to nobody with `noPeer`, and updates the slot sets of the old and the new owner.
     package mutating func setOwner(of part: Int, to owner: PeerIndex, _ bus: inout ClusterBus) {
         let previous = owners[part]
         if previous != noPeer {
@@ -35,10 +35,10 @@ extension ClusterNode {
     ) {
         let senderIsMaster = table.peers[Int(sender)].isMaster
         // The node whose slots the header lists: a replica sends its master's.
-        var source = sender
-        if !senderIsMaster { source = rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master }
+        var claimant = sender
+        if !senderIsMaster { claimant = rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master }
         let isNewMaster = rules.onlyMastersUpdateSlots && formerMaster != noPeer
-        if source != noPeer, isNewMaster || table.peers[Int(source)].slots != message.slots {
+        if claimant != noPeer, isNewMaster || table.peers[Int(claimant)].slots != message.slots {
             reconcileSlots(message, sender, formerMaster, &bus, &effects)
         }
         if isMaster, table.peers[Int(sender)].isMaster, message.configEpoch == table.peers[0].configEpoch {
@@ -77,37 +77,38 @@ extension ClusterNode {
         send(update, to: receiver, &bus, &effects)
     }
 
-    /// clusterUpdateSlotsConfigWith.
+    /// Gives `sender` each claimed part that is unclaimed or whose owner has an older epoch. If that leaves this node's
+    /// shard without slots, this node may become a replica of `sender` (clusterUpdateSlotsConfigWith).
     mutating func updateSlots(
         of sender: PeerIndex, epoch: UInt64, claimed: SlotSetID, formerMaster: PeerIndex, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
         guard sender != ClusterNode.myself else { return }
         let shardMaster = isMaster ? ClusterNode.myself : master
-        var senderParts = 0
-        var takenFromShard = 0
+        var claimedPartCount = 0
+        var partsTakenFromOwnShard = 0
         for part in owners.indices {
             guard bus.slots.contains(claimed, part) else {
                 if owners[part] == sender, rules.notesUnclaimedSlots { notClaimed[part] = true }
                 continue
             }
-            senderParts += 1
+            claimedPartCount += 1
             if owners[part] == sender {
                 notClaimed[part] = false
                 continue
             }
             guard isUnclaimed(part) || table.peers[Int(owners[part])].configEpoch < epoch else { continue }
-            if owners[part] == shardMaster, shardMaster != noPeer { takenFromShard += 1 }
+            if owners[part] == shardMaster, shardMaster != noPeer { partsTakenFromOwnShard += 1 }
             setOwner(of: part, to: sender, &bus)
             notClaimed[part] = false
             schedule([.save, .updateState, .fsync])
             wakeCron()
             effects.append(.observed(Observation(.slotsMoved, table.peers[Int(sender)].id)))
         }
-        if senderParts == 0, formerMaster != noPeer, formerMaster == shardMaster {
+        if claimedPartCount == 0, formerMaster != noPeer, formerMaster == shardMaster {
             followSuccessorWithoutSlots(sender, epoch: epoch, &effects)
         }
-        reconfigureIfSlotless(sender, shardMaster, senderParts, takenFromShard, &effects)
+        reconfigureIfSlotless(sender, shardMaster, claimedPartCount, partsTakenFromOwnShard, &effects)
     }
 
     /// A shard without slots has a new master, which no slot change reveals (Valkey 8, #445).
@@ -123,12 +124,12 @@ extension ClusterNode {
 
     /// A master left without slots, or the replica of one, follows their new owner.
     private mutating func reconfigureIfSlotless(
-        _ sender: PeerIndex, _ shardMaster: PeerIndex, _ senderParts: Int, _ takenFromShard: Int,
+        _ sender: PeerIndex, _ shardMaster: PeerIndex, _ claimedPartCount: Int, _ partsTakenFromOwnShard: Int,
         _ effects: inout Effects
     ) {
         // If all the sender's slots came from this shard, it was a failover, which is followed even without migration.
-        if takenFromShard > 0, !table.peers[Int(shardMaster)].ownsSlots,
-            conf.allowReplicaMigration || senderParts == takenFromShard
+        if partsTakenFromOwnShard > 0, !table.peers[Int(shardMaster)].ownsSlots,
+            conf.allowReplicaMigration || claimedPartCount == partsTakenFromOwnShard
         {
             becomeReplica(of: sender, &effects)
             schedule([.save, .updateState, .fsync])
@@ -138,7 +139,7 @@ extension ClusterNode {
         if rules.followsGrandMaster == .withSlots { followGrandMaster(&effects) }
     }
 
-    /// Avoids chains of replicas.
+    /// If this node's master has itself become a replica, follows that master's master, to avoid a chain of replicas.
     mutating func followGrandMaster(_ effects: inout Effects) {
         guard master != noPeer else { return }
         let grandMaster = table.peers[Int(master)].master
@@ -148,18 +149,18 @@ extension ClusterNode {
         if rules.announcesMoves { schedule(.broadcast) }
     }
 
-    /// clusterSetMaster.
+    /// Makes this node a replica of the peer at `index`, and starts replication (clusterSetMaster).
     mutating func becomeReplica(of index: PeerIndex, _ effects: inout Effects) {
-        let demoted = isMaster
-        if demoted {
+        let wasMaster = isMaster
+        if wasMaster {
             table.peers[0].flags.subtract([.master, .migrateTo])
             table.peers[0].flags.insert(.replica)
         }
         setMaster(of: ClusterNode.myself, to: index)
         if rules.forgetsMastersFailure { table.peers[0].flags.remove(.masterFailed) }
-        let source = table.peers[Int(index)]
-        effects.append(.observed(Observation(demoted ? .demoted : .reconfigured, source.id)))
-        follow(source.id, source.address, &effects)
+        let newMaster = table.peers[Int(index)]
+        effects.append(.observed(Observation(wasMaster ? .demoted : .reconfigured, newMaster.id)))
+        follow(newMaster.id, newMaster.address, &effects)
         resetManualFailover(&effects)
         if rules.newMasterEndsElection { election.time = 0 }
         wakeCron()

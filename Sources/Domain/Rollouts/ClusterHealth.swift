@@ -8,14 +8,17 @@ package struct ShardRole: Sendable, Equatable, Codable {
     package var isMaster: Bool
 }
 
+/// The health checks that a rollout makes before it begins and between its steps.
 extension ObservedCluster {
     /// The roles of the servers that answer, and that own slots or follow a master that does.
     package var roles: [String: ShardRole] {
-        var shards: [NodeName: Int] = [:]
-        for case let status? in servers.lazy.map(\.status) { shards[status.id] = status.slots.map(\.lowerBound).min() }
+        var firstSlotByMaster: [NodeName: Int] = [:]
+        for case let status? in servers.lazy.map(\.status) {
+            firstSlotByMaster[status.id] = status.slots.map(\.lowerBound).min()
+        }
         var roles: [String: ShardRole] = [:]
         for server in servers {
-            guard let status = server.status, let shard = shards[status.shardMasterID] else { continue }
+            guard let status = server.status, let shard = firstSlotByMaster[status.shardMasterID] else { continue }
             roles[server.name] = ShardRole(shard: shard, isMaster: status.master == nil)
         }
         return roles
@@ -35,14 +38,16 @@ extension ObservedCluster {
                 return "\(server.name) follows no master of the cluster"
             }
             // The count includes the server itself.
-            var known = 1
+            var knownServerCount = 1
             for peer in status.peers {
                 guard let member = members[peer.id] else { continue }
-                known += 1
+                knownServerCount += 1
                 if !peer.isReachable { return "\(server.name) does not reach \(member.name)" }
                 if peer.master != member.master { return "\(server.name) has not learnt the role of \(member.name)" }
             }
-            if known < servers.count { return "\(server.name) knows only \(known) of \(servers.count) servers" }
+            if knownServerCount < servers.count {
+                return "\(server.name) knows only \(knownServerCount) of \(servers.count) servers"
+            }
         }
         return nil
     }
@@ -50,10 +55,11 @@ extension ObservedCluster {
     /// Describes a server that uses more than `room` bytes, which is all that it could use after a restart. Nil if all
     /// fit, or if there is no limit.
     func overflow(beyond room: Double?) -> String? {
-        guard let room, let full = servers.first(where: { Double($0.status?.usedMemory ?? 0) > room }) else {
+        guard let room, let oversized = servers.first(where: { Double($0.status?.usedMemory ?? 0) > room }) else {
             return nil
         }
-        return "\(full.name) uses more than the \(Phrase.bytes(room)) that its maxmemory and memory limit would allow"
+        return
+            "\(oversized.name) uses more than the \(Phrase.bytes(room)) that its maxmemory and memory limit would allow"
     }
 
     /// Some pods are outdated, and at least one up-to-date pod has a server that answers.
@@ -86,8 +92,10 @@ extension ObservedCluster.Server {
     }
 }
 
+/// The checks that a live cluster still matches the one for which the plan was made.
 extension RolloutPlan {
-    /// Why this is not the cluster with these node IDs; nil if it is, as far as its servers answer.
+    /// Describes the first server whose node ID differs from `nodeIDs`, which is keyed by server name. Nil if all
+    /// servers that answer match.
     package func mismatch(with cluster: ObservedCluster, nodeIDs: [String: String]) -> String? {
         for server in cluster.servers {
             guard let planned = nodeIDs[server.name], let id = server.status?.id.text, id != planned else { continue }
@@ -106,9 +114,10 @@ extension RolloutPlan {
         let planned = existingServers
         let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { _, last in last }.compactMapValues(\.self)
         if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
-        let found = planned.compactMap { cluster[$0.name] }
-        if found.allSatisfy({ $0.status == nil }), precondition != .none || change != nil,
-            let noAnswerReason = found.first?.noAnswerReason
+        let observedServers = planned.compactMap { cluster[$0.name] }
+        let needsAnswers: Bool = precondition != .none || change != nil
+        if observedServers.allSatisfy({ $0.status == nil }), needsAnswers,
+            let noAnswerReason = observedServers.first?.noAnswerReason
         {
             return "no server answers, so check the address, the password and TLS: \(noAnswerReason)"
         }
@@ -117,19 +126,24 @@ extension RolloutPlan {
         case .writable: return cluster.isWritable ? nil : "the cluster is down: run this with --recover first"
         case .healthy where curesResyncs == true && cluster.isWritable: break
         case .healthy:
-            if let problem = ObservedCluster.problem(among: found) { return "the cluster is not healthy: \(problem)" }
+            if let problem = ObservedCluster.problem(among: observedServers) {
+                return "the cluster is not healthy: \(problem)"
+            }
         }
-        if let count = found.first?.status?.peers.count(where: \.isReachable), count + 1 != planned.count {
-            return "the cluster has \(count + 1) servers, and the plan is for \(planned.count)"
+        if let peerCount = observedServers.first?.status?.peers.count(where: \.isReachable),
+            peerCount + 1 != planned.count
+        {
+            return "the cluster has \(peerCount + 1) servers, and the plan is for \(planned.count)"
         }
         if let overflow = cluster.overflow(beyond: newRoom) { return overflow }
         for case .drainShards(let count, let leaving) in steps {
             if let shortage = cluster.shortage(keeping: count, leaving: leaving) { return shortage }
         }
-        let required = found.compactMap { $0.status?.settings[Self.minReplicas].flatMap { Int($0) } }.max()
-        if let required, let assumed = minReplicasToWrite, required > assumed {
-            return "the servers have min-replicas-to-write \(required), so the plan could stop writes for longer than "
-                + "forecast; make it again with --set min-replicas-to-write=\(required)"
+        let actualMinReplicas = observedServers.compactMap { $0.status?.settings[Self.minReplicas].flatMap { Int($0) } }
+            .max()
+        if let actualMinReplicas, let assumed = minReplicasToWrite, actualMinReplicas > assumed {
+            return "the servers have min-replicas-to-write \(actualMinReplicas), so the plan could stop writes for "
+                + "longer than forecast; make it again with --set min-replicas-to-write=\(actualMinReplicas)"
         }
         return roleChange(in: cluster)
     }
@@ -141,10 +155,10 @@ extension RolloutPlan {
         let planned = existingServers
         for name in workloads {
             let count = planned.count { $0.workload == name }
-            let found = cluster.workloads.first { $0.name == name }
-            guard count > 0, found?.replicas != count else { continue }
-            guard let found else { return "\(name) does not exist in this namespace" }
-            return "\(name) has \(found.replicas) replicas, and the plan is for \(count)"
+            let workload = cluster.workloads.first { $0.name == name }
+            guard count > 0, workload?.replicas != count else { continue }
+            guard let workload else { return "\(name) does not exist in this namespace" }
+            return "\(name) has \(workload.replicas) replicas, and the plan is for \(count)"
         }
         return nil
     }

@@ -19,7 +19,7 @@ package struct CallFailure: Error, Sendable, Equatable, CustomStringConvertible 
 package struct ObservedCluster: Sendable {
     package struct Server: Sendable {
         package var name: String
-        /// Nil if it does not exist, or without Kubernetes.
+        /// Nil if the pod does not exist, or if the cluster does not run on Kubernetes.
         package var pod: Pod?
         package var reply: Result<ServerStatus, CallFailure>
 
@@ -59,6 +59,7 @@ package struct ObservedCluster: Sendable {
         case growingVolume, growingFileSystem
     }
 
+    /// A StatefulSet or Deployment that runs servers.
     package struct Workload: Sendable {
         package var name: String
         package var replicas: Int
@@ -66,9 +67,9 @@ package struct ObservedCluster: Sendable {
         package var strategy: String?
         /// Its controller has seen its latest change, so `Pod.isOutdated` can be trusted.
         package var isCurrent: Bool
-        /// It grows with each change of its spec.
+        /// `metadata.generation`, which grows with each change of the spec.
         package var generation: Int = 0
-        /// Its pod template is not the one that the rollout has found or written.
+        /// Whether something other than this rollout has changed the pod template.
         package var hasForeignTemplate: Bool = false
 
         package init(name: String, replicas: Int, strategy: String?, isCurrent: Bool) {
@@ -99,6 +100,7 @@ package struct ObservedCluster: Sendable {
     package var workloads: [Workload]
     /// Empty unless the controller needs them.
     package var workers: [Worker]
+    /// The results of the extra checks that the controller has requested with `RolloutDecision.inspect`.
     package var inspections: [Inspection: Inspection.Result] = [:]
 
     package init(servers: [Server], workloads: [Workload] = [], workers: [Worker] = []) {
@@ -112,7 +114,7 @@ package struct ObservedCluster: Sendable {
 
 /// One server's answers to CLUSTER NODES, CLUSTER INFO, INFO and CONFIG GET.
 package struct ServerStatus: Sendable {
-    /// Its view of another server.
+    /// Another server, as this server's CLUSTER NODES shows it.
     package struct Peer: Sendable {
         package var id: NodeName
         package var master: NodeName?
@@ -127,7 +129,7 @@ package struct ServerStatus: Sendable {
     }
 
     package var id: NodeName
-    /// It changes with each restart.
+    /// `run_id` of INFO, which changes with each restart.
     package var runID: String = ""
     /// Nil for a master.
     package var master: NodeName?
@@ -142,6 +144,7 @@ package struct ServerStatus: Sendable {
     package var followsOldAddress: Bool = false
     /// It lists itself at the address of an earlier pod.
     package var hasOldOwnAddress: Bool = false
+    /// The replication offset, in bytes.
     package var offset: Int64 = 0
     /// The fields of INFO that grow while it writes, receives or loads a full resync.
     package var resyncCounters: [String: Int64] = [:]
@@ -149,7 +152,7 @@ package struct ServerStatus: Sendable {
     /// The AOF is on, and its first rewrite has succeeded.
     package var hasAOF: Bool = false
     package var usedMemory: Int64 = 0
-    /// It lacks the directives that the server refuses to show.
+    /// CONFIG GET values by directive. A directive that the server refuses to show is absent.
     package var settings: [String: String] = [:]
 
     package init(id: NodeName, master: NodeName?, slots: [ClosedRange<Int>], peers: [Peer]) {

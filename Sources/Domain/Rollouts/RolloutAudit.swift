@@ -1,8 +1,12 @@
 import Wording
 
-/// The count of keys, evictions and failovers over all runs of a rollout. It decides whether the result is verified.
+/// Detects data loss during a rollout, by counting keys, evictions and unplanned failovers.
+///
+/// The controller passes each observation to `record`, and `losses` lists the findings. The audit is saved with the
+/// rollout's progress, so it spans interrupted and resumed runs of `rehearse apply`. A "handover" is a planned failover
+/// with CLUSTER FAILOVER.
 package struct RolloutAudit: Sendable, Equatable, Codable {
-    /// One server at the last observation. The numbers count from its start.
+    /// One server's state at the last observation. Its counters restart from 0 when the server restarts.
     private struct Sample: Sendable, Equatable, Codable {
         var runID: String
         var ownsSlots: Bool
@@ -16,8 +20,9 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         var keys: Int64?
     }
 
-    /// Nil until all masters have answered at once.
+    /// The masters' total keys at the first observation of a writable cluster; nil until then.
     package private(set) var keysBefore: Int64?
+    /// The masters' total keys at the latest observation of a writable cluster.
     package private(set) var keysAfter: Int64?
     package private(set) var evictedKeys: Int64 = 0
     package private(set) var expiredKeys: Int64 = 0
@@ -26,14 +31,14 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
     package private(set) var restartedMasters: [String] = []
     /// Some master was close to its `maxmemory` at the start, so evictions are a part of its normal work.
     package private(set) var wasFull: Bool = false
-    /// The time in which a run was active.
+    /// The rollout's duration, without the pauses between runs.
     package internal(set) var seconds: Double = 0
     /// Losses that a step has noticed, as clauses.
     var noticedLosses: [String] = []
     var hasStoppedForEvictions: Bool = false
-    /// The server that the rollout has told to take over, or has restarted as a master.
+    /// The server whose next promotion or restart as a master is planned, and so does not count as a loss.
     var expectedMaster: String?
-    /// A key of an open slot may have been counted on both masters.
+    /// Whether a slot was migrating when `keysBefore` was taken, so that some keys may have been counted twice.
     private var hadOpenSlot: Bool = false
     private var removals: Int64 = 0
     private var samples: [String: Sample] = [:]
@@ -64,40 +69,39 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         }
     }
 
-    /// Adds what has happened on one server since its previous sample. A handover is a failover that was requested with
-    /// CLUSTER FAILOVER, so it does not count as unplanned.
+    /// Adds the events on one server since its previous sample.
     private mutating func record(_ status: ServerStatus, of name: String, controlsRoles: Bool) {
         let contents = status.contents
-        var new = Sample(
+        var current = Sample(
             runID: status.runID, ownsSlots: status.ownsSlots, isReplica: status.master != nil,
             evicted: contents.evictedKeys, expired: contents.expiredKeys, removals: contents.removalCalls,
             handovers: contents.handoverCalls, keys: contents.keys)
-        defer { samples[name] = new }
-        guard let old = samples[name] else { return }
-        let hasRestarted = old.runID != new.runID
+        defer { samples[name] = current }
+        guard let previous = samples[name] else { return }
+        let hasRestarted = previous.runID != current.runID
         func growth(_ counter: (Sample) -> Int64) -> Int64 {
-            let wasReset = hasRestarted || counter(new) < counter(old)
-            if wasReset { return counter(new) }
-            return counter(new) - counter(old)
+            let wasReset = hasRestarted || counter(current) < counter(previous)
+            if wasReset { return counter(current) }
+            return counter(current) - counter(previous)
         }
         evictedKeys += growth(\.evicted)
-        if old.ownsSlots || new.ownsSlots {
+        if previous.ownsSlots || current.ownsSlots {
             expiredKeys += growth(\.expired)
             removals += growth(\.removals)
         }
         // A master came back with less than half of its keys. In the total, new keys on other shards could hide that.
-        if hasRestarted, old.ownsSlots, new.ownsSlots, let keys = old.keys, 2 * contents.keys < keys {
+        if hasRestarted, previous.ownsSlots, current.ownsSlots, let keys = previous.keys, 2 * contents.keys < keys {
             noticedLosses.append("the master \(name) restarted with \(contents.keys) of its \(keys) keys")
         }
         // Keep the old count while it stays a replica: CLUSTER FAILOVER may be seen one observation before the
         // promotion.
-        if old.isReplica, new.isReplica, !hasRestarted { new.handovers = old.handovers }
-        let wasPromoted = old.isReplica && new.ownsSlots
-        let hasRestartedAsMaster = hasRestarted && old.ownsSlots && new.ownsSlots
+        if previous.isReplica, current.isReplica, !hasRestarted { current.handovers = previous.handovers }
+        let wasPromoted = previous.isReplica && current.ownsSlots
+        let hasRestartedAsMaster = hasRestarted && previous.ownsSlots && current.ownsSlots
         guard controlsRoles, wasPromoted || hasRestartedAsMaster else { return }
         if expectedMaster == name {
             expectedMaster = nil
-        } else if old.ownsSlots {
+        } else if previous.ownsSlots {
             restartedMasters.append(name)
         } else if growth(\.handovers) == 0 {
             failovers.append(name)
@@ -109,6 +113,8 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         return "the servers have evicted \(Phrase.count(Int(evictedKeys), "key")), although none was full at the start"
     }
 
+    /// Describes a drop in the key count that expiry, eviction and clients' deletions don't explain; nil if there is
+    /// none.
     private var missingKeys: String? {
         guard let keysBefore, let keysAfter else { return nil }
         let missing = keysBefore - keysAfter - expiredKeys - evictedKeys

@@ -5,8 +5,9 @@ import Wording
 package struct ServerProofs: Sendable, Equatable, Codable {
     /// The run IDs of the servers that ran at the start, or have passed a comparison since.
     var trusted: [String: String] = [:]
+    /// The names of the servers that have been compared, with any result.
     package internal(set) var compared: [String] = []
-    /// The names of each server's differences.
+    /// By server name, the names of the settings and users in which the server differs.
     var differing: [String: [String]] = [:]
     /// The differing replicas that this rollout keeps from being elected.
     package internal(set) var barred: [String] = []
@@ -17,7 +18,7 @@ package struct ServerProofs: Sendable, Equatable, Codable {
 /// The checks before a server gets a master role or a slot, and before a pod is deleted. A nil decision means that the
 /// rollout may go on.
 extension RolloutController {
-    /// A check that a test switches off, to show that it notices the harm.
+    /// The safety measures that tests can disable one at a time, to prove that each prevents some harm.
     enum Safeguard: CaseIterable, Sendable {
         case hold, release, health, handover, comparison, revisionCheck, audit
     }
@@ -31,7 +32,7 @@ extension RolloutController {
     mutating func recordObservation() {
         guard !progress.isFinished else { return }
         if progress.proofs == nil {
-            // An older version, which compared no servers, may have begun this rollout. Its new pods are not trusted.
+            // An older Rehearse may have begun this rollout without comparisons, so replaced pods are not trusted.
             let isHalfway = progress.hasBegunChange && cluster.hasStartedRollout
             for server in members where !isHalfway || server.pod?.isOutdated == true {
                 proofs.trusted[server.name] = server.status?.runID
@@ -64,9 +65,9 @@ extension RolloutController {
         guard plan.startsServers, !progress.isFinished, disabledSafeguard != .comparison else { return nil }
         let leaving = progress.isUndoing ? plan.servers.filter(\.isNew).map(\.name) : []
         for server in members where !leaving.contains(server.name) {
-            guard let status = server.status, !isTrusted(server), server.pod?.isTerminating != true,
-                status.ownsSlots || (status.isInSync && cluster.roles[server.name] != nil)
-            else { continue }
+            guard let status = server.status, !isTrusted(server), server.pod?.isTerminating != true else { continue }
+            let servesShard: Bool = status.ownsSlots || (status.isInSync && cluster.roles[server.name] != nil)
+            guard servesShard else { continue }
             if let decision = repeatSettings(on: server) ?? compare(server.name, status) { return decision }
         }
         return nil
@@ -93,20 +94,26 @@ extension RolloutController {
     /// Compares a server with a trusted one, from its own shard if possible.
     private mutating func compare(_ name: String, _ serverStatus: ServerStatus) -> RolloutDecision? {
         let trusted = members.filter { isTrusted($0) && $0.pod?.isTerminating != true }
-        let partner = trusted.first { $0.status?.id == serverStatus.master || $0.status?.master == serverStatus.id }
-        guard let reference = partner ?? trusted.first else {
+        let shardPartner = trusted.first {
+            $0.status?.id == serverStatus.master || $0.status?.master == serverStatus.id
+        }
+        guard let reference = shardPartner ?? trusted.first else {
+            // A server that does not answer may still be a trusted one. If all answer, no reference is left.
             guard awaitAnswers() == nil else { return nil }
-            let lost = Set(proofs.differing.values.joined()).subtracting(progress.accepted ?? []).sorted()
-            if !lost.isEmpty { noteLoss("the restarts have changed \(Phrase.list(lost))") }
+            let unacceptedDifferences = Set(proofs.differing.values.joined()).subtracting(progress.accepted ?? [])
+                .sorted()
+            if !unacceptedDifferences.isEmpty {
+                noteLoss("the restarts have changed \(Phrase.list(unacceptedDifferences))")
+            }
             noteUnchecked(["the old settings and users, because all servers had restarted before a comparison"])
             return trust(name, serverStatus)
         }
         let inspection = Inspection.equality(of: name, with: reference.name)
-        guard let found = result(of: inspection)?.objections else { return .inspect(inspection) }
+        guard let objections = result(of: inspection)?.objections else { return .inspect(inspection) }
         proofs.compared = Set(proofs.compared + [name]).sorted()
-        guard !found.isEmpty else { return trust(name, serverStatus) }
-        proofs.differing[name] = found.map(\.name)
-        differences += found
+        guard !objections.isEmpty else { return trust(name, serverStatus) }
+        proofs.differing[name] = objections.map(\.name)
+        differences += objections
         // Bar the replica from elections, unless Kubernetes or an operator controls the rollout. Its master is then
         // about to stop, and needs a successor.
         guard serverStatus.master != nil, serverStatus.settings[Self.noFailover] == "no", !steps.contains(.awaitRollout)
@@ -117,6 +124,7 @@ extension RolloutController {
         return .perform(.configure([name], directive: Self.noFailover, value: "yes"))
     }
 
+    /// Marks a server as trusted, after letting it run for election again if it was barred.
     private mutating func trust(_ name: String, _ serverStatus: ServerStatus) -> RolloutDecision? {
         if proofs.barred.contains(name), serverStatus.settings[Self.noFailover] == "yes" {
             return .perform(.configure([name], directive: Self.noFailover, value: "no"))
@@ -137,46 +145,50 @@ extension RolloutController {
         if progress.audit?.noticedLosses.contains(clause) == false { progress.audit?.noticedLosses.append(clause) }
     }
 
+    /// Stops the rollout if newly started servers differ, or else if there are `others`; nil if there is no difference.
     func stopForDifferences(_ others: [Objection] = []) -> RolloutDecision? {
-        let all = differences.isEmpty ? others : differences
-        guard !all.isEmpty else { return nil }
+        let reported = differences.isEmpty ? others : differences
+        guard !reported.isEmpty else { return nil }
         let remedy =
             "Once the files are right, restart each of these servers that owns no slots, or correct it with CONFIG "
             + "SET or ACL SETUSER. If the plan's folder has a copy of those files, edit that too."
-        return .stop(all.message("the servers are not equal, and the plan does not intend that", remedy: remedy))
+        return .stop(reported.message("the servers are not equal, and the plan does not intend that", remedy: remedy))
     }
 
     // MARK: Before an action
 
-    /// Old servers are compared too, because CONFIG SET and ACL SETUSER may have been run on the master alone.
+    /// Stops unless `servers` match `master`, and copies missing function libraries to those that are masters. Trusted
+    /// servers are compared too, because CONFIG SET and ACL SETUSER may have been run on `master` alone.
     mutating func requireEqual(_ servers: [String], to master: String) -> RolloutDecision? {
         guard disabledSafeguard != .comparison else { return nil }
-        var found: [Objection] = []
+        var objections: [Objection] = []
         for server in servers {
             let inspection = Inspection.equality(of: server, with: master)
             guard let result = result(of: inspection) else { return .inspect(inspection) }
-            found += result.objections
+            objections += result.objections
             if !result.missingLibraries.isEmpty, status(of: server)?.master == nil {
                 return .perform(.copyFunctions(result.missingLibraries, from: master, to: server))
             }
         }
-        return stopForDifferences(found)
+        return stopForDifferences(objections)
     }
 
     mutating func requireSmallKeys(in slots: [ClosedRange<Int>], from source: String, to target: String)
         -> RolloutDecision?
     {
         let inspection = Inspection.bigKeys(slots, from: source, to: target)
-        guard let found = result(of: inspection)?.objections else { return .inspect(inspection) }
-        return found.isEmpty ? nil : .stop(found.bigKeyMessage)
+        guard let objections = result(of: inspection)?.objections else { return .inspect(inspection) }
+        return objections.isEmpty ? nil : .stop(objections.bigKeyMessage)
     }
 
     /// Stops if somebody else has changed the pod templates or their ConfigMaps.
     func requireOwnRevision() -> RolloutDecision? {
         guard disabledSafeguard != .revisionCheck else { return nil }
-        guard let found = cluster.inspections[.foreignChanges]?.objections else { return .inspect(.foreignChanges) }
-        guard !found.isEmpty else { return nil }
-        return Self.stop(forForeignChangeOf: Phrase.list(found.map(\.text)))
+        guard let objections = cluster.inspections[.foreignChanges]?.objections else {
+            return .inspect(.foreignChanges)
+        }
+        guard !objections.isEmpty else { return nil }
+        return Self.stop(forForeignChangeOf: Phrase.list(objections.map(\.text)))
     }
 
     static func stop(forForeignChangeOf subject: String) -> RolloutDecision {
@@ -214,15 +226,15 @@ extension RolloutController {
         return nil
     }
 
-    /// The latest step so far that writes the objects.
+    /// The index of the last step, up to the current one, that writes Kubernetes objects; nil if there is none.
     package var lastWrite: Int? { steps.prefix(progress.step + 1).lastIndex(where: \.writesObjects) }
 
     /// The progress for a new run, which repeats the steps that somebody else has undone.
     package func resumed(on observed: ObservedCluster, hasForeignChanges: Bool) -> RolloutProgress {
         let undone: [Int?] = [undoneScaling(in: observed)?.step, hasForeignChanges ? lastWrite : nil]
-        guard !progress.isFinished, let first = undone.compactMap(\.self).min() else { return progress }
+        guard !progress.isFinished, let firstUndoneStep = undone.compactMap(\.self).min() else { return progress }
         var rewound = progress
-        rewound.step = first
+        rewound.step = firstUndoneStep
         rewound.isRepeating = true
         return rewound
     }

@@ -8,6 +8,7 @@ import Kubernetes
 extension RolloutController {
     // MARK: Replacing pods
 
+    /// Waits until the workloads exist and Kubernetes has processed their latest specs.
     func awaitWorkloads() -> RolloutDecision? {
         let staying = plan.servers.filter { !$0.isNew && !progress.removed.contains($0.name) }
         for name in Set(staying.compactMap(\.workload)).sorted() {
@@ -34,9 +35,11 @@ extension RolloutController {
         guard disabledSafeguard != .release, !steps[progress.step...].contains(.applyChange) else { return nil }
         var strategies = progress.original.strategies
         if !progress.isUndoing { strategies.merge(plan.strategies ?? [:]) { _, planned in planned } }
-        let held = cluster.workloads.first { $0.strategy == nil && strategies[$0.name]?.contains("OnDelete") == false }
-        progress.isHolding = held != nil
-        return held.map { .perform(.setStrategy($0.name, strategies[$0.name])) }
+        let workloadToRelease = cluster.workloads.first {
+            $0.strategy == nil && strategies[$0.name]?.contains("OnDelete") == false
+        }
+        progress.isHolding = workloadToRelease != nil
+        return workloadToRelease.map { .perform(.setStrategy($0.name, strategies[$0.name])) }
     }
 
     /// Replaces the outdated pods one at a time, restores the roles, and ends the hold.
@@ -47,8 +50,8 @@ extension RolloutController {
         if let decision = awaitWorkloads() { return decision }
         if newVolumes, let decision = rejoinEmptyServer() { return decision }
         keepNewMastersIfSafe()
-        let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
-        let outdated = plan.servers.filter { names.contains($0.name) }
+        let outdatedNames = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
+        let outdated = plan.servers.filter { outdatedNames.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
         guard let next = nextToReplace(among: outdated, newVolumes: newVolumes) else {
             return reachRoles() ?? release()
@@ -72,7 +75,9 @@ extension RolloutController {
         return newVolumes ? outdated.first : outdated.last
     }
 
-    /// Deletes a pod once the cluster is healthy, and its server has handed over if it can.
+    /// Deletes a pod once the cluster is healthy. A master first fails over to a replica, if it has one.
+    ///
+    /// - Parameter mayLoseData: the pod loses its volume, so a master without a replica waits instead of restarting.
     mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
         if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
         if status(of: server)?.ownsSlots == true {
@@ -88,7 +93,8 @@ extension RolloutController {
         return .perform(.deletePod(server, if: hasMaster ? .inSync : .withoutSlots))
     }
 
-    /// A pod whose template is at fault never gets healthy, so it is replaced first, if the cluster can do without it.
+    /// Deletes an outdated pod that is unhealthy, if the cluster can do without it. Its old template may be the cause,
+    /// so waiting for it to become healthy could take for ever.
     private func replaceBrokenPod(among outdated: [String]) -> RolloutDecision? {
         guard mayBeUnhealthy, members.allSatisfy({ $0.pod?.isTerminating != true }) else { return nil }
         // A master that has crashed must come back with its old template, unless a replica has taken over.
@@ -143,8 +149,8 @@ extension RolloutController {
 
     // MARK: Workers
 
-    func hasWorkers(_ names: [String]) -> Bool {
-        names.allSatisfy { name in cluster.workers.contains { $0.name == name && $0.isReady && !$0.isCordoned } }
+    func hasWorkers(_ workerNames: [String]) -> Bool {
+        workerNames.allSatisfy { name in cluster.workers.contains { $0.name == name && $0.isReady && !$0.isCordoned } }
     }
 
     /// Keeps new pods off these workers by cordoning them.
@@ -160,13 +166,14 @@ extension RolloutController {
     mutating func adjustCordons() -> RolloutDecision? {
         let avoided = progress.avoidedWorkers
         let cordoned = cluster.workers.filter(\.isCordoned).map(\.name)
+        // `progress.cordoned` lists only this rollout's cordons. Drop those that have been lifted for good.
         progress.cordoned.removeAll { !avoided.contains($0) && !cordoned.contains($0) }
-        let needless = progress.cordoned.filter { !avoided.contains($0) }
-        guard needless.isEmpty else { return .perform(.cordon(needless, false)) }
-        let schedulable = cluster.workers.map(\.name).filter { avoided.contains($0) && !cordoned.contains($0) }
-        guard !schedulable.isEmpty else { return nil }
-        progress.cordoned = Set(progress.cordoned + schedulable).sorted()
-        return .perform(.cordon(schedulable, true))
+        let toUncordon = progress.cordoned.filter { !avoided.contains($0) }
+        guard toUncordon.isEmpty else { return .perform(.cordon(toUncordon, false)) }
+        let toCordon = cluster.workers.map(\.name).filter { avoided.contains($0) && !cordoned.contains($0) }
+        guard !toCordon.isEmpty else { return nil }
+        progress.cordoned = Set(progress.cordoned + toCordon).sorted()
+        return .perform(.cordon(toCordon, true))
     }
 
     mutating func uncordon(_ name: String) -> RolloutDecision? {
@@ -178,6 +185,7 @@ extension RolloutController {
         return .perform(.cordon([name], false))
     }
 
+    /// Restarts a server's pod until it runs on a worker that is not avoided, then restores the intended roles.
     mutating func move(_ server: String) -> RolloutDecision? {
         if let worker = cluster[server]?.pod?.worker, !progress.avoidedWorkers.contains(worker) { return reachRoles() }
         return restart(server)
@@ -185,11 +193,12 @@ extension RolloutController {
 
     // MARK: Sizes
 
+    /// Scales a workload up to `replicas`, and records its original size for an undo.
     mutating func scale(_ name: String, to replicas: Int) -> RolloutDecision? {
         guard let workload = cluster.workloads.first(where: { $0.name == name }) else {
             return .wait("\(name) does not exist")
         }
-        // Helm may have added the pods already.
+        // The original size comes from the plan, because Helm may have added the new pods already.
         progress.original.replicas[name] = plan.servers.count { $0.workload == name && !$0.isNew }
         guard workload.replicas < replicas else { return nil }
         return .perform(.scale(name, replicas: replicas))

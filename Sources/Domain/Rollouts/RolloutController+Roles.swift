@@ -4,6 +4,9 @@ import RedisCluster
 /// `progress.roles`, and `reachRoles` gets the cluster there.
 ///
 /// A function returns the next decision, or nil once its goal is reached, so `a() ?? b()` does `a` first.
+///
+/// Servers are identified by name, and shards by their first slot. `members` are the servers that currently belong to
+/// the cluster. Times are in seconds.
 extension RolloutController {
     package static let migrationBarrier: String = "cluster-migration-barrier"
     /// Every version knows this older name of `cluster-replica-no-failover`.
@@ -48,18 +51,18 @@ extension RolloutController {
     /// Waits for a healthy cluster. Servers for which no role is intended yet then keep the one they have.
     mutating func adoptRoles() -> RolloutDecision? {
         if let decision = awaitHealth() { return decision }
-        let actual = cluster.roles
-        let keepsMasters = progress.roles.isEmpty
-        guard keepsMasters || Set(actual.values.map(\.shard)) == Set(progress.roles.values.map(\.shard)) else {
+        let actualRoles = cluster.roles
+        let isFirstAdoption = progress.roles.isEmpty
+        guard isFirstAdoption || Set(actualRoles.values.map(\.shard)) == Set(progress.roles.values.map(\.shard)) else {
             return .stop("slots have moved to other shards since the rollout began")
         }
-        for (name, role) in actual where progress.roles[name] == nil {
-            progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && keepsMasters)
+        for (name, role) in actualRoles where progress.roles[name] == nil {
+            progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && isFirstAdoption)
         }
-        if keepsMasters, progress.isUndoing, !plan.movesSlots { returnSpareReplicas() }
+        if isFirstAdoption, progress.isUndoing, !plan.movesSlots { returnSpareReplicas() }
         // A start script may reset a replica, which then looks like a healthy master without slots.
-        for server in members where actual[server.name] == nil {
-            guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, actual) }) else {
+        for server in members where actualRoles[server.name] == nil {
+            guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, actualRoles) }) else {
                 continue
             }
             return attach(server.name, toShardOf: master)
@@ -72,17 +75,18 @@ extension RolloutController {
     /// - Parameter exempt: a shard that may have any master for now.
     mutating func reachRoles(exceptMasterOf exempt: Int? = nil) -> RolloutDecision? {
         if let decision = refillShardAtOnce() ?? adoptRoles() { return decision }
-        let actual = cluster.roles
-        if let mover = nextMover(actual) {
+        let actualRoles = cluster.roles
+        if let misplacedServer = nextMisplacedServer(actualRoles) {
             if let decision = suspendMigration() { return decision }
-            if actual[mover]?.isMaster == true { return stepDown(mover) }
-            return barFromElections(mover) ?? replicateIntendedMaster(mover, actual)
+            if actualRoles[misplacedServer]?.isMaster == true { return stepDown(misplacedServer) }
+            return barFromElections(misplacedServer) ?? replicateIntendedMaster(misplacedServer, actualRoles)
         }
         if let decision = resumeMigration() { return decision }
         for server in members {
             guard let role = progress.roles[server.name], role.isMaster, role.shard != exempt,
-                let master = Self.master(of: role.shard, actual), master != server.name
+                let master = Self.master(of: role.shard, actualRoles), master != server.name
             else { continue }
+            // Don't promote a server that still runs the old version.
             if plan.changesVersion == true, server.pod?.isOutdated == true { continue }
             return handOver(from: master, to: server.name)
         }
@@ -95,7 +99,7 @@ extension RolloutController {
 
     // MARK: Reassignments
 
-    private static func size(of shard: Int?, _ roles: [String: ShardRole]) -> Int {
+    private static func serverCount(of shard: Int?, _ roles: [String: ShardRole]) -> Int {
         roles.values.count { $0.shard == shard }
     }
 
@@ -105,8 +109,9 @@ extension RolloutController {
         let original = progress.original.roles
         for shard in Set(original.values.map(\.shard)).sorted() {
             let roles = progress.roles
-            guard Self.size(of: shard, roles) == 1, Self.size(of: shard, original) > 1 else { continue }
-            let spares = roles.filter { !$0.value.isMaster && Self.size(of: $0.value.shard, roles) > 2 }.keys.sorted()
+            guard Self.serverCount(of: shard, roles) == 1, Self.serverCount(of: shard, original) > 1 else { continue }
+            let spares = roles.filter { !$0.value.isMaster && Self.serverCount(of: $0.value.shard, roles) > 2 }.keys
+                .sorted()
             guard let spare = spares.first(where: { original[$0]?.shard == shard }) ?? spares.first else { continue }
             progress.roles[spare]?.shard = shard
         }
@@ -114,23 +119,26 @@ extension RolloutController {
 
     /// Of the servers that are in the wrong shard, one from the largest shard. In a chain of moves that is the shard
     /// that has just gained a replica, so only the first shard of the chain is ever short of one.
-    private func nextMover(_ actual: [String: ShardRole]) -> String? {
-        let movers = members.map(\.name).filter { name in
-            guard let present = actual[name], let intended = progress.roles[name] else { return false }
+    private func nextMisplacedServer(_ actualRoles: [String: ShardRole]) -> String? {
+        let misplacedServers = members.map(\.name).filter { name in
+            guard let present = actualRoles[name], let intended = progress.roles[name] else { return false }
             return present.shard != intended.shard
         }
-        return movers.max { Self.size(of: actual[$0]?.shard, actual) < Self.size(of: actual[$1]?.shard, actual) }
+        return misplacedServers.max {
+            Self.serverCount(of: actualRoles[$0]?.shard, actualRoles)
+                < Self.serverCount(of: actualRoles[$1]?.shard, actualRoles)
+        }
     }
 
-    private func replicateIntendedMaster(_ replica: String, _ actual: [String: ShardRole]) -> RolloutDecision {
-        guard let master = progress.roles[replica].flatMap({ Self.master(of: $0.shard, actual) }) else {
+    private func replicateIntendedMaster(_ replica: String, _ actualRoles: [String: ShardRole]) -> RolloutDecision {
+        guard let master = progress.roles[replica].flatMap({ Self.master(of: $0.shard, actualRoles) }) else {
             return .wait("the new master of \(replica) does not answer")
         }
         return .perform(.replicate(replica, master: master))
     }
 
-    /// Until its full resync has ended, a reassigned replica has the keys of its old shard. If its new master died, it
-    /// could still win the election, and the new shard would lose its keys.
+    /// Sets `cluster-replica-no-failover` on a server that is about to change shards. It has its old shard's keys until
+    /// its full resync ends, so if it won an election before that, the new shard would lose its data.
     mutating func barFromElections(_ replica: String) -> RolloutDecision? {
         guard let status = status(of: replica), status.settings[Self.noFailover] == "no" else { return nil }
         progress.barredReplicas[replica] = status.shardMasterID.text
@@ -153,7 +161,7 @@ extension RolloutController {
             let hasMoved = status.shardMasterID.text != oldMaster
             // Until its shard has given up its last slot, the cluster may look unhealthy although nothing has failed.
             if !hasMoved, progress.draining.contains(replica), awaitAnswers() == nil { continue }
-            let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMover(cluster.roles) == replica
+            let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMisplacedServer(cluster.roles) == replica
             let isResyncing = hasMoved && status.master != nil && !status.isInSync
             if isAboutToMove || isResyncing { continue }
             return .perform(.configure([replica], directive: Self.noFailover, value: "no"))
@@ -176,13 +184,14 @@ extension RolloutController {
         return .perform(.configure(withLowBarrier, directive: Self.migrationBarrier, value: Self.highBarrier))
     }
 
+    /// Restores the original `cluster-migration-barrier`, for one group of servers with the same value per call.
     private mutating func resumeMigration() -> RolloutDecision? {
-        let raised = progress.original.migrationBarriers.filter {
+        let barriersToRestore = progress.original.migrationBarriers.filter {
             status(of: $0.key)?.settings[Self.migrationBarrier] != $0.value
         }
-        progress.original.migrationBarriers = raised
-        guard let value = raised.values.min() else { return nil }
-        let servers = raised.filter { $0.value == value }.keys.sorted()
+        progress.original.migrationBarriers = barriersToRestore
+        guard let value = barriersToRestore.values.min() else { return nil }
+        let servers = barriersToRestore.filter { $0.value == value }.keys.sorted()
         return .perform(.configure(servers, directive: Self.migrationBarrier, value: value))
     }
 
@@ -192,11 +201,12 @@ extension RolloutController {
         guard members.allSatisfy({ $0.status != nil && $0.status?.settings[Self.migrationBarrier] == nil }) else {
             return nil
         }
-        let actual = cluster.roles
-        guard let mover = nextMover(actual), let role = actual[mover], !role.isMaster,
-            Self.size(of: role.shard, actual) > Self.size(of: role.shard, progress.roles)
+        let actualRoles = cluster.roles
+        guard let misplacedServer = nextMisplacedServer(actualRoles), let role = actualRoles[misplacedServer],
+            !role.isMaster,
+            Self.serverCount(of: role.shard, actualRoles) > Self.serverCount(of: role.shard, progress.roles)
         else { return nil }
-        return replicateIntendedMaster(mover, actual)
+        return replicateIntendedMaster(misplacedServer, actualRoles)
     }
 
     // MARK: Handovers
@@ -206,6 +216,7 @@ extension RolloutController {
     func successor(of master: String) -> String? {
         guard let id = status(of: master)?.id else { return nil }
         let shard = cluster.roles[master]?.shard
+        // Compared field by field; the lowest rank wins.
         func rank(_ server: ObservedCluster.Server) -> (leavesShard: Int, staysReplica: Int, mastersOnWorker: Int) {
             let role = progress.roles[server.name]
             let leavesShard = role?.shard == shard ? 0 : 1
@@ -221,8 +232,10 @@ extension RolloutController {
         return handOver(from: master, to: replica)
     }
 
-    /// A handover that can't win its election pauses writes for seconds. A replica runs for election at most once in
-    /// four node timeouts, and masters vote once in two node timeouts for the replicas of any one server.
+    /// Requests CLUSTER FAILOVER once the election can succeed, because a failed one pauses writes for seconds.
+    ///
+    /// A replica runs for election at most once in four node timeouts, and masters vote once in two node timeouts for
+    /// the replicas of any one server. Both waits have a margin of 1 s.
     private mutating func handOver(from master: String, to replica: String) -> RolloutDecision {
         let timeout = max(plan.nodeTimeout, 1)
         guard hasPassed(4 * timeout + 1, since: progress.elections[replica]),

@@ -5,11 +5,13 @@ import RedisCluster
 extension RolloutController {
     // MARK: Settings
 
+    /// Carries out a `.configure` step, and records the old value for an undo. Nil for any other kind of step.
     mutating func configure(_ step: RolloutStep) -> RolloutDecision? {
         guard case .configure(let server, let directive, let value, let needsResize) = step else { return nil }
         if let decision = awaitAnswer(of: server) { return decision }
-        if let old = status(of: server)?.settings[directive], progress.original.settings[server]?[directive] == nil {
-            progress.original.settings[server, default: [:]][directive] = old
+        if let oldValue = status(of: server)?.settings[directive], progress.original.settings[server]?[directive] == nil
+        {
+            progress.original.settings[server, default: [:]][directive] = oldValue
         }
         // Without more memory, this setting must wait until the pods have restarted.
         if needsResize, progress.cannotResize, steps[progress.step] != .verify { return nil }
@@ -28,6 +30,7 @@ extension RolloutController {
         return nil
     }
 
+    /// Requests CONFIG SET unless the server already has the value.
     func set(_ directive: String, to value: String, on server: String) -> RolloutDecision? {
         guard let status = status(of: server) else { return awaitAnswer(of: server) }
         guard let actual = status.settings[directive] else { return .stop("\(server) refuses CONFIG GET \(directive)") }
@@ -50,8 +53,8 @@ extension RolloutController {
 
     /// Sets `maxmemory` to 25 % more than the server used when the step began.
     mutating func raiseMaxmemory(of server: String) -> RolloutDecision? {
-        guard let used = status(of: server)?.usedMemory else { return awaitAnswer(of: server) }
-        let bytes = progress.raisedMaxmemory[server] ?? used + used / 4
+        guard let usedMemory = status(of: server)?.usedMemory else { return awaitAnswer(of: server) }
+        let bytes = progress.raisedMaxmemory[server] ?? usedMemory + usedMemory / 4
         progress.raisedMaxmemory[server] = bytes
         return set("maxmemory", to: "\(bytes)", on: server)
     }
@@ -64,28 +67,30 @@ extension RolloutController {
     mutating func attach(_ server: String, toShardOf member: String) -> RolloutDecision? {
         guard let serverStatus = status(of: server) else { return awaitAnswer(of: server) }
         let roles = cluster.roles
-        guard let shard = roles[member]?.shard, let name = Self.master(of: shard, roles), let master = status(of: name)
+        guard let shard = roles[member]?.shard, let masterName = Self.master(of: shard, roles),
+            let master = status(of: masterName)
         else { return awaitAnswer(of: member) ?? .wait("the shard of \(member) has no master") }
-        guard name != server else { return nil }
+        guard masterName != server else { return nil }
         if serverStatus.master == nil, serverStatus.ownsSlots || serverStatus.hasKeys {
             return .stop("\(server) has slots or keys of its own, so it can't become a replica")
         }
         // A server that was removed still knows the cluster, which has forgotten it.
         guard let peer = serverStatus.peer(master.id), peer.isReachable, master.peer(serverStatus.id) != nil else {
-            return .perform(.meet([server], other: name))
+            return .perform(.meet([server], other: masterName))
         }
-        guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(name)") }
-        guard serverStatus.master == master.id else { return .perform(.replicate(server, master: name)) }
+        guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(masterName)") }
+        guard serverStatus.master == master.id else { return .perform(.replicate(server, master: masterName)) }
         return resetOldAddress()
     }
 
     func forget(_ id: NodeName) -> RolloutDecision? {
-        let aware = members.filter { $0.status?.peer(id) != nil }.map(\.name)
-        return aware.isEmpty ? nil : .perform(.forget(id, on: aware))
+        let serversThatKnowID = members.filter { $0.status?.peer(id) != nil }.map(\.name)
+        return serversThatKnowID.isEmpty ? nil : .perform(.forget(id, on: serversThatKnowID))
     }
 
     // MARK: Repairs
 
+    /// Completes the slot migrations that were left open (MIGRATING or IMPORTING), one slot at a time.
     mutating func finishMigrations() -> RolloutDecision? {
         for server in members where server.status?.master == nil {
             guard let contents = server.status?.contents, let slot = contents.openSlots.min() else { continue }
@@ -103,6 +108,7 @@ extension RolloutController {
         return awaitAnswers()
     }
 
+    /// Has each server that can't reach the first member run CLUSTER MEET with it, then waits for a healthy cluster.
     func reconnect() -> RolloutDecision? {
         if let decision = awaitAnswers() { return decision }
         guard let first = members.first, let id = first.status?.id else { return nil }
@@ -111,8 +117,8 @@ extension RolloutController {
         return awaitHealth()
     }
 
-    /// Since Redis 7.2, servers gossip a CLUSTER FORGET for a minute. So a server that an undo has removed may be
-    /// dropped again after it has rejoined.
+    /// Repeats CLUSTER MEET for an added server that no member knows any more. Since Redis 7.2, a CLUSTER FORGET is
+    /// gossiped for a minute, so a server that rejoins soon after an undo can be dropped again.
     func meetForgotten() -> RolloutDecision? {
         guard let master = cluster.shards.first?.master else { return nil }
         let forgotten = members.first { server in

@@ -1,21 +1,26 @@
 import RedisCluster
 
 /// Moving slots, one verified batch at a time. A step returns the next decision, or nil once it is complete.
+///
+/// A batch moves either key by key, with redis-cli, or by the servers' atomic slot migration. `move` starts it and
+/// saves it in `progress.move`, and `verifyMove` checks the result. An "open" slot is still MIGRATING or IMPORTING.
 extension RolloutController {
     /// redis-cli may outlive the run that started it. A move counts as ended after this long without a change, s.
     private static let idleSeconds: Double = 5
-    /// One failure may be that of a server. After this many, the cause is likely to be an ACL or a module.
+    /// After this many failed atomic migrations in a row, slots move key by key. A single failure may be transient, but
+    /// repeated ones suggest an ACL or a module as the cause.
     private static let maxAtomicFailures: Int = 2
 
     /// Slots move only in a healthy cluster whose servers agree on their owners.
     func awaitAgreement() -> RolloutDecision? {
         if let decision = awaitHealth() { return decision }
         guard cluster.isWritable else { return .wait("some slots take no writes") }
-        let counts = Dictionary(cluster.shards.map { ($0.status.id, $0.slotCount) }) { _, last in last }
-        let behind = members.first { $0.status?.contents.slotCounts != counts }
-        return behind.map { .wait("\($0.name) has not learnt the owners of all slots") }
+        let slotCountsByMaster = Dictionary(cluster.shards.map { ($0.status.id, $0.slotCount) }) { _, last in last }
+        let laggingServer = members.first { $0.status?.contents.slotCounts != slotCountsByMaster }
+        return laggingServer.map { .wait("\($0.name) has not learnt the owners of all slots") }
     }
 
+    /// Moves slots from the largest shard to the smallest, until the smallest has an even share.
     mutating func balanceSlots() -> RolloutDecision? {
         if let decision = awaitAgreement() { return decision }
         let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
@@ -29,6 +34,7 @@ extension RolloutController {
         if let decision = attachDrainedServers() ?? awaitAgreement() { return decision }
         let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
         let stayingCount = shards.count { !progress.draining.contains($0.master) }
+        // Choose the shards to drain, unless an earlier choice still leaves exactly `count` shards.
         if shards.count <= count || stayingCount != count {
             progress.draining = cluster.surplusShards(keeping: count, leaving: leaving).flatMap(\.servers)
         }
@@ -57,18 +63,22 @@ extension RolloutController {
             let stayingShard = cluster.shards.first(where: { !progress.draining.contains($0.master) })
         else { return nil }
         let roles = cluster.roles
-        let idle = members.filter { progress.draining.contains($0.name) && $0.status != nil && roles[$0.name] == nil }
-        guard let server = idle.first(where: { $0.status?.master != nil }) ?? idle.first else { return nil }
+        let shardlessServers = members.filter {
+            progress.draining.contains($0.name) && $0.status != nil && roles[$0.name] == nil
+        }
+        guard let server = shardlessServers.first(where: { $0.status?.master != nil }) ?? shardlessServers.first else {
+            return nil
+        }
         return attach(server.name, toShardOf: stayingShard.master)
     }
 
-    /// Starts the next batch, which has at most `wanted` slots.
-    mutating func move(_ wanted: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
+    /// Starts the next batch, which has at most `maxSlots` slots.
+    mutating func move(_ maxSlots: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
         let methods = Set(members.compactMap { $0.status?.contents.method })
         let mayBeAtomic = methods.count == 1 && failedAtomicMoves < Self.maxAtomicFailures
         let method = mayBeAtomic ? source.status.contents.method : .keyByKey
         // Slots differ in size, so a batch of average ones takes at most half of the target's free memory.
-        var count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot))
+        var count = min(maxSlots, method.batchSize(bytesPerSlot: source.bytesPerSlot))
         if let capacity = target.capacity {
             let freeBytes = capacity - target.status.usedMemory
             let fittingSlots = Int(freeBytes / 2 / max(1, source.bytesPerSlot))
@@ -76,8 +86,8 @@ extension RolloutController {
         }
         if let shortage = target.shortage(for: source.bytesPerSlot * Int64(count)) { return .stop(shortage) }
         let slots = source.lowestSlots(count)
-        let newcomers = target.slotCount == 0 ? target.servers : [target.master]
-        if let decision = requireEqual(newcomers, to: source.master) { return decision }
+        let serversToCompare = target.slotCount == 0 ? target.servers : [target.master]
+        if let decision = requireEqual(serversToCompare, to: source.master) { return decision }
         if method == .keyByKey, let decision = requireSmallKeys(in: slots, from: source.master, to: target.master) {
             return decision
         }
@@ -109,12 +119,14 @@ extension RolloutController {
         let source = shard(move.source)
         let contents = [source, target].compactMap { $0?.status.contents }
         let openSlot = contents.flatMap(\.openSlots).min()
-        let moving = RolloutDecision.wait("slots may still be moving to \(target.master)")
-        if contents.contains(where: \.hasAtomicMigration) { return moving }
-        if openSlot != nil || target.slotCount < move.target.slots + move.count {
+        let waitForMove = RolloutDecision.wait("slots may still be moving to \(target.master)")
+        if contents.contains(where: \.hasAtomicMigration) { return waitForMove }
+        let expectedSlotCount: Int = move.target.slots + move.count
+        if openSlot != nil || target.slotCount < expectedSlotCount {
+            // The batch is incomplete. This sum changes for as long as slots or keys are still moving.
             let activity = contents.reduce(Int64(target.slotCount)) { $0 + $1.migrateCalls }
             if lastActivity?.count != activity { lastActivity = (activity, now) }
-            guard hasPassed(Self.idleSeconds, since: lastActivity?.time) else { return moving }
+            guard hasPassed(Self.idleSeconds, since: lastActivity?.time) else { return waitForMove }
         }
         if let openSlot {
             // Clients may miss the keys of an open slot, so this does not wait for the other servers.

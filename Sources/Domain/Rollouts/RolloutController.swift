@@ -8,7 +8,7 @@ import RedisCluster
 /// The function for each step returns nil once the step's state holds. So `a() ?? b()` means: reach the state of `a`,
 /// and only then that of `b`. Every decision must pass `checkInvariants`.
 package struct RolloutController: Sendable {
-    /// A library's topology refresh may first wait 10 s for the address of a pod that was replaced earlier.
+    /// Long enough for a client library's topology refresh, which may first spend 10 s on a replaced pod's old address.
     package static let defaultRedirectionSeconds: Double = 15
 
     package let plan: RolloutPlan
@@ -19,13 +19,15 @@ package struct RolloutController: Sendable {
     let steps: [RolloutStep]
     package internal(set) var progress: RolloutProgress
 
-    /// The current observation, and its time.
+    /// The current observation.
     private(set) var cluster = ObservedCluster(servers: [])
+    /// The time of the current observation, s.
     private(set) var now: Double = 0
     /// The last action of this step that has succeeded.
     private var lastSuccess: RolloutAction?
     /// A number that changes while slots move, and when it last did.
     var lastActivity: (count: Int64, time: Double)?
+    /// The time of the last observation that the audit has recorded, s.
     var lastObservation: Double?
     /// When a file system was first seen waiting to grow.
     var expansionStart: Double?
@@ -33,6 +35,7 @@ package struct RolloutController: Sendable {
     var differences: [Objection] = []
     /// The atomic migrations in a row that have moved no slot.
     var failedAtomicMoves: Int = 0
+    /// Set only by tests.
     var disabledSafeguard: Safeguard?
 
     package init(_ plan: RolloutPlan, progress: RolloutProgress) {
@@ -81,7 +84,7 @@ package struct RolloutController: Sendable {
         return decision
     }
 
-    /// Passes the steps whose state holds, and returns the decision of the first other one.
+    /// Skips the steps whose goal is already reached, and returns the decision of the first unfinished one.
     private mutating func advance() -> RolloutDecision {
         if let decision = readmitToElections() ?? compareStartedServers() { return decision }
         for server in members where !progress.isUndoing && server.pod?.isReady != false {
@@ -111,18 +114,19 @@ package struct RolloutController: Sendable {
     /// How a cluster differs from the state in which the finished rollout left it; nil if it does not.
     package func drift(of observed: ObservedCluster, at time: Double) -> String? {
         // Run the last step, which verifies the result, on a copy of the controller.
-        var check = self
-        check.progress.step = steps.count - 1
-        check.progress.elections = [:]
-        check.progress.demotions = [:]
-        check.progress.masters = observed.roles.filter(\.value.isMaster).keys.sorted()
-        switch check.next(after: observed, at: time) {
+        var verifier = self
+        verifier.progress.step = steps.count - 1
+        verifier.progress.elections = [:]
+        verifier.progress.demotions = [:]
+        verifier.progress.masters = observed.roles.filter(\.value.isMaster).keys.sorted()
+        switch verifier.next(after: observed, at: time) {
         case .done: return nil
         case .wait(let reason), .stop(let reason): return reason
         case .perform, .inspect: return "its roles or settings differ"
         }
     }
 
+    /// The next decision for one step; nil if the step is complete.
     private mutating func decide(_ step: RolloutStep) -> RolloutDecision? {
         switch step {
         case .note(let text): once(.tell(text))
@@ -181,6 +185,7 @@ package struct RolloutController: Sendable {
         return awaitWorkloads() ?? hold()
     }
 
+    /// Writes or reverts the Kubernetes objects, with the hold in place if the plan uses one.
     private mutating func change(_ action: RolloutAction) -> RolloutDecision? {
         if !progress.hasBegunChange { progress.original.generations = cluster.workloads.map(\.generation) }
         progress.hasBegunChange = true
@@ -189,12 +194,14 @@ package struct RolloutController: Sendable {
         return once(action)
     }
 
+    /// The last step: checks health, new servers, pod templates, settings and roles against the plan.
     private mutating func verify() -> RolloutDecision? {
         if let decision = awaitWorkloads() ?? awaitHealth() ?? stopForDifferences() { return decision }
-        if !progress.isUndoing, let new = plan.servers.first(where: { $0.isNew && !progress.joined.contains($0.name) }),
+        if !progress.isUndoing,
+            let missingServer = plan.servers.first(where: { $0.isNew && !progress.joined.contains($0.name) }),
             plan.unverifiable == nil
         {
-            return .wait("\(new.name) has not joined the cluster")
+            return .wait("\(missingServer.name) has not joined the cluster")
         }
         if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
             return Self.stop(forForeignChangeOf: "the pod template of \(server.name)")
@@ -208,11 +215,11 @@ package struct RolloutController: Sendable {
     /// shard can't fail over.
     private func awaitFlags() -> RolloutDecision? {
         let flagged = Set(members.flatMap { $0.status?.ineligible ?? [] })
-        let outdated = members.first { server in
+        let wronglyFlagged = members.first { server in
             guard let status = server.status else { return false }
             return flagged.contains(status.id) && !status.ineligible.contains(status.id)
         }
-        return outdated.map { .wait("some servers still flag \($0.name) nofailover") }
+        return wronglyFlagged.map { .wait("some servers still flag \($0.name) nofailover") }
     }
 
     // MARK: The observation
@@ -247,9 +254,9 @@ package struct RolloutController: Sendable {
     }
 
     private func awaitSync(of servers: [String]) -> RolloutDecision? {
-        let behind = servers.first { status(of: $0)?.isInSync != true && status(of: $0)?.ownsSlots != true }
-        guard let behind else { return nil }
-        return resetOldAddress() ?? .wait("\(behind) is not in sync with its master")
+        let unsyncedServer = servers.first { status(of: $0)?.isInSync != true && status(of: $0)?.ownsSlots != true }
+        guard let unsyncedServer else { return nil }
+        return resetOldAddress() ?? .wait("\(unsyncedServer) is not in sync with its master")
     }
 
     func awaitHealth() -> RolloutDecision? {
@@ -262,6 +269,7 @@ package struct RolloutController: Sendable {
         return resetOldAddress() ?? meetForgotten() ?? .wait(problem)
     }
 
+    /// Records the times of promotions and demotions, and which new servers have joined the cluster.
     private mutating func noteChangedRoles() {
         for server in cluster.servers {
             guard let status = server.status, status.ownsSlots != progress.masters.contains(server.name) else {

@@ -1,4 +1,7 @@
 /// The steps that change a cluster, and the cluster that they were planned for. It is saved as JSON in a patch folder.
+///
+/// `--patch` writes the plan, and `RolloutController` carries it out for `rehearse apply`. A nil `Bool?` means false,
+/// and a nil reason (`refusal`, `unverifiable`, `irreversible`, `oneWay`) means that the restriction does not apply.
 package struct RolloutPlan: Sendable, Equatable, Codable {
     package static let currentFormat: String = "rehearse.plan/v1"
     package static let fileName: String = "rehearse.plan"
@@ -115,9 +118,10 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var faultDomains: FaultDomains?
     package var warnings: [String]?
     package var sections: [Section]
+    /// The change of Kubernetes objects; nil if the plan changes none.
     package var change: ObjectChange?
     package var claims: [ClaimChange]?
-    /// What the user must do afterwards, so that the next deployment keeps the change.
+    /// Instructions for the user, so that the next deployment does not revert the change.
     package var reminder: String?
     /// Nil if the rollout was not simulated.
     package var cost: RolloutCost?
@@ -152,7 +156,7 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         return Set(names + (startsServers ? [RolloutController.noFailover] : [])).sorted()
     }
 
-    /// It restarts or adds servers of a running cluster.
+    /// Whether the plan restarts or adds servers of a running cluster.
     package var startsServers: Bool {
         change?.isInstallation != true
             && (restartsPods || steps.contains(where: \.deletesPods) || servers.contains(where: \.isNew))
@@ -218,13 +222,14 @@ package struct KubernetesTarget: Sendable, Equatable, Codable {
     /// The command in a server's container that reads Redis commands from its standard input. It finds the password
     /// there.
     package var client: [String]
-    /// The same for `--cluster`, which is appended.
+    /// The command in a server's container to which `--cluster` and its arguments are appended.
     package var clusterManager: [String]
     /// The port for CLUSTER MEET.
     package var port: Int
     /// The commands for pods with another image, by its name without the registry. Valkey may have no redis-cli.
     package var otherImages: [String: KubernetesTarget]?
 
+    /// The target for pods with this image: its entry in `otherImages`, or else this target.
     package subscript(image image: String) -> KubernetesTarget {
         get { otherImages?[Self.name(of: image)] ?? self }
         set {
@@ -234,6 +239,7 @@ package struct KubernetesTarget: Sendable, Equatable, Codable {
         }
     }
 
+    /// An image's name and tag, without its registry, path and digest.
     private static func name(of image: String) -> String {
         String(image.prefix { $0 != "@" }.split(separator: "/").last ?? "")
     }

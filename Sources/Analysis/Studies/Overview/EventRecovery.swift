@@ -4,37 +4,44 @@ import Survival
 import SystemModel
 import Wording
 
-/// Finds the operator's action that ends an event.
+/// Finds the manual intervention that ends the downtime of an overview event.
 ///
-/// The commands for one worker can destroy the cluster if another has died. So the action for an event that can hit
-/// several workers or zones names none of them, and has separate commands for each.
+/// An event such as "a worker dies" covers several subjects: the workers or zones that it can hit. The commands for one
+/// subject can destroy the cluster if a different one has failed. So an intervention for several subjects has a generic
+/// title, and a shell script with one branch per subject.
 struct EventRecovery {
     private typealias Remedies = [Intervention.Remedy]
 
     let assessment: Assessment
 
-    /// The action that ends one fault more often than waiting does.
+    /// An intervention that ends the fault more often than waiting does; nil if none is found.
+    ///
+    /// - Parameter recoveryRate: the fraction of runs that recover without intervention.
     func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
         try search(fault).find(
             insteadOf: recoveryRate, most: SampleSize(assessment.model).comparisons, assessment.effort)
     }
 
+    /// One intervention for all of the event's subjects; nil if none is found for the worst subject.
     func intervention(for event: OverviewEvent) throws(Interrupted) -> Intervention? {
         guard let worst = try intervention(after: event.result) else { return nil }
         guard event.subjects.count > 1 else { return worst }
-        var used: [Remedies] = [worst.remedies]
+        var distinctRemedies: [Remedies] = [worst.remedies]
         var bySubject: [Intervention.ForSubject] = instructions(worst.remedies, for: event.result)
         // For the other workers or zones, first try the remedies of the worst one.
         for result in event.otherResults {
-            var found: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
-            if found == nil { found = try intervention(after: result) }
-            if let found, !used.contains(found.remedies) { used.append(found.remedies) }
-            bySubject += instructions(found?.remedies ?? [], for: result)
+            var effective: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
+            if effective == nil { effective = try intervention(after: result) }
+            if let effective, !distinctRemedies.contains(effective.remedies) {
+                distinctRemedies.append(effective.remedies)
+            }
+            bySubject += instructions(effective?.remedies ?? [], for: result)
         }
         bySubject.sort { $0.subject < $1.subject }
         let place = Place(event.result.faults[0], in: assessment.state)
         return Intervention(
-            title: title(of: used, place), commands: script(bySubject, place), risk: risk(of: used, place),
+            title: title(of: distinctRemedies, place), commands: script(bySubject, place),
+            risk: risk(of: distinctRemedies, place),
             at: worst.at,
             recovered: worst.recovered, outage: worst.outage, setting: worst.setting, remedies: worst.remedies,
             bySubject: bySubject)
@@ -49,11 +56,12 @@ struct EventRecovery {
         return InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
     }
 
+    /// The commands that carry out `remedies`, for each worker or zone that `result` covers.
     private func instructions(_ remedies: Remedies, for result: FaultResult) -> [Intervention.ForSubject] {
         result.faults.map { search($0).instructions(remedies, for: $0.domainName) }
     }
 
-    // MARK: Words
+    // MARK: Title, risk and script
 
     /// The kind of place that a fault hits.
     private struct Place {
@@ -98,7 +106,9 @@ struct EventRecovery {
         let branches: [String] = bySubject.flatMap { entry -> [String] in
             let commands: [String] =
                 entry.commands.isEmpty ? ["echo \(Phrase.shellQuoted(entry.title))"] : entry.commands
-            return ["\(Phrase.shellQuoted(entry.subject)))"] + (commands + [";;"]).map { "    \($0)" }
+            let casePattern: String = Phrase.shellQuoted(entry.subject) + ")"
+            let body: [String] = (commands + [";;"]).map { "    \($0)" }
+            return [casePattern] + body
         }
         let hint: String = Phrase.shellQuoted("set AFFECTED to the \(place.noun), as this script names it")
         return ["case \"${AFFECTED:-}\" in"] + branches + ["*) echo \(hint) >&2; false ;;", "esac"]

@@ -3,6 +3,9 @@ import Statistics
 package import Survival
 
 /// One line of the overview: faults of one kind that have a similar result.
+///
+/// `problem(within:)` picks the most serious finding in the results, and `status` turns it into the line's label.
+/// `OverviewStudy` fills in `rescue` and `fix` after the simulation.
 package struct OverviewEvent: Sendable {
     /// The word that leads the line.
     package enum Status: String, Sendable, CaseIterable {
@@ -17,7 +20,7 @@ package struct OverviewEvent: Sendable {
         case ok
     }
 
-    /// "worker node2 dies"
+    /// The event's description, such as "worker node2 dies".
     package let phrase: String
     /// The worst result among its faults.
     package let result: FaultResult
@@ -27,11 +30,11 @@ package struct OverviewEvent: Sendable {
     package let verdict: Verdict
     /// The workers, zones or masters that this event covers, worst first; empty if it has no subject.
     package let subjects: [String]
-    /// The subjects that no run simulated, because they are like others that were.
+    /// The number of subjects that were skipped because they are equivalent to simulated ones.
     package let notSimulated: Int
-    /// The number of subjects of this kind in all.
+    /// The number of subjects that this kind of fault can hit, including those of other events.
     package let total: Int
-    /// The default downtime limit, or a lower one of a gate that the event misses, ns.
+    /// The acceptable downtime in ns: the default, or the lower limit of a gate (see `missesGate`).
     package internal(set) var limit: Double
     /// Its downtime fails a gate, one of the user's pass-or-fail requirements.
     var missesGate: Bool = false
@@ -43,7 +46,7 @@ package struct OverviewEvent: Sendable {
 
     /// The result with all advised changes applied.
     package struct Fix: Sendable {
-        /// The step that brings the improvement, from 1.
+        /// The number of the plan's step that brings the improvement, counted from 1.
         package let step: Int
         package let result: FaultResult
         package let status: Status
@@ -65,6 +68,7 @@ package struct OverviewEvent: Sendable {
     /// The reason why an event is DOWN or WARN, the worst first.
     package enum Problem: Sendable, Equatable {
         case stopsWrites, losesKeys, neverResyncs, neverRecovers, doesNotFit
+        /// A drain or rolling restart never finishes.
         case hangs
         /// The 99th percentile of the downtime, ns, is over the limit.
         case slow(Double)
@@ -82,7 +86,7 @@ package struct OverviewEvent: Sendable {
             [.stopsWrites, .losesKeys, .neverResyncs, .neverRecovers, .doesNotFit].contains(self)
         }
 
-        /// It is the same for every event.
+        /// Whether the problem is the cluster's size, which affects every event alike.
         package var isOfCapacity: Bool { self == .doesNotFit || self == .mayNotFit }
 
         /// - Parameter downtime: ns.
@@ -101,7 +105,9 @@ package struct OverviewEvent: Sendable {
         package init(ifFull run: FaultRun) { self = .ifFull(Problem(run.harm ?? .tooSlow, downtime: run.downtime)) }
     }
 
-    /// - Parameter explicitLimit: ns; nil for the default limit.
+    /// The most serious problem; nil if there is none.
+    ///
+    /// - Parameter explicitLimit: a downtime limit in ns that replaces `limit`, and applies even if `isSlowByNature`.
     package func problem(within explicitLimit: Double? = nil) -> Problem? {
         let harms = [verdict.harm, result.runs.harm].compactMap(\.self)
         if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .stopsWrites }
@@ -110,11 +116,11 @@ package struct OverviewEvent: Sendable {
         if harms.contains(.noRecovery) { return .neverRecovers }
         if harms.contains(.doesNotFit) { return .doesNotFit }
         if harms.contains(.hangs) { return .hangs }
-        let tail = result.downtime.p99.value
+        let p99Downtime = result.downtime.p99.value
         if let explicitLimit {
-            if tail > explicitLimit { return .slow(tail) }
-        } else if tail > limit, !isSlowByNature {
-            return .slow(tail)
+            if p99Downtime > explicitLimit { return .slow(p99Downtime) }
+        } else if p99Downtime > limit, !isSlowByNature {
+            return .slow(p99Downtime)
         }
         if leavesServerMissing { return .leavesServerMissing }
         if let drift, drift.isLasting { return .drifts(drift.kind) }
@@ -126,6 +132,7 @@ package struct OverviewEvent: Sendable {
         !missesGate && result.downtime.p99.value > limit && result.runs.allSatisfy { $0.avoidableDowntime <= limit }
     }
 
+    /// Whether most runs end with a missing replica or pod that the fault itself does not explain.
     private var leavesServerMissing: Bool {
         let lacksReplica = result.aftermath.withoutReplica.value > 0.5
         let lacksPod = result.aftermath.withoutPod.value > 0.5
@@ -137,9 +144,11 @@ package struct OverviewEvent: Sendable {
     package var status: Status {
         if let problem = problem() { return problem.isDown ? .down : .warn }
         guard verdict.isSurvival else { return .unknown }
-        return result.downtime.p99.value > 0.9 * limit && !isSlowByNature ? .close : .ok
+        let isNearLimit: Bool = result.downtime.p99.value > 0.9 * limit
+        return isNearLimit && !isSlowByNature ? .close : .ok
     }
 
+    /// The rank for sorting; higher is worse.
     fileprivate var severity: Int {
         if result.isDown { return 3 }
         if status == .down { return 2 }
@@ -148,7 +157,7 @@ package struct OverviewEvent: Sendable {
 }
 
 extension [OverviewEvent] {
-    /// First by whether writes resume at all, then by downtime. The order of equals is kept.
+    /// The events by descending severity, then by descending median downtime. The sort is stable.
     package var worstFirst: [OverviewEvent] {
         enumerated().sorted { one, other in
             let first = (one.element.severity, one.element.result.downtime.p50.value)

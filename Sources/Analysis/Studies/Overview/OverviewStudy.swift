@@ -3,8 +3,11 @@ import Statistics
 package import Survival
 
 /// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
+///
+/// The study is built in stages. `simulate` produces the events. `apply`, `findBreakingPoints`, `findInterventions` and
+/// `setFixes` then add to them.
 package struct OverviewStudy: Sendable {
-    /// The worst first.
+    /// The lines of the overview, worst first.
     package private(set) var events: [OverviewEvent] = []
     /// The results of each kind that was simulated.
     package private(set) var results: [FaultKind: [FaultResult]] = [:]
@@ -20,6 +23,7 @@ package struct OverviewStudy: Sendable {
             ?? assessment.state.verdict(of: kind)
     }
 
+    /// The effects of losing a worker or a zone.
     package var losses: WorkerLosses {
         WorkerLosses(assessment.state, [.loseWorker, .loseZone].flatMap { results[$0] ?? [] })
     }
@@ -36,15 +40,15 @@ package struct OverviewStudy: Sendable {
         throws(Interrupted)
     {
         let grouping = EventGrouping(assessment: assessment)
-        let shown = kinds.filter(grouping.isShown)
-        let finished = assessment.effort.finishedResults(of: shown) { [assessment] kind in
+        let shownKinds = kinds.filter(grouping.isShown)
+        let finished = assessment.effort.finishedResults(of: shownKinds) { [assessment] kind in
             onStart(kind)
             let results = try assessment.results(of: kind)
             return (results: results, events: grouping.events(results))
         }
-        for case (let kind, let found?) in zip(shown, finished) {
-            results[kind] = found.results
-            events = (events + found.events).worstFirst
+        for case (let kind, let simulated?) in zip(shownKinds, finished) {
+            results[kind] = simulated.results
+            events = (events + simulated.events).worstFirst
         }
         if finished.contains(where: { $0 == nil }) { throw Interrupted() }
     }
@@ -54,7 +58,8 @@ package struct OverviewStudy: Sendable {
         events = (events + EventGrouping(assessment: assessment).events(results)).worstFirst
     }
 
-    /// Makes each event that is too slow for a gate WARN, so that the table agrees with the gate.
+    /// Lowers the downtime limit of each event that is too slow for one of the user's requirements. The event then
+    /// shows as WARN, in agreement with the failed requirement.
     package mutating func apply(_ requirements: [RequirementResult]) {
         for missed in requirements where missed.verdict == .fails(.tooSlow) {
             for (index, event) in events.enumerated()
@@ -78,6 +83,7 @@ package struct OverviewStudy: Sendable {
         }.compactMap(\.self)
     }
 
+    /// Adds breaking points, keeping the list sorted by workload factor and then by kind of fault.
     package mutating func add(_ points: [BreakingPoint]) {
         func rank(_ point: BreakingPoint) -> (Double, Int) {
             (point.factor, FaultKind.allCases.firstIndex(of: point.kind) ?? 0)
@@ -99,7 +105,7 @@ package struct OverviewStudy: Sendable {
         for index in events.indices { events[index].rescue = rescues[index] }
     }
 
-    /// - Parameter fixes: one for each event.
+    /// - Parameter fixes: one per element of `events`; nil if the plan does not improve that event.
     package mutating func setFixes(_ fixes: [OverviewEvent.Fix?]) {
         for (index, fix) in zip(events.indices, fixes) { events[index].fix = fix }
     }

@@ -50,9 +50,9 @@ struct ApplyCommand: ParsableCommand {
     func run() throws {
         let session = try ApplySession(request(), terminal: StandardTerminal())
         if session.isForKubernetes {
-            let given =
-                connection.arguments.filter { $0.hasPrefix("--") } + (connection.askPassword ? ["--ask-password"] : [])
-            for option in given {
+            var connectionFlags: [String] = connection.arguments.filter { $0.hasPrefix("--") }
+            if connection.askPassword { connectionFlags.append("--ask-password") }
+            for option in connectionFlags {
                 IgnoredOptions.warn(about: option, because: "this plan reaches the servers through kubectl exec")
             }
         }
@@ -72,6 +72,7 @@ struct ApplyCommand: ParsableCommand {
         }
     }
 
+    /// Combines the command line with the environment variables WAIT_SECONDS, REDIRECT_SECONDS and CLI_OPTIONS.
     private func request() throws -> ApplyRequest {
         var request = ApplyRequest(folder: folder)
         request.isApproved = yes
@@ -112,6 +113,7 @@ struct ApplyCommand: ParsableCommand {
     }
 }
 
+/// The options that `apply` passes on to kubectl.
 struct KubectlArguments: ParsableArguments {
     @Option(name: [.short, .long], help: ArgumentHelp("The namespace, if the plan has none.", valueName: "name"))
     var namespace: String?
@@ -143,10 +145,11 @@ struct KubectlArguments: ParsableArguments {
     }
 }
 
+/// Connects an `ApplySession` to standard input and output.
 private struct StandardTerminal: ApplyTerminal {
     var isInterrupted: Bool { Interruption.isRequested }
 
-    /// A rollout goes on if nobody reads its output any more.
+    /// Ignores write errors, so that a closed pipe does not stop a rollout halfway.
     func show(_ line: String) {
         _ = StandardStream.output.write(ArraySlice((PrintableText.line(of: line) + "\n").utf8))
     }

@@ -60,9 +60,9 @@ struct AvailabilityCommand: ParsableCommand {
         let conditions = try gate.read().accepting(planning.accepted)
         let objective = slo.flatMap(AvailabilityTarget.fraction)
         let plan = try planning.request(gate: conditions, objective: objective)
-        let values = try options.values()
-        defer { work.report(values) }
-        var request = AvailabilityRequest(values)
+        let studyOptions = try options.values()
+        defer { work.report(studyOptions) }
+        var request = AvailabilityRequest(studyOptions)
         request.gate = conditions
         request.isStrict = gate.strict
         request.counts = try gate.eventCounts()
@@ -71,6 +71,7 @@ struct AvailabilityCommand: ParsableCommand {
         request.arguments = arguments
         request.plan = noAdvice ? nil : plan
         do {
+            // A table is printed in two parts: the forecast as soon as it is known, and the fixes later.
             let screen = options.output.output.format == .table ? ScreenInParts() : nil
             let answer = try request.answer { screen?.append(Self.lines(of: $0.reportBeforePlan)) }
             try show(answer, on: screen)

@@ -45,12 +45,13 @@ struct CapacityCommand: ParsableCommand {
             are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
             """.reflowed)
 
-    /// A hard limit is exceeded today.
+    /// The exit status if the current workload exceeds a hard limit.
     static let doesNotFit: Int32 = 2
     static let maxRuns = 1000
 
     @OptionGroup var input: OptionalModel
 
+    /// The cluster's files and overrides. `system.words`, the positional arguments, may be empty with --goal.
     var system: ModelOptions { input.options }
 
     @Option(
@@ -108,7 +109,8 @@ struct CapacityCommand: ParsableCommand {
 
     func validate() throws {
         if goal == nil { try system.validate() }
-        if !steps.isEmpty, goal == nil || system.words.isEmpty {
+        let plansChange: Bool = goal != nil && !system.words.isEmpty
+        if !steps.isEmpty, !plansChange {
             throw ValidationError("--with and --skip change a plan: add a cluster and --goal")
         }
         if !accepted.allSatisfy({ $0.hasPrefix(AcceptedRisk.lostKeys) }) {
@@ -167,12 +169,12 @@ struct CapacityCommand: ParsableCommand {
 
     /// Designs a new cluster that meets the goal or, if a cluster is given, finds the smallest change that does.
     private func run(goal: String) throws {
-        let isNew = system.words.isEmpty
-        if isNew, system.chartOptions.chart == nil, !system.values.isEmpty {
+        let designsNewCluster = system.words.isEmpty
+        if designsNewCluster, system.chartOptions.chart == nil, !system.values.isEmpty {
             throw ValidationError("--values needs --chart PATH")
         }
         let cluster: ClusterInput
-        if isNew {
+        if designsNewCluster {
             cluster = try ClusterInput(
                 [], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet))
         } else {
@@ -196,6 +198,7 @@ struct CapacityCommand: ParsableCommand {
         }
     }
 
+    /// Writes the --patch files, prints the answer to --goal, and exits with the status of its outcome.
     private func show(_ answer: GoalOutput) throws {
         var result = answer.result
         if let folder = patch.folder, answer.hasFiles {
@@ -207,8 +210,8 @@ struct CapacityCommand: ParsableCommand {
             stream.write(JUnit.text(of: result.testCases, isComplete: !answer.isInterrupted))
         }
         if patch.folder != nil {
-            let missed = answer.isInterrupted ? "no design is confirmed" : "nothing meets the goal"
-            let reason = result.outcome == .met ? "no change is needed" : missed
+            let reasonIfUnmet = answer.isInterrupted ? "no design is confirmed" : "nothing meets the goal"
+            let reason = result.outcome == .met ? "no change is needed" : reasonIfUnmet
             let lines = answer.hasFiles ? answer.instructions : ["--patch: \(reason), so nothing was written"]
             lines.forEach { Console.error($0) }
         }
@@ -232,6 +235,7 @@ struct CapacityCommand: ParsableCommand {
         return arguments
     }
 
+    /// Measures the live cluster of --from. Returns `base` with the measured values, and the servers' settings.
     private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {
         let seeds = from
         let options = try connection.options()

@@ -12,6 +12,9 @@ import SystemModel
 import Wording
 
 /// Compares a live cluster with a forecast in real time.
+///
+/// It prints the drift (the differences between the model and the live cluster), simulates the scenario, records the
+/// cluster while the user injects the fault, and compares that recording with the simulation.
 struct CompareCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
@@ -86,6 +89,7 @@ struct CompareCommand: ParsableCommand {
         let interval = polling.interval.nanoseconds
         let polls = Polling(views: interval, states: interval)
         let forecast = StageForecast(model: loaded.model, scenario: scenario, polling: polls, options: options)
+        // The closure repeats the forecast with the overrides that make the model match the live cluster.
         preview.printEffect(on: forecast) { overrides in
             let corrected = input.replacing(overrides: input.overrides + overrides)
             let loaded = try corrected.read()
@@ -104,7 +108,7 @@ struct CompareCommand: ParsableCommand {
             Console.error("\(error.description)\(fileExisted && !force ? "; --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)
         }
-        // Ctrl-C may have ended the recording. Installing the handler again clears it, so that the replay can run.
+        // Ctrl-C may have ended the recording. Reinstalling the handler resets `isRequested`, so the replay can run.
         Interruption.install()
         try replayAndReport(loaded, input.absoluteOverrides, survey, options, writer)
     }

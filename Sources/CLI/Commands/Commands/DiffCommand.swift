@@ -88,14 +88,15 @@ struct DiffCommand: ParsableCommand {
         }
     }
 
+    /// Simulates both versions. `folder` has the files for --patch, and is nil if there is no plan.
     private func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
         let gate = try DiffGate(failOn: failOn, accept: accept, policy: policy, clients: libraries.presets)
         let system = options.system
-        let shared = try ClusterInput(
+        let sharedInput = try ClusterInput(
             on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
             host: Terminal(isQuiet: options.progress.isQuiet))
         let chart = system.chartOptions.source(values: system.values)
-        let values = try options.values(for: shared)
+        let values = try options.values(for: sharedInput)
         defer { work.report(values) }
         var survey = DiffSurvey(
             values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
@@ -114,7 +115,8 @@ struct DiffCommand: ParsableCommand {
         let (result, folder) = try answer()
         // Scripts post the output as a comment, so it is Markdown unless a person reads it.
         let format = options.output.output.format
-        if format == .markdown || format.isText && !StandardStream.output.isTerminal {
+        let isPipedText: Bool = format.isText && !StandardStream.output.isTerminal
+        if format == .markdown || isPipedText {
             let stream = ResultStream()
             for line in result.comment(isWide: format == .wide) { stream.line(line) }
             stream.flush()
@@ -122,9 +124,10 @@ struct DiffCommand: ParsableCommand {
         } else {
             try options.output.emit(comparison: result)
         }
-        let refusal = result.clusters.compactMap(\.noPlan).first
+        let reasonForNoPlan = result.clusters.compactMap(\.noPlan).first
         if let path = patch.folder {
-            let reason = refusal ?? (result.gone.isEmpty ? "no server changes" : "the change deletes the cluster")
+            let defaultReason = result.gone.isEmpty ? "no server changes" : "the change deletes the cluster"
+            let reason = reasonForNoPlan ?? defaultReason
             ExitDeadline.lift()
             Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
         }
@@ -135,6 +138,6 @@ struct DiffCommand: ParsableCommand {
                 "\(condition.verdict.rawValue): the limit is \(condition.allowed). \(condition.found)")
         }
         try ExpectationStatus.check(result.gate?.conditions ?? [])
-        if refusal != nil { throw ExitCode.failure }
+        if reasonForNoPlan != nil { throw ExitCode.failure }
     }
 }

@@ -99,19 +99,21 @@ struct ImportCommand: ParsableCommand {
         }
     }
 
+    /// Queries the servers and, with --kubernetes, kubectl, and builds a model called `name`.
     private func read(as name: String) throws -> LiveModel {
         var options = ImportOptions()
         options.watch = .nanoseconds(watch.nanoseconds)
         options.probes = probes
         options.sample = sample
         let seeds = nodes
-        let access = try connection.options()
+        let connectionOptions = try connection.options()
         let importOptions = options
         let objects = try kubernetes.map { selector throws(LiveClusterError) in
             try KubernetesObjects.read(selector: selector, namespace: namespace)
         }
         return try AsynchronousWork.run {
-            try await LiveModel.read(seeds, as: name, objects: objects, options: importOptions, connection: access)
+            try await LiveModel.read(
+                seeds, as: name, objects: objects, options: importOptions, connection: connectionOptions)
         }
     }
 
@@ -129,8 +131,8 @@ struct ImportCommand: ParsableCommand {
         let files = model.files.map(\.name).joined(separator: ", ")
         paragraph("Written", [files])
         paragraph("Measured", model.measured.map { "\($0.path): \($0.value) (\($0.source))" })
-        let guesses = loaded.guessed.map(\.subject).joined(separator: ", ")
-        paragraph("Still estimated", ["\(guesses). Add your own values to \(output)/environment.yaml."])
+        let estimatedSettings = loaded.guessed.map(\.subject).joined(separator: ", ")
+        paragraph("Still estimated", ["\(estimatedSettings). Add your own values to \(output)/environment.yaml."])
         paragraph("Next", ["rehearse run \(Phrase.shellQuoted(output))"])
         stream.flush()
     }

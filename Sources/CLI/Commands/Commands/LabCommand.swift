@@ -112,14 +112,15 @@ struct LabCommand: ParsableCommand {
 
     func run() throws {
         var reporter = WarningReporter(host: Terminal())
-        // With --scenario a single word can only be the model.
-        let words = PositionalArguments(
+        // The positional arguments are [MODEL] [SCENARIO-FILE] [SCENARIO]. A lone scenario name uses the standard
+        // model, but with --scenario a lone argument is the model.
+        let positionals = PositionalArguments(
             [model, named, last].compactMap(\.self), ifNone: scenario == nil ? LabCommand.standardModel : nil)
-        try words.refuseSecondScenario()
-        let input = try ClusterInput(words.paths, overrides: overrides, host: Terminal())
+        try positionals.refuseSecondScenario()
+        let input = try ClusterInput(positionals.paths, overrides: overrides, host: Terminal())
         let loaded = try reporter.readForSimulation(input)
         // The lab kills real servers, so it never picks a default scenario.
-        guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
+        guard let name = try positionals.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
             let names = loaded.scenarioNames.joined(separator: ", ")
             throw ValidationError("no scenario given: run rehearse lab MODEL NAME with one of \(names)")
@@ -160,35 +161,37 @@ struct LabCommand: ParsableCommand {
 
 /// Prints a line for each trial as it ends.
 private final class LabReport: Sendable {
-    private let lines = Mutex((count: 0, stream: ResultStream(endsWithReader: true)))
+    /// The number of finished trials and the output stream, locked because trials run in parallel.
+    private let state = Mutex((count: 0, stream: ResultStream(endsWithReader: true)))
 
     /// The number of trials reported so far.
-    var finishedTrials: Int { lines.withLock { $0.count } }
+    var finishedTrials: Int { state.withLock { $0.count } }
 
     func show(_ phrase: String) {
-        lines.withLock { lines in
-            lines.stream.line(phrase)
-            lines.stream.flush()
+        state.withLock { state in
+            state.stream.line(phrase)
+            state.stream.flush()
         }
     }
 
     func show(_ progress: Lab.Progress) {
         switch progress {
-        case .finished(let line):
-            lines.withLock { lines in
-                lines.count += 1
-                lines.stream.line("\(line.recording): \(LabReport.sentence(line.outcome))")
-                if let application = line.outcome.application {
-                    lines.stream.line("  Your requests: \(ApplicationReport.sentence(application))")
+        case .finished(let trial):
+            state.withLock { state in
+                state.count += 1
+                state.stream.line("\(trial.recording): \(LabReport.sentence(trial.outcome))")
+                if let application = trial.outcome.application {
+                    state.stream.line("  Your requests: \(ApplicationReport.sentence(application))")
                 }
-                lines.stream.flush()
+                state.stream.flush()
             }
-        case .failed(let trial, let why, let isTriedAgain):
-            Console.error("trial \(trial) \(isTriedAgain ? "will be retried" : "was abandoned"): \(why)")
+        case .failed(let trial, let reason, let isTriedAgain):
+            Console.error("trial \(trial) \(isTriedAgain ? "will be retried" : "was abandoned"): \(reason)")
         }
     }
 
-    /// `kill process 2; promoted after 6.83 s, all servers ok after 6.88 s`. The outcome's times are in µs.
+    /// Summarizes a trial, as in `kill process 2; promoted after 6.83 s, all servers ok after 6.88 s`. The outcome's
+    /// times are in µs, and `Phrase.duration` takes ns.
     private static func sentence(_ outcome: TrialOutcome) -> String {
         let actions = outcome.actions.map(\.displayName).joined(separator: ", ")
         func after(_ time: Int64) -> String { "after \(Phrase.duration(Double(time) * 1000))" }

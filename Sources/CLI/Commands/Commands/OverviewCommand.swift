@@ -73,6 +73,7 @@ struct OverviewCommand: ParsableCommand {
         }
     }
 
+    /// Translates the command line into the study to run. The gate is the set of --fail-on and --policy conditions.
     private func survey() throws -> OverviewSurvey {
         try options.system.refuseScenario()
         let conditions = try gate.read().accepting(planning.accepted)
@@ -91,7 +92,8 @@ struct OverviewCommand: ParsableCommand {
         survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments
         survey.gateArguments = (gate.policy.map { ["--policy", $0] } ?? []) + (gate.strict ? ["--strict"] : [])
-        if try Gate().accepting(planning.accepted).acceptedLostKeys != nil {
+        let acceptsLostKeys: Bool = try Gate().accepting(planning.accepted).acceptedLostKeys != nil
+        if acceptsLostKeys {
             survey.gateArguments += ["--accept", AcceptedRisk.lostKeys]
         }
         return survey
@@ -99,6 +101,7 @@ struct OverviewCommand: ParsableCommand {
 
     func run() throws {
         let survey = try survey()
+        // `choices` has one entry for each Redis cluster in the input.
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
@@ -119,6 +122,7 @@ struct OverviewCommand: ParsableCommand {
         try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
     }
 
+    /// The lines above the table that repeat the --set overrides.
     private var settingLines: [StyledLine] { SettingsLine.lines(of: options.system.overrides, width: Console.width) }
 
     /// The options that affect the result, for the command that reproduces it.
@@ -144,7 +148,8 @@ struct OverviewCommand: ParsableCommand {
             }
         }
         let text = OverviewText(result, width: Console.width)
-        screen.append((screen.isEmpty ? settingLines + text.lines : text.linesAfterEvents).map(Console.render))
+        let unprintedLines = screen.isEmpty ? settingLines + text.lines : text.linesAfterEvents
+        screen.append(unprintedLines.map(Console.render))
         try options.output.reporting.writer()?.write(result)
     }
 }

@@ -95,22 +95,24 @@ struct PlaceCommand: ParsableCommand {
         }
     }
 
+    /// The version from the last `--set kubernetes=VERSION`; nil without one. Throws for any other --set.
     private func requestedVersion() throws -> KubernetesVersion? {
         var version: KubernetesVersion?
         for text in overrides {
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard parts.count == 2, parts[0] == "kubernetes", let named = KubernetesVersion(rawValue: String(parts[1]))
+            guard parts.count == 2, parts[0] == "kubernetes",
+                let parsedVersion = KubernetesVersion(rawValue: String(parts[1]))
             else {
-                let legal = KubernetesVersion.allCases.map { "--set kubernetes=\($0.rawValue)" }.joined(
+                let validOptions = KubernetesVersion.allCases.map { "--set kubernetes=\($0.rawValue)" }.joined(
                     separator: " or ")
                 throw ModelError([
                     Diagnostic(
                         at: .option(text), "not a setting of place -f",
                         "only the scheduler's version can be set with -f",
-                        instead: "use \(legal)")
+                        instead: "use \(validOptions)")
                 ])
             }
-            version = named
+            version = parsedVersion
         }
         return version
     }

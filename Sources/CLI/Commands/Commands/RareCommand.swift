@@ -78,8 +78,10 @@ struct RareCommand: ParsableCommand {
 
     func run() throws { _ = try answer { try output.emit($0) } }
 
-    /// - Parameter parts: the results from several machines; nil if this machine runs everything, or one part.
-    /// - Returns: false if the parts belong to another model.
+    /// Estimates the probability and passes the result to `emit`. `rehearse merge` calls this too.
+    ///
+    /// - Parameter parts: the saved results of `--part` runs to merge; nil to simulate here.
+    /// - Returns: false if `parts` were computed from different inputs, in which case nothing is emitted.
     func answer(from parts: RareParts? = nil, emit: (RareResult) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
         let study = StudyOptions(try system.inputBesideScenario(), seed: random.seed, threads: threads.count)
@@ -93,22 +95,24 @@ struct RareCommand: ParsableCommand {
         let digest = digest(of: loaded, scenario)
         if let parts, parts.digest != digest { return false }
         if parts == nil, try runPartOrPrintJob(sampler, scenario, digest) { return true }
-        let joined = parts.map { sampler.estimate(from: $0, exploration: round, precision: precision) }
-        guard let estimate = joined ?? simulated(sampler) else {
+        let mergedEstimate = parts.map { sampler.estimate(from: $0, exploration: round, precision: precision) }
+        guard let estimate = mergedEstimate ?? simulateHere(sampler) else {
             Console.error("interrupted before the event could be counted: its probability is still unknown")
             throw ExitCode(Interruption.exitStatus)
         }
         try emit(
             RareResult.answer(
-                study, loaded, scenario: scenario, event: event, estimate: estimate, arguments: options(scenario)))
+                study, loaded, scenario: scenario, event: event, estimate: estimate, arguments: arguments(scenario)))
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         if estimate.isUnreliable { throw ExitCode(ExpectationStatus.undecided) }
         return true
     }
 
+    /// `--within` as a fraction.
     private var precision: Double { Double(within) / 100 }
 
-    private func simulated(_ sampler: RareEventSampler) -> RareEventEstimate? {
+    /// Runs the search and the estimate in this process. Nil if interrupted before there is an estimate.
+    private func simulateHere(_ sampler: RareEventSampler) -> RareEventEstimate? {
         var bar = ProgressBar(total: nil, isWanted: !progress.isQuiet)
         defer { bar.clear() }
         return sampler.estimate(
@@ -124,7 +128,7 @@ struct RareCommand: ParsableCommand {
         try PartOptions.refusePiped(system.paths + system.demand.arguments)
         // Use the name as given, because a shipped model may have another path on other machines.
         let command =
-            ["rare"] + system.words + system.demand.arguments + options(scenario)
+            ["rare"] + system.words + system.demand.arguments + arguments(scenario)
             + system.overrides.flatMap { ["--set", $0] }
         if sharing.printJob(scenario.name, command, threads) { return true }
         guard let part = try sharing.chosen else { return false }
@@ -136,14 +140,16 @@ struct RareCommand: ParsableCommand {
         return true
     }
 
+    /// A fingerprint of the inputs, version and options. Parts can be merged only if their fingerprints match.
     private func digest(of loaded: LoadedModel, _ scenario: Scenario) -> String {
         var digest = InputDigest(loaded.inputFiles(scenario: scenario.name), settings: system.overrides)
         digest.add(line: Rehearse.version)
-        digest.add(line: options(scenario).joined(separator: " "))
+        digest.add(line: arguments(scenario).joined(separator: " "))
         return "\(digest)"
     }
 
-    private func options(_ scenario: Scenario) -> [String] {
+    /// The options that affect the result, for the command that reproduces it.
+    private func arguments(_ scenario: Scenario) -> [String] {
         [
             "--scenario", scenario.name, "--event", event, "--within", "\(within)", "--round", "\(round)",
             "--max-replications", "\(maxRuns)", "--seed", "\(random.seed)",

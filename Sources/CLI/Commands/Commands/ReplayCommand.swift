@@ -21,7 +21,9 @@ struct ReplayCommand: ParsableCommand {
               3    there is too little data to decide
             """.reflowed)
 
+    /// The exit status if the recordings do not match the simulation.
     static let disagreement: Int32 = 2
+    /// The exit status if the recordings are not enough to decide.
     static let tooLittleData: Int32 = 3
     static let defaultModel = "models/six-processes"
 
@@ -102,11 +104,16 @@ struct ReplayCommand: ParsableCommand {
         try gate.finish(result, comparison.judgement.verdict)
     }
 
+    /// `scene` is the animation for the report; nil if there are several recordings.
+    private typealias ReplayedFile = (path: String, replay: RecordingReplay, scene: RecordedScene?)
+
     /// Replays the recordings, and reports those that can't be read or replayed. An interrupted replay is left out.
+    ///
+    /// - Parameter anyWasReadable: set to true if any file is a valid recording, even one that can't be replayed.
     private func replay(
         _ inputs: inout ReplayInputs, _ options: ReplayOptions, _ anyWasReadable: inout Bool
-    ) throws -> [(path: String, replay: RecordingReplay, scene: RecordedScene?)] {
-        var replays: [(path: String, replay: RecordingReplay, scene: RecordedScene?)] = []
+    ) throws -> [ReplayedFile] {
+        var replays: [ReplayedFile] = []
         var bar = ProgressBar(total: inputs.recordings.count, isWanted: !progress.isQuiet)
         defer { bar.clear() }
         for (number, path) in inputs.recordings.enumerated() where !Interruption.isRequested {
@@ -117,7 +124,7 @@ struct ReplayCommand: ParsableCommand {
                 let replay = try RecordingReplay(
                     recording, base: inputs.model, held: inputs.held, options: options, number: number)
                 try inputs.drift?.add(recording, replay, options)
-                // Only a single recording gets a playable story; many would take hours to watch.
+                // Only a single recording gets an animation; many would take hours to watch.
                 let scene = inputs.recordings.count == 1 ? RecordedScene(recording, replay) : nil
                 if !Interruption.isRequested { replays.append((path, replay, scene)) }
             } catch let error as RecordingError {
@@ -127,6 +134,7 @@ struct ReplayCommand: ParsableCommand {
                 bar.clear()
                 Console.error("\(path): \(error.description)")
             } catch is ReplayError {
+                // Ctrl-C cut this replay short, so its error is not reported.
                 break
             }
         }

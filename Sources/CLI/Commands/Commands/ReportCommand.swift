@@ -67,39 +67,41 @@ struct ReportCommand: ParsableCommand {
     }
 
     private static func read(_ path: String) throws -> ResultFile {
-        let name = path == "-" ? "<stdin>" : path
+        let displayName = path == "-" ? "<stdin>" : path
         do {
-            return try ResultFile(name: path, bytes: try bytes(of: path, name))
+            return try ResultFile(name: path, bytes: try bytes(of: path, displayName))
         } catch let fault as ResultFile.Fault {
             throw ModelError([
                 Diagnostic(
-                    at: .file(name, line: fault.line, column: fault.column), fault.what, fault.why,
+                    at: .file(displayName, line: fault.line, column: fault.column), fault.what, fault.why,
                     instead: fault.instead)
             ])
         }
     }
 
-    /// Larger results consist of samples, which a report does not show.
+    /// 256 MiB. Only results written with --samples are larger, and a report does not show samples.
     private static let sizeLimit = 256 << 20
 
-    private static func bytes(of path: String, _ name: String) throws -> [UInt8] {
+    private static func bytes(of path: String, _ displayName: String) throws -> [UInt8] {
         do {
             let file = try path == "-" ? OpenFile(duplicating: STDIN_FILENO) : OpenFile(path)
             let data = try file.read(upTo: sizeLimit + 1)
             guard data.count <= sizeLimit else {
-                throw refusal(name, "more than \(sizeLimit >> 20) MiB", "reports need results without --samples")
+                throw inputError(
+                    displayName, "more than \(sizeLimit >> 20) MiB", "reports need results without --samples")
             }
             return data
         } catch let error as ModelError {
             throw error
         } catch {
-            throw refusal(name, "can't be read", "it is not a file, or permission is denied")
+            throw inputError(displayName, "can't be read", "it is not a file, or permission is denied")
         }
     }
 
-    private static func refusal(_ name: String, _ what: String, _ why: String) -> ModelError {
+    private static func inputError(_ displayName: String, _ problem: String, _ reason: String) -> ModelError {
         ModelError([
-            Diagnostic(at: .start(of: name), what, why, instead: "use the output of a command with -o json")
+            Diagnostic(
+                at: .start(of: displayName), problem, reason, instead: "use the output of a command with -o json")
         ])
     }
 }

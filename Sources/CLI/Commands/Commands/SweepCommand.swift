@@ -7,7 +7,7 @@ import Requests
 import SavedText
 import Scenarios
 
-/// Compares alternatives.
+/// Runs a scenario for each alternative, which is one combination of the `--vary` values, and compares the results.
 struct SweepCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "sweep",
@@ -101,19 +101,20 @@ struct SweepCommand: ParsableCommand {
             try SweepJournal(path: $0, digest: request.digest, alternatives: sweep.alternatives.map(\.name))
         }
         Interruption.install()
-        let size = sweep.plan.fixedCount
-        var bar = ProgressBar(total: size.map { $0 * sweep.alternatives.count }, isWanted: !runs.progress.isQuiet)
+        let runsPerAlternative = sweep.plan.fixedCount
+        var bar = ProgressBar(
+            total: runsPerAlternative.map { $0 * sweep.alternatives.count }, isWanted: !runs.progress.isQuiet)
         let result = try sweep.run(
             threads: runs.threadCount, journal: journal, shouldStop: { Interruption.isRequested },
-            onProgress: { alternative, done in
+            onProgress: { alternative, finishedRuns in
                 bar.label = "alternative \(alternative + 1) of \(sweep.alternatives.count)"
-                bar.show(done, inPart: alternative, size: size)
+                bar.show(finishedRuns, inPart: alternative, size: runsPerAlternative)
             })
         bar.clear()
         if !result.isComplete {
-            let kept = resume.map { "; repeat the command to continue from \($0)" } ?? ""
-            Console.error(
-                "interrupted in alternative \(max(1, result.findings.count)) of \(sweep.alternatives.count)\(kept)")
+            let resumeHint = resume.map { "; repeat the command to continue from \($0)" } ?? ""
+            let lastStarted = max(1, result.findings.count)
+            Console.error("interrupted in alternative \(lastStarted) of \(sweep.alternatives.count)\(resumeHint)")
         }
         guard !result.findings.isEmpty else { throw ExitCode(Interruption.exitStatus) }
         let report = request.report(on: result)
@@ -126,25 +127,26 @@ struct SweepCommand: ParsableCommand {
         try ExpectationStatus.check(report.suites.flatMap(\.verdicts))
     }
 
-    /// Options take precedence over an experiment's file.
+    /// Combines the command line with the experiment file, if there is one. The command line takes precedence.
     private func request() throws -> SweepRequest {
         let files = InputFiles()
-        let experiment = file ?? model.flatMap { ExperimentFile.isOne($0, in: files) ? $0 : nil }
-        let file = try experiment.map { try ExperimentFile.read($0, in: files) }
-        let name = file.map(Self.model(of:)) ?? model
+        // The experiment file is given with -f, or in place of the model.
+        let experimentPath = file ?? model.flatMap { ExperimentFile.isOne($0, in: files) ? $0 : nil }
+        let file = try experimentPath.map { try ExperimentFile.read($0, in: files) }
+        let modelName = file.map(Self.model(of:)) ?? model
         let input = try ClusterInput(
-            name.map { [ShippedModels.path($0)] } ?? [], overrides: (file?.overrides ?? []) + overrides,
+            modelName.map { [ShippedModels.path($0)] } ?? [], overrides: (file?.overrides ?? []) + overrides,
             demand: demand.file, chart: chart.source(values: values), files: files,
             host: Terminal(isQuiet: runs.progress.isQuiet))
-        let varied = try Factor.read(vary, option: "--vary")
-        let factors = varied.isEmpty ? file?.factors ?? [] : varied
+        let commandLineFactors = try Factor.read(vary, option: "--vary")
+        let factors = commandLineFactors.isEmpty ? file?.factors ?? [] : commandLineFactors
         guard !factors.isEmpty else {
             throw ValidationError("--vary KEY=VALUES is missing: without it there is nothing to compare")
         }
         let statistics = try Expressions.statistics(statistic, option: "--statistic")
         return try SweepRequest(
             StudyOptions(input, seed: runs.random.given ?? file?.seed ?? 1, threads: runs.threadCount),
-            model: name ?? input.name, scenario: scenario ?? file?.scenario, factors: factors,
+            model: modelName ?? input.name, scenario: scenario ?? file?.scenario, factors: factors,
             statistics: statistics.isEmpty ? file?.statistics ?? [] : statistics,
             expectations: (file?.expectations ?? []) + Expressions.expectations(expect, option: "--expect"),
             plan: runs.plan(file), baseline: baseline ?? file?.baseline)
@@ -152,7 +154,7 @@ struct SweepCommand: ParsableCommand {
 
     /// The model's path relative to the experiment file or, if nothing is there, the name of a shipped model.
     private static func model(of file: ExperimentFile) -> String {
-        FileManager.default.fileExists(atPath: file.model) || !ShippedModels.contains(file.writtenModel)
-            ? file.model : file.writtenModel
+        if FileManager.default.fileExists(atPath: file.model) { return file.model }
+        return ShippedModels.contains(file.writtenModel) ? file.writtenModel : file.model
     }
 }

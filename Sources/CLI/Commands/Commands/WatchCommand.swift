@@ -102,7 +102,8 @@ struct WatchCommand: ParsableCommand {
         _ = try addresses()
     }
 
-    /// Where to listen: a host is needed, because `:9720` would listen on all interfaces.
+    /// The addresses to listen on. Each needs an explicit port, and a host so that it can't mean all interfaces by
+    /// accident.
     func addresses() throws -> [StatusServer.Address] {
         try (listenAddress.isEmpty ? [Self.standardAddress] : listenAddress).map { text in
             guard let address = ServerAddress(text), text.hasSuffix(":\(address.port)"),
@@ -121,9 +122,11 @@ struct WatchCommand: ParsableCommand {
     }
 
     private func settings() throws -> WatchSettings {
+        let maxAgeSeconds: Int64 = keepFor.nanoseconds / 1_000_000_000
+        let maxBytes: Int64 = Int64(keepSize) * 1_000_000
         var settings = WatchSettings(
             seeds: nodes, folder: output,
-            retention: Retention(longest: keepFor.nanoseconds / 1_000_000_000, largest: Int64(keepSize) * 1_000_000),
+            retention: Retention(longest: maxAgeSeconds, largest: maxBytes),
             log: WatchLog(level: logLevel, format: logFormat, write: Console.error),
             connect: { [connection] in try connection.options() })
         settings.connectionFiles = connection.files
@@ -143,27 +146,27 @@ struct WatchCommand: ParsableCommand {
             let session = try WatchSession(settings())
             if once {
                 let text = try AsynchronousWork.run { try await session.once() }
-                try emit(text)
+                try writeMetrics(text)
             } else {
-                // SIGHUP reloads certificates and passwords.
+                // SIGHUP is not listed, because the session uses it to reload certificates and passwords.
                 try AsynchronousWork.run(endedBy: [SIGINT, SIGTERM]) { try await session.run() }
             }
         } catch let error as StatusServerError {
-            try refuse(error)
+            try exitAsInvalidInput(error)
         } catch let error as WebConfiguration.Failure {
-            try refuse(error)
+            try exitAsInvalidInput(error)
         } catch let error as IncidentStore.Failure {
             Console.error(error.description)
             throw ExitCode(ResultStream.writeFailure)
         }
     }
 
-    private func refuse(_ error: any Error) throws {
+    private func exitAsInvalidInput(_ error: any Error) throws {
         Console.error("\(error)")
         throw ExitCode(Rehearse.invalidInput)
     }
 
-    private func emit(_ text: String) throws {
+    private func writeMetrics(_ text: String) throws {
         if let textfile {
             guard Textfile(path: textfile, report: Console.error).write(text) else {
                 throw ExitCode(ResultStream.writeFailure)

@@ -12,6 +12,9 @@ import SavedText
 import Wording
 
 /// Compares today's cluster with alternatives that the user describes in words.
+///
+/// The positional arguments mix the cluster's files with "words": changes such as `timeout=2s`, steps of the plan such
+/// as `pdb`, and events such as `drain`. `isPath` separates the two.
 struct WhatIfCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "what-if",
@@ -66,12 +69,13 @@ struct WhatIfCommand: ParsableCommand {
     @OptionGroup var patch: PatchOptions
     @OptionGroup var work: WorkOption
 
+    /// The CHANGES section of the help: an example and a label for each change, and its values if there are few.
     private static var wordList: String {
         Word.all.map { word in
             let choices = (1...4).contains(word.choices.count) ? ": \(word.choices.joined(separator: ", "))" : ""
             let example = "\(word.name)=\(word.example)"
-            return "  " + example + String(repeating: " ", count: max(0, 25 - example.count)) + word.label
-                + choices
+            let padding = String(repeating: " ", count: max(0, 25 - example.count))
+            return "  " + example + padding + word.label + choices
         }.joined(separator: "\n")
     }
 
@@ -83,7 +87,8 @@ struct WhatIfCommand: ParsableCommand {
     private static func isPath(_ argument: String) -> Bool {
         if WhatIfQuestion.bareWords.contains(argument) { return false }
         if argument == "-" || FileManager.default.fileExists(atPath: ShippedModels.path(argument)) { return true }
-        // A missing file still counts if it looks like a path, so that the user gets an error about the file.
+        // A missing file still counts if it looks like a path, so that the user gets an error about the file. The
+        // pattern matches a known extension, or a slash in an argument that does not start with a digit.
         return !argument.contains("=") && argument.contains(/^\D.*\/|\.(ya?ml|json|txt|conf)$/)
     }
 
@@ -101,19 +106,20 @@ struct WhatIfCommand: ParsableCommand {
         }
     }
 
+    /// Simulates the alternatives. `folder` has the files for --patch, and is nil if there are none.
     private func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
         var system = options.system
         system.words = options.system.words.filter(Self.isPath)
-        let values = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
+        let studyOptions = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
         let words = options.system.words.filter { !Self.isPath($0) }
-        var survey = WhatIfSurvey(values, words: words)
+        var survey = WhatIfSurvey(studyOptions, words: words)
         survey.gate = try DiffGate(
             failOn: [failOn].compactMap(\.self), accept: accept, policy: policy, clients: libraries.presets
         ).forEndStates
         survey.isStrict = strict
         survey.arguments = arguments
         survey.makesPlan = patch.folder != nil
-        defer { work.report(values) }
+        defer { work.report(studyOptions) }
         do {
             return try survey.answer()
         } catch let error as QuestionError {
@@ -145,6 +151,7 @@ struct WhatIfCommand: ParsableCommand {
         return arguments
     }
 
+    /// Drops the value from a word such as `requirepass=VALUE`, so that error messages never show a password.
     private static func withoutSecret(_ word: String) -> String {
         let name = String(word.prefix { $0 != "=" })
         return RedisDirective.named(name.lowercased())?.isSecret == true ? name : word

@@ -7,7 +7,8 @@ import Synchronization
 import SystemModel
 import Wording
 
-/// Records a cluster, and reports each stage as it is reached.
+/// The live phase of `rehearse compare`. It records the cluster, shows the command that injects the fault, and prints
+/// each stage of the failover next to its forecast as soon as the stage is observed.
 struct CompareSession: Sendable {
     let node: ServerAddress
     let model: SystemModel
@@ -18,11 +19,13 @@ struct CompareSession: Sendable {
     let connection: ConnectionOptions
     /// redis-cli with this cluster's connection options.
     let client: String
+    /// The path of the recording.
     let output: String
+    /// Whether an existing file at `output` is overwritten.
     let replaces: Bool
 
     /// The interval between checks of the recording.
-    private static let pollInterval = Duration.milliseconds(100)
+    private static let inboxCheckInterval = Duration.milliseconds(100)
     /// The time allowed for discovering the servers, before the command that injects the fault is shown, in ns.
     private static let discoveryTime: Int64 = 2_000_000_000
 
@@ -37,28 +40,28 @@ struct CompareSession: Sendable {
             observer: LiveObserver(entries: inbox.add, problem: { Console.error($0) }))
         var comparison = LiveComparison(
             header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
-        // `stop` reports why the recorder failed.
-        let failure = Task { do { try await recorder.wait() } catch { inbox.close() } }
-        defer { failure.cancel() }
+        // Closing the inbox ends the loop below. `recorder.stop()` then throws the recorder's error.
+        let failureWatcher = Task { do { try await recorder.wait() } catch { inbox.close() } }
+        defer { failureWatcher.cancel() }
         let start = ContinuousClock.now
         var isCommandShown = false
         while !Interruption.isRequested, !inbox.isClosed {
             printStages(comparison.take(inbox.take()))
             let elapsed = Int64(start.duration(to: .now) / .nanoseconds(1))
             if !isCommandShown, elapsed > CompareSession.discoveryTime {
-                show(comparison)
+                printInstructions(comparison)
                 isCommandShown = true
             }
             // Stop once the scenario's duration has passed since the fault. Times in a recording are in µs.
             if let fault = comparison.implied?.fault, elapsed - fault.before * 1000 > scenario.horizon { break }
-            try? await Task.sleep(for: CompareSession.pollInterval)
+            try? await Task.sleep(for: CompareSession.inboxCheckInterval)
         }
         try await recorder.stop()
         printStages(comparison.take(inbox.take()))
     }
 
     /// Prints the commands to run, and the forecast.
-    private func show(_ comparison: LiveComparison) {
+    private func printInstructions(_ comparison: LiveComparison) {
         let stream = ResultStream()
         stream.line("\(Console.heading(scenario.name)): \(scenario.question)")
         stream.line()
@@ -66,10 +69,14 @@ struct CompareSession: Sendable {
             scenario: scenario, model: model, servers: comparison.servers, masters: comparison.masters, client: client)
         for line in command.lines { stream.line(line) }
         stream.line()
-        let rows = Stage.allCases.filter { forecast[$0].share >= 0.05 }.map { stage in
-            [stage.phrase]
-                + [0.05, 0.5, 0.95].map { p in forecast[stage].quantile(p).map { Phrase.duration(Double($0)) } ?? "-" }
-                + [Phrase.percent(forecast[stage].share)]
+        // Stages that occur in less than 5 % of the runs are left out.
+        let likelyStages = Stage.allCases.filter { forecast[$0].share >= 0.05 }
+        let rows = likelyStages.map { stage -> [String] in
+            let times = [0.05, 0.5, 0.95].map { probability -> String in
+                guard let time = forecast[stage].quantile(probability) else { return "-" }
+                return Phrase.duration(Double(time))
+            }
+            return [stage.phrase] + times + [Phrase.percent(forecast[stage].share)]
         }
         let table = Report.Table(header: ["forecast, after the fault", "p5", "p50", "p95", "happens in"], rows: rows)
         for line in table.lines(width: Console.width) { stream.line(line) }
@@ -82,15 +89,15 @@ struct CompareSession: Sendable {
         guard !reached.isEmpty else { return }
         let stream = ResultStream()
         for observation in reached {
-            // The stage was reached between two polls.
-            let middle = observation.after + (observation.before - observation.after) / 2
+            // The stage was reached between two polls, so take their midpoint, in ns after the fault.
+            let estimatedTime = observation.after + (observation.before - observation.after) / 2
             let prediction = forecast[observation.stage]
-            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(observation.stage.phrase)"
+            var line = "\(Digits.fixed(Double(estimatedTime) / 1e9, 3)) s  \(observation.stage.phrase)"
             if let low = prediction.quantile(0.05), let median = prediction.quantile(0.5),
                 let high = prediction.quantile(0.95)
             {
-                let position = prediction.rank(after: observation.after, before: observation.before).middle
-                line += ": at \(Phrase.percent(position)) of the forecast"
+                let rankInForecast = prediction.rank(after: observation.after, before: observation.before).middle
+                line += ": at \(Phrase.percent(rankInForecast)) of the forecast"
                 let quantiles = zip(["p5", "p50", "p95"], [low, median, high]).map { name, time in
                     "\(name) \(Phrase.duration(Double(time)))"
                 }

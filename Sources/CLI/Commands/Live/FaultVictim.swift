@@ -8,7 +8,7 @@ import Wording
 protocol FaultVictim {
     var displayName: String { get }
 
-    /// For an action on one server.
+    /// The shell commands with which the user applies `action` to this server. They are only printed.
     func commands(_ action: Action) -> [String]
 }
 
@@ -23,8 +23,8 @@ struct ProcessVictim: FaultVictim {
     func commands(_ action: Action) -> [String] {
         let client = RedisCLI.at(host: address.ip, port: "\(address.port)", client: client)
         if case .failover(_, let mode) = action { return ["\(client) \(mode.command)"] }
-        let process = "p=$(\(client) INFO server | sed -n 's/^process_id:\\([0-9]*\\).*/\\1/p')"
-        return ["\(process); \(action.signals { "kill -\($0) $p" })     # on that server's host"]
+        let findPID = "p=$(\(client) INFO server | sed -n 's/^process_id:\\([0-9]*\\).*/\\1/p')"
+        return ["\(findPID); \(action.signalScript { "kill -\($0) $p" })     # on that server's host"]
     }
 }
 
@@ -52,8 +52,8 @@ struct PodVictim: FaultVictim {
         switch action {
         case .deletePod(_, let grace):
             // Without --force, kubectl changes a grace period of 0 to 1.
-            let period = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
-            return ["kubectl delete pod \(name)\(namespace)\(period)"]
+            let graceOptions = grace.map { " --grace-period=\($0)\($0 == 0 ? " --force" : "")" } ?? ""
+            return ["kubectl delete pod \(name)\(namespace)\(graceOptions)"]
         case .failover(_, let mode):
             let container = Phrase.shellQuoted(deployment.containers[0].name)
             return ["kubectl exec \(name)\(namespace) -c \(container) -- \(cli.inContainer()) \(mode.command)"]
@@ -76,16 +76,17 @@ struct PodVictim: FaultVictim {
                 + "on that worker, as root:",
             "c=$(crictl ps --quiet --name '^(\(containers))$' --label io.kubernetes.pod.name=\(podName))",
             "p=$(crictl inspect --output go-template --template '{{.info.pid}}' $c)",
-            action.signals { "pkill -\($0) --ns $p '(redis|valkey)-server'" },
+            action.signalScript { "pkill -\($0) --ns $p '(redis|valkey)-server'" },
         ]
     }
 
-    /// Manifests without a namespace were applied to kubectl's default namespace.
+    /// The ` --namespace NAME` option with its leading space; empty for `default`, which leaves the choice to kubectl.
     private var namespace: String {
         let namespace = deployment.roster.namespace
         return namespace == "default" ? "" : " --namespace \(Phrase.shellQuoted(namespace))"
     }
 
+    /// A shell expression for the pod's name: the name itself, or a kubectl lookup by IP address.
     private var name: String {
         switch identity {
         case .name(let name): Phrase.shellQuoted(name)
@@ -102,7 +103,9 @@ extension FailoverMode {
 
 extension Action {
     /// The commands that send the action's signals in order.
-    fileprivate func signals(_ send: (String) -> String) -> String {
+    ///
+    /// - Parameter send: builds the shell command that sends one signal, given its name without `SIG`.
+    fileprivate func signalScript(_ send: (String) -> String) -> String {
         switch self {
         case .terminate: return send("TERM")
         case .freeze(_, let duration):

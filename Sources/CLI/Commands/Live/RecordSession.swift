@@ -14,6 +14,7 @@ struct RecordSession: Sendable {
     private let duration: Duration?
     private let notes: [String]
     private let pods: KubernetesPods?
+    /// The live display of --watch; nil without that flag.
     private let screen: WatchScreen?
 
     init(_ command: RecordCommand, connection: ConnectionOptions) {
@@ -21,8 +22,8 @@ struct RecordSession: Sendable {
         options = RecordingOptions(
             interval: .nanoseconds(command.polling.interval.nanoseconds), redacts: command.redact)
         self.connection = connection
-        let fresh: RecordingWriter.Mode = command.force ? .replace : .create
-        destination = LiveRecorder.Destination(path: command.output, mode: command.append ? .append : fresh)
+        let modeWithoutAppend: RecordingWriter.Mode = command.force ? .replace : .create
+        destination = LiveRecorder.Destination(path: command.output, mode: command.append ? .append : modeWithoutAppend)
         duration = command.duration.map { .nanoseconds($0.nanoseconds) }
         notes = command.note
         pods = command.kubernetes.map { KubernetesPods(selector: $0, namespace: command.namespace) }
@@ -30,14 +31,17 @@ struct RecordSession: Sendable {
     }
 
     private enum End {
-        case over
+        case durationElapsed
         case failed(any Error)
     }
 
     /// Runs until the task is cancelled, the time is up or the file can't be written.
     func run() async throws {
         let observer = LiveObserver(
-            entries: { [screen] in screen?.add($0) }, problem: { [screen] in screen?.report($0) ?? Console.error($0) })
+            entries: { [screen] in screen?.add($0) },
+            problem: { [screen] problem in
+                if let screen { screen.report(problem) } else { Console.error(problem) }
+            })
         let start = ContinuousClock.now
         let recorder = try await LiveRecorder.start(
             seeds: seeds, options: options, connection: connection, to: destination, observer: observer)
@@ -45,34 +49,34 @@ struct RecordSession: Sendable {
         screen?.open()
         if screen == nil { Console.error("recording to \(destination.path); typed lines become notes, Ctrl-C stops") }
         pods?.watch(pods: { recorder.show($0) }, problem: { recorder.report($0) })
-        let typed = Task { await RecordSession.take(TypedNotes.lines(), to: recorder) }
-        defer { typed.cancel() }
+        let noteReader = Task { await RecordSession.recordNotes(TypedNotes.lines(), to: recorder) }
+        defer { noteReader.cancel() }
 
         // Wait for a failure of the recorder or for the end of --duration, whichever comes first.
-        let (ends, end) = AsyncStream.makeStream(of: End.self)
-        let failure = Task {
-            do { try await recorder.wait() } catch { end.yield(.failed(error)) }
+        let (endEvents, endContinuation) = AsyncStream.makeStream(of: End.self)
+        let failureWatcher = Task {
+            do { try await recorder.wait() } catch { endContinuation.yield(.failed(error)) }
         }
         let timer = Task {
-            if let duration, (try? await Task.sleep(for: duration)) != nil { end.yield(.over) }
+            if let duration, (try? await Task.sleep(for: duration)) != nil { endContinuation.yield(.durationElapsed) }
         }
-        // nil if the task was cancelled.
-        var iterator = ends.makeAsyncIterator()
+        var iterator = endEvents.makeAsyncIterator()
+        // The reason is nil if this task was cancelled, as on Ctrl-C.
         let reason = await iterator.next()
         timer.cancel()
         pods?.stop()
         screen?.close()
-        defer { failure.cancel() }
+        defer { failureWatcher.cancel() }
         if case .failed(let error) = reason {
             _ = try? await recorder.stop()
             throw error
         }
         let summary = try await recorder.stop()
-        Console.error(sentence(summary, after: ContinuousClock.now - start))
+        Console.error(summaryLine(summary, after: ContinuousClock.now - start))
     }
 
     /// Records the lines in the order in which they were typed, and reports any that can't be written.
-    private static func take(_ lines: AsyncStream<String>, to recorder: LiveRecorder) async {
+    private static func recordNotes(_ lines: AsyncStream<String>, to recorder: LiveRecorder) async {
         for await line in lines {
             do { try await recorder.note(line) } catch {
                 recorder.report("the note \"\(line)\" was not saved: \(error)")
@@ -80,7 +84,7 @@ struct RecordSession: Sendable {
         }
     }
 
-    private func sentence(_ summary: RecordingSummary, after elapsed: Duration) -> String {
+    private func summaryLine(_ summary: RecordingSummary, after elapsed: Duration) -> String {
         let count = summary.nodes.count
         let nodes =
             summary.missing == 0 ? Phrase.count(count, "server") : "\(count) of \(count + summary.missing) servers"
@@ -97,7 +101,7 @@ struct RecordSession: Sendable {
 /// Lines that are typed or piped in during a recording.
 enum TypedNotes {
     /// Longer lines are truncated.
-    private static let longest = 4096
+    private static let maxNoteLength = 4096
 
     /// Yields each non-blank line as it arrives. A dedicated thread reads the lines until the input ends.
     static func lines() -> AsyncStream<String> {
@@ -107,7 +111,7 @@ enum TypedNotes {
         Threads.detach {
             while let line = readLine() {
                 let text = line.trimming(where: \.isWhitespace)
-                if !text.isEmpty { source.yield(String(text.prefix(longest))) }
+                if !text.isEmpty { source.yield(String(text.prefix(maxNoteLength))) }
             }
             source.finish()
         }

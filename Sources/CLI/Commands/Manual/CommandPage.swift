@@ -2,7 +2,7 @@ import ArgumentParser
 import FoundationEssentials
 import Wording
 
-/// The `--help` of a command as a manual page.
+/// Builds man pages from ArgumentParser's description of the commands, so that they always match `--help`.
 struct CommandPage {
     private typealias Command = CommandDump.Command
     private typealias Argument = CommandDump.Argument
@@ -21,9 +21,9 @@ struct CommandPage {
         page.section("Synopsis")
         page.paragraph("\(Roff.bold(root.commandName)) \(Roff.italic("command")) [\(Roff.italic("options"))]")
         page.section("Description")
-        Self.add(root.discussion, to: &page) { $0.section($1) }
+        Self.addDiscussion(root.discussion, to: &page) { page, title in page.section(title) }
         page.section("Commands")
-        for command in root.shownSubcommands { Self.add(command, below: root.commandName, to: &page) }
+        for command in root.shownSubcommands { Self.addSubcommand(command, below: root.commandName, to: &page) }
         Self.addReferences(to: root.shownSubcommands.map { "\(root.commandName)-\($0.commandName)" }, &page)
         return page
     }
@@ -36,10 +36,12 @@ struct CommandPage {
         page.paragraph(Self.synopsis(of: command, "\(root.commandName) \(name)"))
         page.section("Description")
         page.paragraph(Roff.plain(command.abstract ?? ""))
-        Self.add(command.discussion, to: &page) { $0.section($1) }
+        Self.addDiscussion(command.discussion, to: &page) { page, title in page.section(title) }
         page.section("Options")
-        Self.add(command.shown, to: &page)
-        for below in command.shownSubcommands { Self.add(below, below: "\(root.commandName) \(name)", to: &page) }
+        Self.addArguments(command.shown, to: &page)
+        for child in command.shownSubcommands {
+            Self.addSubcommand(child, below: "\(root.commandName) \(name)", to: &page)
+        }
         Self.addReferences(to: [root.commandName], &page)
         return page
     }
@@ -62,14 +64,14 @@ struct CommandPage {
         page.paragraph(all.map { "\(Roff.bold(Roff.plain($0.name)))(\($0.section))" }.joined(separator: ", "))
     }
 
-    private static func add(_ command: Command, below parent: String, to page: inout Roff) {
+    private static func addSubcommand(_ command: Command, below parent: String, to page: inout Roff) {
         let name = "\(parent) \(command.commandName)"
         page.subsection(name)
         page.paragraph(Roff.plain(command.abstract ?? ""))
         page.paragraph(synopsis(of: command, name))
-        add(command.discussion, to: &page) { $0.paragraph(Roff.bold(Roff.plain($1))) }
-        add(command.shown, to: &page)
-        for below in command.shownSubcommands { add(below, below: name, to: &page) }
+        addDiscussion(command.discussion, to: &page) { page, title in page.paragraph(Roff.bold(Roff.plain(title))) }
+        addArguments(command.shown, to: &page)
+        for child in command.shownSubcommands { addSubcommand(child, below: name, to: &page) }
     }
 
     private static func synopsis(of command: Command, _ name: String) -> String {
@@ -79,7 +81,7 @@ struct CommandPage {
         return ([Roff.bold(Roff.plain(name))] + words).joined(separator: " ")
     }
 
-    private static func add(_ arguments: [Argument], to page: inout Roff) {
+    private static func addArguments(_ arguments: [Argument], to page: inout Roff) {
         for argument in arguments {
             var words = [argument.abstract ?? ""]
             if let values = argument.allValues, !values.isEmpty {
@@ -100,12 +102,18 @@ struct CommandPage {
 
     /// Adds a command's discussion. Indented lines are verbatim examples, a line in capitals is a heading, and other
     /// lines are paragraphs.
-    private static func add(_ discussion: String?, to page: inout Roff, heading: (inout Roff, String) -> Void) {
+    private static func addDiscussion(_ discussion: String?, to page: inout Roff, heading: (inout Roff, String) -> Void)
+    {
         var indented: [String] = []
         var words: [String] = []
+        // The extra empty line flushes the last block or paragraph.
         for line in (discussion ?? "").components(separatedBy: "\n") + [""] {
             let isHeading = !line.isEmpty && line == line.uppercased() && !line.hasPrefix(" ")
-            if line.hasPrefix("  ") { indented.append(String(line.dropFirst(2))) } else { add(&indented, to: &page) }
+            if line.hasPrefix("  ") {
+                indented.append(String(line.dropFirst(2)))
+            } else {
+                flushIndentedBlock(&indented, to: &page)
+            }
             if line.isEmpty || isHeading || line.hasPrefix("  ") {
                 if !words.isEmpty { page.paragraph(Roff.plain(words.joined(separator: " "))) }
                 words = []
@@ -116,17 +124,19 @@ struct CommandPage {
         }
     }
 
-    /// Adds an indented block: commands, or names and numbers with their meanings.
-    private static func add(_ indented: inout [String], to page: inout Roff) {
+    /// Adds the collected lines to the page and clears them. If each starts with a number or `name:`, as exit statuses
+    /// do, they become a definition list. Otherwise they are printed verbatim as shell commands.
+    private static func flushIndentedBlock(_ indented: inout [String], to page: inout Roff) {
         guard !indented.isEmpty else { return }
         defer { indented = [] }
-        let meanings = indented.compactMap { $0.wholeMatch(of: /(\d+ |[\w-]+:) *(.+)/) }
-        guard meanings.count == indented.count else {
+        let definitions = indented.compactMap { $0.wholeMatch(of: /(\d+ |[\w-]+:) *(.+)/) }
+        guard definitions.count == indented.count else {
             return page.verbatim(ManualWidth.fitted(indented, isShell: true), indent: ManualWidth.indent)
         }
-        for meaning in meanings {
-            let term = meaning.output.1.prefix { $0 != " " && $0 != ":" }
-            page.item(Roff.bold(Roff.plain(String(term))), Roff.plain(String(meaning.output.2)))
+        for definition in definitions {
+            let (_, label, explanation) = definition.output
+            let term = label.prefix { $0 != " " && $0 != ":" }
+            page.item(Roff.bold(Roff.plain(String(term))), Roff.plain(String(explanation)))
         }
     }
 }

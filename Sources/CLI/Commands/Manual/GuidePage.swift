@@ -4,6 +4,7 @@ import Reports
 /// lists, tables, fenced code, and inline code, bold and links.
 struct GuidePage {
     private let lines: [Substring]
+    /// The next unread line. Each `read...` method consumes one Markdown block and appends it to `page`.
     private var lineIndex = 0
     private var page: Roff
 
@@ -28,6 +29,7 @@ struct GuidePage {
         while lineIndex < lines.count {
             let line = lines[lineIndex]
             if line.hasPrefix("```") {
+                // A fence without a language contains shell commands.
                 readCode(isShell: line == "```")
             } else if line.hasPrefix("#") {
                 readHeading(line)
@@ -38,7 +40,7 @@ struct GuidePage {
             } else if line.isEmpty {
                 lineIndex += 1
             } else {
-                page.paragraph(MarkedText(joined { !$0.isEmpty && !$0.hasPrefix("```") }).roff)
+                page.paragraph(MarkedText(takeJoinedLines { !$0.isEmpty && !$0.hasPrefix("```") }).roff)
             }
         }
     }
@@ -71,19 +73,21 @@ struct GuidePage {
         line.prefixMatch(of: #/- |\d+\. /#)?.output
     }
 
-    /// Skips a list of links within the page (a table of contents), because a man page can't follow them.
+    /// Converts a list. A table of contents, in which every item links within the page, is dropped.
     private mutating func readList() {
         var items: [(bullet: String, text: String)] = []
         while lineIndex < lines.count, let marker = Self.marker(of: lines[lineIndex]) {
-            let text = joined { $0.hasPrefix(" ") }.dropFirst(marker.count)
-            items.append((marker == "- " ? "\\(bu" : String(marker.dropLast()), String(text)))
+            let text = takeJoinedLines { $0.hasPrefix(" ") }.dropFirst(marker.count)
+            // `\(bu` is roff's bullet. A numbered item keeps its number.
+            let bullet: String = marker == "- " ? "\\(bu" : String(marker.dropLast())
+            items.append((bullet, String(text)))
         }
         guard !items.allSatisfy({ $0.text.contains("](#") }) else { return }
         for item in items { page.listItem(item.bullet, MarkedText(item.text).roff) }
     }
 
     /// Joins the line with its continuation lines.
-    private mutating func joined(while isContinuation: (Substring) -> Bool) -> String {
+    private mutating func takeJoinedLines(while isContinuation: (Substring) -> Bool) -> String {
         var text = String(lines[lineIndex])
         lineIndex += 1
         while lineIndex < lines.count, isContinuation(lines[lineIndex]) {
@@ -102,13 +106,14 @@ struct GuidePage {
             lineIndex += 1
         }
         let header = rows.removeFirst()
-        let rule = rows.removeFirst()
+        // The row of dashes, in which a trailing colon marks a right-aligned column.
+        let alignmentRow = rows.removeFirst()
         if header.count == 2 {
             addTerms(header, rows)
         } else {
             let table = Report.Table(
                 header: header.map { MarkedText($0).plain }, rows: rows.map { $0.map { MarkedText($0).plain } },
-                left: Set(rule.indices.filter { !rule[$0].hasSuffix(":") }))
+                left: Set(alignmentRow.indices.filter { !alignmentRow[$0].hasSuffix(":") }))
             page.verbatim(table.lines(indent: 0, width: ManualWidth.text))
         }
     }
@@ -121,7 +126,7 @@ struct GuidePage {
         for row in rows { page.item(MarkedText(row[0]).roff, MarkedText(row.dropFirst().joined(separator: " ")).roff) }
     }
 
-    /// A bar inside a code span does not separate cells.
+    /// Splits a table row at its bars, except those inside code spans, and trims the spaces around each cell.
     private static func cells(of line: Substring) -> [String] {
         var cells = [""]
         var isCode = false

@@ -1,10 +1,15 @@
 import Wording
 
-/// A manual page in man(7) macros, which groff and mandoc accept without warnings. Pass texts as `plain`, `bold`,
-/// `italic` and `code` return them.
+/// Builds a manual page in man(7) macros, which groff and mandoc accept without warnings.
+///
+/// `paragraph`, `item` and `listItem` expect text that is already escaped with `plain` or `code`, and optionally styled
+/// with `bold` or `italic`. Headings and `verbatim` escape their own input.
+///
+/// Macros: .SH and .SS are headings, .PP is a paragraph, .TP and .IP are list items, .RS and .RE enclose an indent, and
+/// .nf and .fi enclose unwrapped lines. `\&` is a zero-width character.
 struct Roff {
     private var lines: [String]
-    /// False if nothing precedes the next paragraph, which then needs no macro.
+    /// False directly after a heading, where a paragraph needs no .PP.
     private var needsParagraphMacro = false
 
     var text: String { lines.joined(separator: "\n") + "\n" }
@@ -15,7 +20,7 @@ struct Roff {
         lines = [
             ".TH \(Self.plain(name.uppercased())) \(section) \(date) \"\(source)\" \"\(volume)\"", ".SH NAME",
         ]
-        fill("\(Self.plain(name)) \\- \(Self.plain(summary))")
+        appendWrapped("\(Self.plain(name)) \\- \(Self.plain(summary))")
     }
 
     // MARK: Blocks
@@ -33,7 +38,7 @@ struct Roff {
 
     mutating func paragraph(_ text: String) {
         if needsParagraphMacro { lines.append(".PP") }
-        fill(text)
+        appendWrapped(text)
     }
 
     /// A term and its description. A multi-line term becomes a paragraph.
@@ -41,17 +46,17 @@ struct Roff {
         if term.count > Self.width {
             paragraph(term)
             lines.append(".RS")
-            fill(text)
+            appendWrapped(text)
             lines.append(".RE")
         } else {
             lines += [".TP", term.isEmpty ? "\\&" : Self.escapedLine(term)]
-            fill(text.isEmpty ? "\\&" : text)
+            appendWrapped(text.isEmpty ? "\\&" : text)
         }
     }
 
-    mutating func listItem(_ sign: String, _ text: String) {
-        lines.append(".IP \(sign) 4")
-        fill(text)
+    mutating func listItem(_ bullet: String, _ text: String) {
+        lines.append(".IP \(bullet) 4")
+        appendWrapped(text)
     }
 
     /// Lines that are not reformatted.
@@ -65,7 +70,7 @@ struct Roff {
         needsParagraphMacro = true
     }
 
-    private mutating func fill(_ text: String) {
+    private mutating func appendWrapped(_ text: String) {
         lines += Phrase.wrapped(text, width: Self.width).map(Self.escapedLine)
         needsParagraphMacro = true
     }
@@ -75,6 +80,7 @@ struct Roff {
 
     // MARK: Texts
 
+    /// Escapes the characters that roff would interpret or typeset differently.
     static func plain(_ text: String) -> String {
         var escaped = ""
         for character in text {

@@ -55,6 +55,7 @@ struct PartOptions: ParsableArguments {
             // Use the task id unchanged, so that a task that is rerun alone keeps its number.
             number = task
         } else if let index = environment["JOB_COMPLETION_INDEX"].flatMap({ Int($0) }) {
+            // Kubernetes counts from 0, and parts count from 1.
             number = index + 1
         } else {
             throw ValidationError(
@@ -83,7 +84,8 @@ struct PartOptions: ParsableArguments {
 
     /// Runs a part with a progress bar, and prints where it was saved.
     ///
-    /// - Parameter work: returns false if it was interrupted.
+    /// - Parameter work: runs the part, and calls `onProgress` with the finished and the total amount of work. It
+    ///   returns false if interrupted.
     static func run(
         _ part: SweepPart, into file: String?, isQuiet: Bool,
         _ work: (_ path: String, _ onProgress: @escaping (Int, Int) -> Void) throws -> Bool
@@ -103,6 +105,7 @@ struct PartOptions: ParsableArguments {
         Console.error("part \(part) is in \(path); run `rehearse merge` to join all \(part.count) parts")
     }
 
+    /// Throws if an input is standard input or a Helm chart, because parts need files that other hosts can read.
     static func refusePiped(_ arguments: [String]) throws {
         if arguments.contains(where: ChartSource.isWord) {
             throw ValidationError("parts run later on other hosts: save the output of helm template first")

@@ -20,6 +20,7 @@ struct StepOptions: ParsableArguments {
                 + "Repeatable.", valueName: "id"), completion: .list(Self.ids + [Self.newWorkers]))
     var skipped: [String] = []
 
+    /// The `--skip` value that excludes every step that adds workers. It is not a step's ID.
     static let newWorkers = PlanRequest.newWorkers
     private static let ids = Proposal.Kind.allCases.map(\.traits.id)
 
@@ -30,8 +31,8 @@ struct StepOptions: ParsableArguments {
 
     func validate() throws {
         let goal = try goal()
-        if let both = goal.forced.intersection(goal.skipped).map(\.traits.id).min() {
-            throw ValidationError("--with and --skip both name \(both): give only one")
+        if let conflictingID = goal.forced.intersection(goal.skipped).map(\.traits.id).min() {
+            throw ValidationError("--with and --skip both name \(conflictingID): give only one")
         }
     }
 
@@ -44,6 +45,7 @@ struct StepOptions: ParsableArguments {
         return goal
     }
 
+    /// Splits comma-separated option values into lowercase names without whitespace.
     private static func names(in lists: [String]) -> [String] {
         lists.flatMap { $0.split(separator: ",", omittingEmptySubsequences: false) }.map { name in
             name.filter { !$0.isWhitespace }.lowercased()
@@ -62,7 +64,7 @@ struct StepOptions: ParsableArguments {
     }
 }
 
-/// The goal of a plan, for the commands that show all of it.
+/// `--goal` and `--accept` together with `StepOptions`, for the commands that print a full plan of fixes.
 struct PlanOptions: ParsableArguments {
     @Option(
         name: .customLong("goal"),
@@ -85,9 +87,11 @@ struct PlanOptions: ParsableArguments {
         (conditions.map { ["--goal", $0] } ?? []) + accepted.flatMap { ["--accept", $0] } + steps.arguments
     }
 
-    /// - Parameters:
-    ///   - gate: the plan meets its conditions too, and leaves out the risks that it accepts.
-    ///   - objective: the availability of `--slo`.
+    /// Combines these options with the command's other requirements.
+    ///
+    /// - Parameter gate: the `--fail-on` and `--policy` conditions, which the plan must meet too, and the accepted
+    ///   risks, which the plan ignores.
+    /// - Parameter objective: `--slo` as a fraction. If the goal has an availability too, the higher one applies.
     func request(gate: Gate, objective: Double? = nil) throws -> PlanRequest {
         var request = PlanRequest(goal: try steps.goal(), accepted: gate.accepted)
         // Outside `diff`, --accept rollout is another name for the rolling restart.

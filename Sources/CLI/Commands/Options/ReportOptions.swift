@@ -50,7 +50,7 @@ struct ReportOptions: ParsableArguments {
         if withoutFigures, file == nil { throw ValidationError("--no-figures needs --report FILE") }
     }
 
-    /// Nil if no report is requested. Exits with 74 if the report can't be written.
+    /// Nil if no report is requested. Throws exit status 74 (EX_IOERR) if the report's folder is not writable.
     func writer() throws -> ReportWriter? {
         try file.map { try ReportWriter(path: $0, withoutFigures: withoutFigures) }
     }
@@ -78,13 +78,15 @@ struct ReportWriter {
 
     private let path: String
     private let form: Form
+    /// Nil if the report has no charts: it is Markdown, --no-figures is set, or gnuplot is unavailable.
     private let gnuplot: Gnuplot?
 
     init(path: String, withoutFigures: Bool) throws {
         self.path = path
         form = try Form(of: path)
         try ReportWriter.checkFolder(of: path)
-        gnuplot = form == .html && !withoutFigures ? try? Gnuplot() : nil
+        let wantsCharts: Bool = form == .html && !withoutFigures
+        gnuplot = wantsCharts ? try? Gnuplot() : nil
     }
 
     private static func unavailable(_ failure: Gnuplot.Failure) -> ExitCode {
@@ -110,28 +112,31 @@ struct ReportWriter {
 
     /// Replaces the file atomically, so that a reader never sees half a report.
     static func replace(_ path: String, by text: String) throws {
+        // Ctrl-C must not end the process while the file is being written.
         ExitDeadline.lift()
-        let partial = "\(path).\(getpid()).partial"
+        let temporaryPath = "\(path).\(getpid()).partial"
         do {
-            guard let file = fopen(partial, "wx") else { throw unwritable(path) }
+            guard let file = fopen(temporaryPath, "wx") else { throw unwritable(path) }
             let bytes = Array(text.utf8)
-            var failure = fwrite(bytes, 1, bytes.count, file) == bytes.count ? nil : errno
+            let writtenCount = fwrite(bytes, 1, bytes.count, file)
+            var failure: Int32? = writtenCount == bytes.count ? nil : errno
             // fclose flushes the rest, and some file systems report a full disk only here.
             if fclose(file) != 0 { failure = failure ?? errno }
             if let failure { throw unwritable(path, failure) }
-            guard rename(partial, path) == 0 else { throw unwritable(path) }
+            guard rename(temporaryPath, path) == 0 else { throw unwritable(path) }
         } catch {
-            unlink(partial)
+            unlink(temporaryPath)
             throw error
         }
     }
 
-    /// Exits with 74 if no report can be written to a path. Call it before simulating.
+    /// Throws if the folder of `path` is not writable, so that a command fails before it simulates.
     private static func checkFolder(of path: String) throws {
         let folder = URL(filePath: path).deletingLastPathComponent().path
         if access(folder, W_OK) != 0 { throw unwritable(path) }
     }
 
+    /// Prints the error and returns the exit status to throw.
     private static func unwritable(_ path: String, _ code: Int32 = errno) -> ExitCode {
         Console.error("\(path): the report can't be written: \(String(cString: strerror(code)).lowercased())")
         return ExitCode(ResultStream.writeFailure)

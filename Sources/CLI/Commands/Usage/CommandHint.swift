@@ -3,6 +3,10 @@ import Requests
 import SavedText
 
 /// A "did you mean" suggestion: the command line that the user probably meant by an invalid one.
+///
+/// `TypedQuestion` splits the user's arguments into the cluster's `files`, the `options`, and the remaining `words`,
+/// such as scenario names and settings. Each function tries the likely mistakes in order, and returns nil if none
+/// applies.
 struct CommandHint: CustomStringConvertible {
     private let purpose: String
     private let command: String
@@ -55,21 +59,24 @@ struct CommandHint: CustomStringConvertible {
         let rest = Array(commandLine.dropFirst())
         let typed = TypedArguments(rest, of: command)
         guard !typed.positionals.allSatisfy(TypedQuestion.isInput), takes("--set", command),
-            let question = TypedQuestion(typed), let first = question.words.first
+            let question = TypedQuestion(typed), let firstWord = question.words.first
         else { return nil }
+        // `overview` is inserted if the line starts with a file, so the word may be a misplaced command.
         if command == OverviewCommand.self {
-            var others = rest
-            if let index = others.firstIndex(of: first) { others.remove(at: index) }
-            guard Rehearse.command(named: first) != nil else { return replacing(first, before: others) }
-            return CommandHint("the command comes first", first, others)
+            var remainingArguments = rest
+            if let index = remainingArguments.firstIndex(of: firstWord) { remainingArguments.remove(at: index) }
+            guard Rehearse.command(named: firstWord) != nil else {
+                return replacing(firstWord, before: remainingArguments)
+            }
+            return CommandHint("the command comes first", firstWord, remainingArguments)
         }
-        if question.words == [first], question.scenarios.contains(first), takes("--scenario", command) {
+        if question.words == [firstWord], question.scenarios.contains(firstWord), takes("--scenario", command) {
             guard command == SweepCommand.self || command == CompareModelsCommand.self else { return nil }
-            let arguments = question.files + ["--scenario", first] + typed.options.flatMap(\.words)
+            let arguments = question.files + ["--scenario", firstWord] + typed.options.flatMap(\.words)
             return CommandHint("the scenario needs --scenario", name, arguments)
         }
-        let asksWhatIf = command == RunCommand.self || command == DiffCommand.self
-        if !asksWhatIf, question.words.allSatisfy({ $0.contains("=") }) {
+        let prefersWhatIfHint = command == RunCommand.self || command == DiffCommand.self
+        if !prefersWhatIfHint, question.words.allSatisfy({ $0.contains("=") }) {
             let settings = question.words.flatMap { ["--set", $0] }
             return CommandHint(
                 "a setting needs --set", name, question.files + settings + typed.options.flatMap(\.words))

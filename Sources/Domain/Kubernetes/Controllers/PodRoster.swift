@@ -1,6 +1,7 @@
-/// The pods of one or several StatefulSets of one namespace, numbered consecutively.
+/// The pods of one or several StatefulSets of one namespace.
 ///
-/// Each set keeps its own ordinals, template, claims and policies. A pod's number is independent of them.
+/// A pod is identified in two ways. Its `Seat` is its StatefulSet and its ordinal in that set. Its "number" is an index
+/// in `0..<count` across all sets. An `Int` parameter named `pod` is a number.
 package struct PodRoster: Sendable, Equatable {
     /// A pod's set and ordinal.
     package struct Seat: Sendable, Equatable {
@@ -19,7 +20,7 @@ package struct PodRoster: Sendable, Equatable {
     /// Indexed by pod number.
     package private(set) var seats: [Seat]
     /// The number of each pod, by set and ordinal.
-    private var numbers: [[Int]]
+    private var numbersBySetAndOrdinal: [[Int]]
 
     /// A roster of one set, in which pod numbers equal ordinals.
     package init(_ set: StatefulSet) {
@@ -30,8 +31,8 @@ package struct PodRoster: Sendable, Equatable {
     package init(_ sets: [StatefulSet], order: [Seat]) {
         self.sets = sets
         seats = order
-        numbers = sets.map { Array(repeating: 0, count: max($0.replicas, 0)) }
-        for (number, seat) in order.enumerated() { numbers[seat.set][seat.ordinal] = number }
+        numbersBySetAndOrdinal = sets.map { Array(repeating: 0, count: max($0.replicas, 0)) }
+        for (number, seat) in order.enumerated() { numbersBySetAndOrdinal[seat.set][seat.ordinal] = number }
     }
 
     package var count: Int { seats.count }
@@ -42,22 +43,24 @@ package struct PodRoster: Sendable, Equatable {
 
     package func name(of pod: Int) -> String { sets[seats[pod].set].podName(ordinal: seats[pod].ordinal) }
 
-    package func number(set: Int, ordinal: Int) -> Int { numbers[set][ordinal] }
+    package func number(set: Int, ordinal: Int) -> Int { numbersBySetAndOrdinal[set][ordinal] }
 
     /// Pod numbers in creation order: within each set, the lowest ordinal first.
     var creationOrder: [Int] {
-        var next = Array(repeating: 0, count: sets.count)
+        var nextOrdinalBySet = Array(repeating: 0, count: sets.count)
         return seats.map { seat in
-            defer { next[seat.set] += 1 }
-            return numbers[seat.set][next[seat.set]]
+            defer { nextOrdinalBySet[seat.set] += 1 }
+            return numbersBySetAndOrdinal[seat.set][nextOrdinalBySet[seat.set]]
         }
     }
 
     /// Nil if no set has a pod of that name.
     package func number(ofPod name: String) -> Int? {
         for (index, set) in sets.enumerated() {
-            guard let ordinal = set.ordinal(ofPod: name), ordinal < numbers[index].count else { continue }
-            return numbers[index][ordinal]
+            guard let ordinal = set.ordinal(ofPod: name), ordinal < numbersBySetAndOrdinal[index].count else {
+                continue
+            }
+            return numbersBySetAndOrdinal[index][ordinal]
         }
         return nil
     }
@@ -74,7 +77,9 @@ package struct PodRoster: Sendable, Equatable {
 
     /// The total number of replicas that the controllers of a PDB's pods want (disruption.go, getExpectedScale).
     package func expected(under budget: PodDisruptionBudget, version: KubernetesVersion) -> Int {
-        sets.reduce(0) { $0 + (budget.covers($1.pod(ordinal: 0, version: version)) ? $1.replicas : 0) }
+        var total = 0
+        for set in sets where budget.covers(set.pod(ordinal: 0, version: version)) { total += set.replicas }
+        return total
     }
 
     /// Selects the pods of all sets: by the labels common to their selectors, or else by pod name.
@@ -107,7 +112,7 @@ package struct PodRoster: Sendable, Equatable {
     /// Adds a pod to the given pod's set; it gets the next number.
     package mutating func grow(like pod: Int) {
         let set = seats[pod].set
-        numbers[set].append(seats.count)
+        numbersBySetAndOrdinal[set].append(seats.count)
         seats.append(Seat(set: set, ordinal: sets[set].replicas))
         sets[set].replicas += 1
     }

@@ -68,6 +68,7 @@ package struct StatefulSetController: Sendable {
         self.replicas = replicas
         self.policy = policy
         self.strategy = strategy
+        // v1.17 has no such field, and always updates one pod at a time.
         self.maxUnavailable = version == .v117 ? 1 : maxUnavailable
         self.version = version
     }
@@ -83,7 +84,7 @@ package struct StatefulSetController: Sendable {
     package func next(_ pods: [Replica]) -> Pass {
         var pass = Pass()
         if strategy == .recreate, deleteOldPods(pods, &pass) { return pass }
-        repair(pods, &pass)
+        createAndReplacePods(pods, &pass)
         if isBlocked(pass) { return pass }
         scaleDown(pods, &pass)
         if isBlocked(pass) { return pass }
@@ -93,18 +94,19 @@ package struct StatefulSetController: Sendable {
 
     /// Removes all old pods before any new one is created. Returns false if there are no old pods.
     private func deleteOldPods(_ pods: [Replica], _ pass: inout Pass) -> Bool {
-        let old = pods.filter { $0.revision != .update }
-        pass.actions = old.filter { !$0.isTerminating }.map { .delete(ordinal: $0.ordinal, because: .update) }
-        pass.waiting = old.first.map { .forTermination(ordinal: $0.ordinal) }
-        return !old.isEmpty
+        let oldPods = pods.filter { $0.revision != .update }
+        pass.actions = oldPods.filter { !$0.isTerminating }.map { .delete(ordinal: $0.ordinal, because: .update) }
+        pass.waiting = oldPods.first.map { .forTermination(ordinal: $0.ordinal) }
+        return !oldPods.isEmpty
     }
 
     private var isOrdered: Bool { policy == .orderedReady }
 
+    /// Under OrderedReady, a pass ends after its first action or wait.
     private func isBlocked(_ pass: Pass) -> Bool { isOrdered && (pass.waiting != nil || !pass.actions.isEmpty) }
 
     /// Creates missing pods and deletes finished ones, from the lowest ordinal up.
-    private func repair(_ pods: [Replica], _ pass: inout Pass) {
+    private func createAndReplacePods(_ pods: [Replica], _ pass: inout Pass) {
         for ordinal in 0..<max(replicas, 0) {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }) else {
                 pass.actions.append(.create(ordinal: ordinal, revision: revision(ofNew: ordinal)))
@@ -129,15 +131,17 @@ package struct StatefulSetController: Sendable {
         }
     }
 
+    /// Deletes the pods beyond the replica count, from the highest ordinal down.
     private func scaleDown(_ pods: [Replica], _ pass: inout Pass) {
-        let condemned = pods.filter { $0.ordinal >= max(replicas, 0) }.sorted { $0.ordinal > $1.ordinal }
+        let surplusPods = pods.filter { $0.ordinal >= max(replicas, 0) }.sorted { $0.ordinal > $1.ordinal }
         let firstUnhealthy = pods.filter { $0.ordinal >= 0 && !$0.isHealthy }.map(\.ordinal).min()
-        for pod in condemned {
+        for pod in surplusPods {
             if pod.isTerminating {
                 guard isOrdered else { continue }
                 pass.waiting = .forTermination(ordinal: pod.ordinal)
                 return
             }
+            // An unready pod is deleted only if no lower ordinal is unhealthy.
             if isOrdered && !pod.isRunningAndReady && pod.ordinal != firstUnhealthy {
                 pass.waiting = .forReadiness(ordinal: firstUnhealthy ?? pod.ordinal)
                 return
@@ -178,7 +182,7 @@ package struct StatefulSetController: Sendable {
             let pod = pods.first { $0.ordinal == ordinal }
             return pod?.isHealthy != true
         }
-        var budget = maxUnavailable - unavailable.count
+        var remainingDeletions = maxUnavailable - unavailable.count
         for ordinal in stride(from: replicas - 1, through: partition, by: -1) {
             guard let pod = pods.first(where: { $0.ordinal == ordinal }), pod.revision != .update, !pod.isTerminating,
                 !pass.actions.contains(.delete(ordinal: ordinal, because: .finished))
@@ -186,8 +190,8 @@ package struct StatefulSetController: Sendable {
             // Under Parallel, a pod that is already unavailable is replaced regardless of `maxUnavailable`.
             if policy == .parallel, unavailable.contains(ordinal) {
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
-            } else if budget > 0 {
-                budget -= 1
+            } else if remainingDeletions > 0 {
+                remainingDeletions -= 1
                 pass.actions.append(.delete(ordinal: ordinal, because: .update))
             }
         }

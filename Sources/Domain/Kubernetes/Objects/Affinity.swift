@@ -1,4 +1,5 @@
-/// A pod (anti-)affinity term: near (or far from) pods that match, in the topology of a node label.
+/// One term of a pod affinity or anti-affinity. It selects other pods, with which the term's pod must or must not share
+/// a topology domain: a group of nodes with the same value of the label `topologyKey`.
 package struct PodAffinityTerm: Sendable, Equatable {
     /// Nil matches no pod; an empty selector matches every pod.
     package var labelSelector: LabelSelector?
@@ -23,7 +24,10 @@ package struct PodAffinityTerm: Sendable, Equatable {
         self.mismatchLabelKeys = mismatchLabelKeys
     }
 
-    /// Whether `pod` matches this term of a pod in namespace `owner`.
+    /// Whether the term selects `pod`. This reads only `namespaces` and `labelSelector`: `AffinityReferences` resolves
+    /// the namespace selector and label keys beforehand.
+    ///
+    /// - Parameter owner: the namespace of the pod that declares the term.
     package func matches(_ pod: Pod, ofOwnerIn owner: String) -> Bool {
         let inNamespace = namespaces.isEmpty ? pod.namespace == owner : namespaces.contains(pod.namespace)
         guard inNamespace, let labelSelector else { return false }
@@ -42,6 +46,7 @@ package struct WeightedPodAffinityTerm: Sendable, Equatable {
     }
 }
 
+/// `podAffinity` or `podAntiAffinity`. Required terms filter nodes, and preferred terms score them.
 package struct PodAffinity: Sendable, Equatable {
     package var required: [PodAffinityTerm]
     package var preferred: [WeightedPodAffinityTerm]
@@ -133,7 +138,7 @@ package struct TopologySpreadConstraint: Sendable, Equatable {
         case scheduleAnyway = "ScheduleAnyway"
     }
 
-    /// Which nodes count as domains: those that the pod's affinity (or tolerations) admits, or all.
+    /// Whether the skew counts only nodes that pass the pod's node affinity or tolerations (`honor`), or all nodes.
     package enum NodeInclusion: String, Sendable, CaseIterable {
         case honor = "Honor"
         case ignore = "Ignore"

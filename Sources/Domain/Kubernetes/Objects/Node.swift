@@ -4,6 +4,7 @@ package struct Resources: Sendable, Equatable {
     package var cpuMilli: Int
     /// Bytes.
     package var memoryBytes: Int
+    /// Other resources by name, such as ephemeral storage or GPUs.
     package var others: ResourceAmounts
 
     package init(cpuMilli: Int = 0, memoryBytes: Int = 0, others: ResourceAmounts = [:]) {
@@ -115,7 +116,7 @@ package struct KubernetesNode: Sendable, Equatable {
 }
 
 extension KubernetesNode {
-    /// The node's zone label; the second is from releases before 1.17.
+    /// The node's zone, from the current label or the deprecated beta label; nil if it has neither.
     package var zone: String? {
         labels["topology.kubernetes.io/zone"] ?? labels["failure-domain.beta.kubernetes.io/zone"]
     }
@@ -124,10 +125,11 @@ extension KubernetesNode {
     /// their own, which don't count.
     package var isCloudInstance: Bool {
         guard let scheme = providerID?.split(separator: ":").first else { return false }
-        return !["kind", "k3s", "rke2", "k0s", "microk8s", "minikube"].contains(scheme)
+        let nonCloudSchemes: [Substring] = ["kind", "k3s", "rke2", "k0s", "microk8s", "minikube"]
+        return !nonCloudSchemes.contains(scheme)
     }
 
-    /// kubeadm marks control-plane nodes with a label and a taint that have the same prefix.
+    /// Whether the node has one of kubeadm's control-plane roles, as a label or as a taint.
     package var isControlPlane: Bool {
         let roles = ["node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane"]
         return roles.contains { role in labels[role] != nil || taints.contains { $0.key == role } }
@@ -135,7 +137,7 @@ extension KubernetesNode {
 }
 
 extension KubernetesNode {
-    /// An annotation that marks nodes assumed without a Node object, in listings too.
+    /// The annotation on nodes that Rehearse makes up because the input has no Node object for them.
     package static let assumedMark = "rehearse/assumed"
 
     /// True if no Node object describes it: its capacity is only what its pods are assumed to need.

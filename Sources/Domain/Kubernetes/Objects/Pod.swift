@@ -1,5 +1,7 @@
 import Indirection
 
+// The parts of the Kubernetes Pod API that Rehearse models, from containers and volumes up to `PodSpec` and `Pod`.
+
 package struct ContainerPort: Sendable, Equatable {
     package var name: String
     package var containerPort: Int
@@ -32,7 +34,7 @@ package struct ContainerResources: Sendable, Equatable {
         self.others = others
     }
 
-    /// The larger of each value; if only one side sets it, that one.
+    /// The maximum of both values for each resource. A resource that only one side sets keeps that value.
     package func raised(to other: ContainerResources) -> ContainerResources {
         var others = others
         others.join(other.others, by: max)
@@ -54,11 +56,11 @@ package struct Container: Sendable, Equatable {
     package var ports: [ContainerPort]
     package var mounts: [VolumeMount]
     package var variables: [ContainerVariable]
-    /// ConfigMaps whose keys all become variables.
+    /// The names of the ConfigMaps in `envFrom`, whose keys all become environment variables.
     package var variableMaps: [String]
     /// Nil means `Always` if the image's tag is `latest` or absent, else `IfNotPresent`.
     package var imagePullPolicy: String?
-    /// Its run time counts towards the grace period.
+    /// The hook that runs before SIGTERM. Its run time counts towards the grace period.
     package var preStop: PreStopHandler?
     /// Nil: the pod is Ready as soon as it runs.
     package var readinessProbe: ReadinessProbe?
@@ -267,7 +269,7 @@ package struct Pod: Sendable, Equatable {
     /// The Ready condition.
     package var ready: Bool
     package var podIP: String?
-    /// The scheduler copies pods often.
+    /// The spec is large and the scheduler copies pods often, so it is stored behind a reference.
     private var boxedSpec: Indirect<PodSpec>
 
     package var spec: PodSpec {

@@ -53,64 +53,65 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
         character >= "0" && character <= "9" && character.isASCII
     }
 
-    /// digits × 2^binary × 10^(decimal − fraction digits) × 1000, rounded up.
+    /// The number `whole.fraction` times the suffix's multiplier, in thousandths and rounded up.
     private static func value(whole: Substring, fraction: Substring, scale: Scale) throws(ParseError) -> Int {
         var digits: [UInt8] = []
         for character in whole + fraction { digits.append(character.asciiValue.map { $0 &- UInt8(ascii: "0") } ?? 0) }
-        // Leading zeros are insignificant, and 19 digits can overflow Int64.
         let significant = Array(digits.drop { $0 == 0 })
-        var decimal = scale.decimal + 3 - fraction.count
-        // Kept wide: 19 digits times 2^60 fits 128 bits.
-        var number: UInt128 = 0
+        // The result is mantissa × 10^powerOfTen. Adding 3 converts units to thousandths.
+        var powerOfTen = scale.powerOfTen + 3 - fraction.count
+        // An Int has at most 19 digits, so only that many are kept. Even times 2^60 (Ei), they fit 128 bits.
+        var mantissa: UInt128 = 0
+        // Whether a nonzero digit was dropped, in which case the result is rounded up.
         var hasRemainder = false
         for (index, digit) in significant.enumerated() {
             if index < 19 {
-                number = number * 10 + UInt128(digit)
+                mantissa = mantissa * 10 + UInt128(digit)
             } else {
-                decimal += 1
+                powerOfTen += 1
                 hasRemainder = hasRemainder || digit != 0
             }
         }
-        if number == 0 { return 0 }
-        number <<= UInt128(scale.binary)
-        while decimal > 0 {
-            guard number <= UInt128(Int.max) else { throw .tooLarge }
-            number *= 10
-            decimal -= 1
+        if mantissa == 0 { return 0 }
+        mantissa <<= UInt128(scale.powerOfTwo)
+        while powerOfTen > 0 {
+            guard mantissa <= UInt128(Int.max) else { throw .tooLarge }
+            mantissa *= 10
+            powerOfTen -= 1
         }
-        while decimal < 0 && number > 0 {
-            hasRemainder = hasRemainder || number % 10 != 0
-            number /= 10
-            decimal += 1
+        while powerOfTen < 0 && mantissa > 0 {
+            hasRemainder = hasRemainder || mantissa % 10 != 0
+            mantissa /= 10
+            powerOfTen += 1
         }
-        if hasRemainder { number += 1 }
-        guard let result = Int(exactly: number) else { throw .tooLarge }
+        if hasRemainder { mantissa += 1 }
+        guard let result = Int(exactly: mantissa) else { throw .tooLarge }
         return result
     }
 
-    /// The multiplier of a suffix: 2^binary × 10^decimal.
+    /// The multiplier of a suffix: 2^powerOfTwo × 10^powerOfTen.
     private struct Scale {
-        var binary = 0
-        var decimal = 0
+        var powerOfTwo = 0
+        var powerOfTen = 0
 
         init(suffix: Substring) throws(ParseError) {
             switch suffix {
             case "": break
-            case "n": decimal = -9
-            case "u": decimal = -6
-            case "m": decimal = -3
-            case "k": decimal = 3
-            case "M": decimal = 6
-            case "G": decimal = 9
-            case "T": decimal = 12
-            case "P": decimal = 15
-            case "E": decimal = 18
-            case "Ki": binary = 10
-            case "Mi": binary = 20
-            case "Gi": binary = 30
-            case "Ti": binary = 40
-            case "Pi": binary = 50
-            case "Ei": binary = 60
+            case "n": powerOfTen = -9
+            case "u": powerOfTen = -6
+            case "m": powerOfTen = -3
+            case "k": powerOfTen = 3
+            case "M": powerOfTen = 6
+            case "G": powerOfTen = 9
+            case "T": powerOfTen = 12
+            case "P": powerOfTen = 15
+            case "E": powerOfTen = 18
+            case "Ki": powerOfTwo = 10
+            case "Mi": powerOfTwo = 20
+            case "Gi": powerOfTwo = 30
+            case "Ti": powerOfTwo = 40
+            case "Pi": powerOfTwo = 50
+            case "Ei": powerOfTwo = 60
             default: try parseExponent(suffix)
             }
         }
@@ -118,9 +119,9 @@ package struct ResourceQuantity: Sendable, Equatable, Comparable {
         private mutating func parseExponent(_ suffix: Substring) throws(ParseError) {
             guard suffix.first == "e" || suffix.first == "E" else { throw .unknownSuffix(String(suffix)) }
             guard let exponent = Int(suffix.dropFirst()) else { throw .unknownSuffix(String(suffix)) }
-            // Beyond this range every digit string is either too large or rounds to nothing.
+            // Beyond this range every digit string is either too large or less than one thousandth.
             guard exponent <= 40 else { throw .tooLarge }
-            decimal = max(exponent, -80)
+            powerOfTen = max(exponent, -80)
         }
     }
 }

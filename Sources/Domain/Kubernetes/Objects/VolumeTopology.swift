@@ -1,15 +1,16 @@
 /// The nodes that can mount a volume provisioned by a class.
 package enum VolumeTopology: Sendable, Equatable {
     case everywhere
-    /// Only nodes in the zone of the node that it was provisioned for. The first of these labels on the node names it.
+    /// Only nodes in the volume's zone. A node's zone is the value of the first of `labels` that the node has.
     case zone(labels: [String])
+    /// Only the node on which the volume was provisioned.
     case node
 
     /// The zone labels of nodes; the second is from releases before 1.17.
-    private static let zones = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
+    private static let standardZoneLabels = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
 
-    /// Drivers of the large clouds' zonal disks, each with its own zone label.
-    private static let disks: [(driver: String, label: String?)] = [
+    /// The drivers of zonal cloud disks. `label` is the driver's own zone label; nil if it uses the standard ones.
+    private static let zonalDrivers: [(driver: String, label: String?)] = [
         ("ebs.csi.aws.com", "topology.ebs.csi.aws.com/zone"), ("kubernetes.io/aws-ebs", nil),
         ("ebs.csi.eks.amazonaws.com", nil),
         ("pd.csi.storage.gke.io", "topology.gke.io/zone"), ("kubernetes.io/gce-pd", nil),
@@ -20,7 +21,7 @@ package enum VolumeTopology: Sendable, Equatable {
     ]
 
     /// Directories and logical volumes that are local to one node.
-    private static let local = [
+    private static let nodeLocalProvisioners = [
         "rancher.io/local-path", "openebs.io/local", "local.csi.openebs.io", "zfs.csi.openebs.io", "topolvm.io",
         "topolvm.cybozu.com", "microk8s.io/hostpath", "hostpath.csi.k8s.io", "localdisk.csi.acstor.io",
         "directpv-min-io", "kubevirt.io.hostpath-provisioner",
@@ -28,10 +29,11 @@ package enum VolumeTopology: Sendable, Equatable {
 
     /// - Parameter parameters: the class's parameters, which may request regional disks.
     package init(provisioner: String, parameters: Labels = [:]) {
-        if Self.local.contains(provisioner) || provisioner.contains("local-path") {
+        if Self.nodeLocalProvisioners.contains(provisioner) || provisioner.contains("local-path") {
             self = .node
-        } else if let disk = Self.disks.first(where: { $0.driver == provisioner }), !Self.isRegional(parameters) {
-            self = .zone(labels: [disk.label].compactMap { $0 } + Self.zones)
+        } else if let disk = Self.zonalDrivers.first(where: { $0.driver == provisioner }), !Self.isRegional(parameters)
+        {
+            self = .zone(labels: [disk.label].compactMap { $0 } + Self.standardZoneLabels)
         } else {
             self = .everywhere
         }
@@ -69,6 +71,7 @@ extension VolumeTopology {
     /// getPVCNameHashAndIndexOffset).
     func provisioningNode(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
         guard self != .everywhere else { return nil }
+        // One representative node for each zone, or every node for node-local volumes.
         var domains: [(name: String, node: KubernetesNode)] = []
         for node in nodes {
             let requirement = affinity(to: node)?.first.flatMap { $0.matchExpressions.first ?? $0.matchFields.first }
@@ -83,12 +86,14 @@ extension VolumeTopology {
         let hashedName = ordinal == nil ? claim : String(parts[parts.count - 2])
         // FNV-1 of 32 bits.
         let hash = hashedName.utf8.reduce(2_166_136_261 as UInt32) { ($0 &* 16_777_619) ^ UInt32($1) }
-        return domains[Int((hash &+ (ordinal ?? 0)) % UInt32(domains.count))].node
+        let offset: UInt32 = ordinal ?? 0
+        let domainIndex = Int((hash &+ offset) % UInt32(domains.count))
+        return domains[domainIndex].node
     }
 }
 
 extension PersistentVolume {
-    /// Whether its affinity names this very node: by the node's name, its hostname, or a driver's label with either.
+    /// Whether the volume is pinned to `node`: every term of its affinity requires the node's name or hostname.
     package func isLocal(to node: KubernetesNode) -> Bool {
         guard let terms = nodeAffinity, !terms.isEmpty else { return false }
         let names = [node.name, node.labels["kubernetes.io/hostname"] ?? node.name]

@@ -1,3 +1,5 @@
+// The parts of the Kubernetes storage API that Rehearse models. `VolumeBinder` matches claims with volumes.
+
 package enum AccessMode: String, Sendable, CaseIterable {
     case readWriteOnce = "ReadWriteOnce"
     case readOnlyMany = "ReadOnlyMany"
@@ -61,6 +63,7 @@ package struct PersistentVolume: Sendable, Equatable {
     /// The CSI driver, or the kind of volume that is built into Kubernetes, such as `hostPath`.
     package var driver = ""
     package var mountOptions: [String]
+    /// `spec.claimRef`; nil if the volume is neither bound nor reserved.
     package var claim: ClaimReference?
     package var phase: Phase
     /// Nil: every node can mount it.
@@ -163,7 +166,7 @@ package struct StorageClass: Sendable, Equatable {
     /// Whether volumes are provisioned dynamically. `kubernetes.io/no-provisioner` marks a class of static volumes.
     package var provisions: Bool { provisioner != "kubernetes.io/no-provisioner" }
 
-    /// Upstream's MatchTopologySelectorTerms.
+    /// Whether `allowedTopologies` permits a volume for this node (MatchTopologySelectorTerms in Kubernetes).
     package func allows(_ node: KubernetesNode) -> Bool {
         allowedTopologies.isEmpty || allowedTopologies.contains { $0.matches(node) }
     }

@@ -12,8 +12,8 @@ package enum StatefulSetUpdateStrategy: Sendable, Equatable {
     case rollingUpdate(partition: Int)
 }
 
-/// A workload whose pods keep their files. A Deployment whose pod names its own claim is represented as a StatefulSet
-/// too; `controller` marks the difference.
+/// A StatefulSet. A Deployment whose pod mounts its own PersistentVolumeClaim also keeps its data across restarts, so
+/// this type represents it too. `controller` tells the two apart.
 package struct StatefulSet: Sendable, Equatable {
     package enum Controller: String, Sendable {
         case statefulSet = "StatefulSet"
@@ -52,7 +52,7 @@ package struct StatefulSet: Sendable, Equatable {
         }
     }
 
-    /// A change of the template replaces every pod.
+    /// Whether the controller replaces every pod after a change of the template.
     package var rollsOutByItself: Bool { replacedOrdinals.count == replicas }
 
     /// Whether `rehearse apply` can choose the order in which all its pods are replaced. It can't if the user has set a
@@ -79,7 +79,7 @@ package struct StatefulSet: Sendable, Equatable {
     }
 }
 
-/// A ReplicaSet, ReplicationController or Deployment: only its selector takes part in spreading.
+/// A ReplicaSet, ReplicationController or Deployment. The scheduler uses its selector to spread its pods over nodes.
 package struct OtherWorkload: Sendable, Equatable {
     package enum Kind: String, Sendable, CaseIterable {
         case replicaSet = "ReplicaSet"

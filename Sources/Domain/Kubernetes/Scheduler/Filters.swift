@@ -27,12 +27,13 @@ struct Filters {
         hostPorts = HostPort.all(of: pod.spec, version)
     }
 
+    /// The result of every filter for one node, in the version's order. Empty reasons mean that the filter passes.
     func verdicts(on node: NodeSnapshot) -> [FilterVerdict] {
         switch version {
         case .v117:
             [
                 FilterVerdict(name: "NodeUnschedulable", reasons: unschedulable(node)),
-                FilterVerdict(name: "NodeResourcesFit", reasons: Array(insufficient(node).prefix(1))),
+                FilterVerdict(name: "NodeResourcesFit", reasons: Array(insufficientResources(node).prefix(1))),
                 FilterVerdict(name: "NodePorts", reasons: ports(node)),
                 FilterVerdict(name: "NodeAffinity", reasons: nodeAffinity(node)),
                 FilterVerdict(name: "TaintToleration", reasons: taints(node)),
@@ -46,7 +47,7 @@ struct Filters {
                 FilterVerdict(name: "TaintToleration", reasons: taints(node)),
                 FilterVerdict(name: "NodeAffinity", reasons: nodeAffinity(node)),
                 FilterVerdict(name: "NodePorts", reasons: ports(node)),
-                FilterVerdict(name: "NodeResourcesFit", reasons: insufficient(node)),
+                FilterVerdict(name: "NodeResourcesFit", reasons: insufficientResources(node)),
                 FilterVerdict(name: "VolumeRestrictions", reasons: isClaimTaken ? [VolumeFilter.takenReason] : []),
                 FilterVerdict(name: "VolumeBinding", reasons: volumes(node)),
                 FilterVerdict(name: "VolumeZone", reasons: volumeZone(node)),
@@ -64,23 +65,27 @@ struct Filters {
         return ["node(s) were unschedulable"]
     }
 
-    private func insufficient(_ node: NodeSnapshot) -> [String] {
+    private func insufficientResources(_ node: NodeSnapshot) -> [String] {
         var reasons: [String] = []
         if node.pods.count + 1 > node.node.allocatablePods {
             reasons.append(version == .v117 ? "Insufficient pods" : "Too many pods")
         }
         let storage = ResourceAmounts.ephemeralStorage
-        let asksOthers = request.others.entries.contains { $0.value != 0 || $0.key != storage }
-        if request.cpuMilli == 0, request.memoryBytes == 0, !asksOthers { return reasons }
-        let all = node.node.allocatable
+        // A pod that requests nothing needs no further check. As upstream, an extended resource counts as requested
+        // even with an amount of 0, but ephemeral storage does not.
+        let requestsOtherResources = request.others.entries.contains { $0.value != 0 || $0.key != storage }
+        if request.cpuMilli == 0, request.memoryBytes == 0, !requestsOtherResources { return reasons }
+        let allocatable = node.node.allocatable
         let used = node.requested
-        if exceeds(request.cpuMilli, all.cpuMilli &- used.cpuMilli) { reasons.append("Insufficient cpu") }
-        if exceeds(request.memoryBytes, all.memoryBytes &- used.memoryBytes) { reasons.append("Insufficient memory") }
+        if exceeds(request.cpuMilli, allocatable.cpuMilli &- used.cpuMilli) { reasons.append("Insufficient cpu") }
+        if exceeds(request.memoryBytes, allocatable.memoryBytes &- used.memoryBytes) {
+            reasons.append("Insufficient memory")
+        }
         if request.others.isEmpty, used.others.isEmpty { return reasons }
         // Ephemeral storage comes first; upstream iterates over the rest in Go map order.
         let names = [storage] + request.others.entries.map(\.key).filter { $0 != storage }
         for name in names {
-            let free = (all.others[name] ?? 0) &- (used.others[name] ?? 0)
+            let free = (allocatable.others[name] ?? 0) &- (used.others[name] ?? 0)
             if exceeds(request.others[name] ?? 0, free) { reasons.append("Insufficient \(name)") }
         }
         return reasons
@@ -154,14 +159,15 @@ enum RequiredNodeAffinity {
         return terms.contains { $0.matches(node) }
     }
 
-    /// The nodes that every term names by `metadata.name`, as a DaemonSet's pods do; nil if a term names none
-    /// (nodeaffinity's PreFilter).
+    /// The only nodes that the pod can use, if every term lists nodes by `metadata.name`, as for a DaemonSet. Nil if
+    /// some term has no such list; empty if the lists contradict each other (nodeaffinity's PreFilter).
     static func nodeNames(_ spec: PodSpec) -> [String]? {
         guard let terms = spec.affinity.node.required, !terms.isEmpty else { return nil }
         var names: [String] = []
         for term in terms {
             let fields = term.matchFields.filter { $0.key == "metadata.name" && $0.operator == .isIn }
             guard let first = fields.first else { return nil }
+            // Requirements within a term intersect, and terms add up.
             names += first.values.filter { name in fields.allSatisfy { $0.values.contains(name) } }
         }
         return names

@@ -1,4 +1,7 @@
 /// A pod's total resource requests, as kube-scheduler computes them.
+///
+/// Filters use `written`, in which a missing request is 0. Scores use the `nonZero` variants, which substitute
+/// `defaults`. An "incoming" pod is being scheduled, and a "placed" pod is already on a node.
 enum PodRequests {
     /// A container that omits a request counts this much in scores (pkg/scheduler/util, DefaultMilliCPURequest and
     /// DefaultMemoryRequest: 200 × 2^20 bytes).
@@ -6,6 +9,7 @@ enum PodRequests {
 
     /// Which of a pod's requests count.
     enum Scope {
+        /// The total of the regular containers.
         case containers
         /// The containers' total, or the largest init container if that is more. Init containers run first, one at a
         /// time.
@@ -45,10 +49,12 @@ enum PodRequests {
     }
 
     /// v1.17: GetResourceRequest; current: component-helpers' PodRequests.
+    ///
+    /// - Parameter omitted: the amounts assumed for a container that has neither a request nor a limit.
     private static func total(_ spec: PodSpec, omitted: Resources, _ scope: Scope) -> Resources {
-        var sum = containers(spec, omitted: omitted, scope)
+        var sum = peakOfContainers(spec, omitted: omitted, scope)
         guard scope == .everything else { return sum }
-        if let podLevel = spec.podLevel { replace(&sum, of: spec, by: podLevel) }
+        if let podLevel = spec.podLevel { applyPodLevelRequests(&sum, of: spec, by: podLevel) }
         let overhead = spec.overhead
         return sum.adding(
             Resources(
@@ -58,8 +64,9 @@ enum PodRequests {
     /// Pod-level requests replace those of the containers. If the pod has limits, an omitted request defaults to the
     /// containers' total, or to its limit if they request none (defaults.go, defaultPodRequests). Huge pages are
     /// ignored.
-    private static func replace(_ sum: inout Resources, of spec: PodSpec, by podLevel: PodLevelResources) {
-        let written = containers(spec, omitted: Resources(), .everything)
+    private static func applyPodLevelRequests(_ sum: inout Resources, of spec: PodSpec, by podLevel: PodLevelResources)
+    {
+        let written = peakOfContainers(spec, omitted: Resources(), .everything)
         let hasLimits = podLevel.limits != ContainerResources()
         for (field, totalField) in podLevelFields {
             if let request = podLevel.requests[keyPath: field] {
@@ -77,6 +84,7 @@ enum PodRequests {
         [(\.cpuMilli, \.cpuMilli), (\.memoryBytes, \.memoryBytes)]
     }
 
+    /// Whether any container or init container has a request or a limit for the resource.
     private static func isRequested(_ field: KeyPath<ContainerResources, Int?>, by spec: PodSpec) -> Bool {
         (spec.containers + spec.initContainers).contains {
             $0.requests[keyPath: field] != nil || $0.limits[keyPath: field] != nil
@@ -84,23 +92,23 @@ enum PodRequests {
     }
 
     /// The peak of the containers' requests. An init container runs alongside the sidecars that are listed before it.
-    private static func containers(_ spec: PodSpec, omitted: Resources, _ scope: Scope) -> Resources {
+    private static func peakOfContainers(_ spec: PodSpec, omitted: Resources, _ scope: Scope) -> Resources {
         var sum = Resources()
         for container in spec.containers { sum.add(request(of: container, omitted: omitted)) }
         guard scope != .containers else { return sum }
         var sidecars = Resources()
-        var largest = Resources()
+        var initPeak = Resources()
         for container in spec.initContainers {
             let request = request(of: container, omitted: omitted)
             if scope == .everything, container.isSidecar {
                 sidecars.add(request)
-                largest.raise(to: sidecars)
+                initPeak.raise(to: sidecars)
             } else {
-                largest.raise(to: sidecars.adding(request))
+                initPeak.raise(to: sidecars.adding(request))
             }
         }
         sum.add(sidecars)
-        sum.raise(to: largest)
+        sum.raise(to: initPeak)
         return sum
     }
 

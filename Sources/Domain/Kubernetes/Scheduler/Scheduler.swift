@@ -16,8 +16,9 @@ package struct Scheduler: Sendable {
     package var hardPodAffinityWeight: Int
     /// The alpha gate BalanceAttachedNodeVolumes of v1.17, off by default; current releases have dropped it.
     package var balancesAttachedVolumes: Bool
-    /// Cached totals for the leading pods of the objects, to speed up repeated evaluations.
+    /// The cached totals of the first `placedTotals.count` pods in `ClusterObjects.pods`; nil without a cache.
     private var placedTotals: PlacedPodTotals?
+    /// Whether a cached pod has an affinity term with a namespace selector or label keys.
     private var placedPodsReferToLabels = false
 
     package init(version: KubernetesVersion, hardPodAffinityWeight: Int = 1, balancesAttachedVolumes: Bool = false) {
@@ -26,7 +27,7 @@ package struct Scheduler: Sendable {
         self.balancesAttachedVolumes = balancesAttachedVolumes
     }
 
-    /// A scheduler that caches these pods, for many evaluations of objects that begin with them.
+    /// A copy that caches the totals of `pods`. In every later evaluation, `objects.pods` must start with these pods.
     func caching(_ pods: [Pod]) -> Scheduler {
         var scheduler = self
         scheduler.placedTotals = PlacedPodTotals(pods, version)
@@ -34,7 +35,7 @@ package struct Scheduler: Sendable {
         return scheduler
     }
 
-    /// Adds a pod to the cached ones. It must follow them in the objects of later evaluations.
+    /// Extends the cache by one pod, which must be the next element of `objects.pods` in later evaluations.
     mutating func cache(_ pod: Pod) {
         placedTotals?.append([pod], version)
         if pod.spec.refersToLabels { placedPodsReferToLabels = true }
@@ -71,8 +72,8 @@ package struct Scheduler: Sendable {
             return Decision(nodes: verdicts, tied: [], unschedulableReason: failure)
         }
         score(pod, snapshot, &verdicts, where: \.feasible)
-        let best = verdicts.lazy.filter(\.feasible).map(\.total).max()
-        let tied = verdicts.compactMap { $0.feasible && $0.total == best ? $0.node : nil }
+        let bestTotal = verdicts.lazy.filter(\.feasible).map(\.total).max()
+        let tied = verdicts.compactMap { $0.feasible && $0.total == bestTotal ? $0.node : nil }
         return Decision(nodes: verdicts, tied: tied, unschedulableReason: tied.isEmpty ? fitError(verdicts) : nil)
     }
 
@@ -80,8 +81,9 @@ package struct Scheduler: Sendable {
     /// totals can't be used then.
     private func refersToLabels(_ pod: Pod, in objects: ClusterObjects) -> Bool {
         guard version == .current else { return false }
-        return placedPodsReferToLabels || pod.spec.refersToLabels
-            || objects.pods[(placedTotals?.count ?? 0)...].contains(where: \.spec.refersToLabels)
+        if placedPodsReferToLabels || pod.spec.refersToLabels { return true }
+        let cachedCount: Int = placedTotals?.count ?? 0
+        return objects.pods[cachedCount...].contains(where: \.spec.refersToLabels)
     }
 
     private func resolvingReferences(of pod: Pod, in objects: ClusterObjects) -> (Pod, ClusterObjects) {
@@ -107,20 +109,25 @@ package struct Scheduler: Sendable {
     private func filter(_ pod: Pod, _ snapshot: ClusterSnapshot) -> [NodeVerdict] {
         let filters = Filters(pod: pod, snapshot: snapshot, version: version)
         // If the affinity names specific nodes, the current release considers only those (PreFilterResult).
-        let named = version == .current ? RequiredNodeAffinity.nodeNames(pod.spec) : nil
+        let allowedNodeNames = version == .current ? RequiredNodeAffinity.nodeNames(pod.spec) : nil
         return snapshot.nodes.map { node in
             let verdicts = filters.verdicts(on: node)
             var reasons = verdicts.first { !$0.passes }?.reasons ?? []
-            if let named, !named.contains(node.name) { reasons = ["node(s) didn't satisfy plugin(s) [NodeAffinity]"] }
+            if let allowedNodeNames, !allowedNodeNames.contains(node.name) {
+                reasons = ["node(s) didn't satisfy plugin(s) [NodeAffinity]"]
+            }
             return NodeVerdict(
                 node: node.name, feasible: reasons.isEmpty, filters: verdicts, reasons: reasons, scores: [], total: 0)
         }
     }
 
+    /// Adds each plugin's score and the weighted total to the selected verdicts. Scores are normalized among those
+    /// nodes.
     private func score(
-        _ pod: Pod, _ snapshot: ClusterSnapshot, _ verdicts: inout [NodeVerdict], where admits: (NodeVerdict) -> Bool
+        _ pod: Pod, _ snapshot: ClusterSnapshot, _ verdicts: inout [NodeVerdict],
+        where isSelected: (NodeVerdict) -> Bool
     ) {
-        let indices = verdicts.indices.filter { admits(verdicts[$0]) }
+        let indices = verdicts.indices.filter { isSelected(verdicts[$0]) }
         let cycle = ScoringCycle(
             pod: pod, feasible: indices.map { snapshot.nodes[$0] }, snapshot: snapshot, scheduler: self)
         let plugins = ScorePlugin.defaults(of: version)

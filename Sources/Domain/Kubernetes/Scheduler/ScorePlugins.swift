@@ -44,8 +44,8 @@ struct ScorePlugin {
         }
     }
 
-    /// Go's conversion of a float to int64: toward zero. Upstream's values stay far inside the range; out of it the
-    /// nearest bound is used, since the conversion would trap here.
+    /// Rounds toward zero, like Go's conversion to int64. Values beyond ±2^63 are clamped and NaN is 0, to avoid a
+    /// trap.
     static func truncated(_ value: Double) -> Int {
         if value.isNaN { return 0 }
         if value >= 0x1p63 { return .max }
@@ -53,7 +53,8 @@ struct ScorePlugin {
         return Int(value)
     }
 
-    /// Upstream's NormalizeReduce and DefaultNormalizeScore: ⌊100·x/max⌋, or 100 minus that.
+    /// Scales scores to 0...100 so that the largest becomes 100, rounding down. With `reverse`, the largest becomes 0
+    /// (NormalizeReduce and DefaultNormalizeScore in kube-scheduler).
     static func normalized(_ raw: [Int], reverse: Bool) -> [Int] {
         guard let largest = raw.max(), largest > 0 else { return raw.map { _ in reverse ? maximum : 0 } }
         return raw.map { value in
@@ -65,7 +66,7 @@ struct ScorePlugin {
 
 /// Scores that look at the node alone.
 enum NodeScores {
-    /// Σ weights of the preferred terms that match.
+    /// Scores each node by the total weight of the preferred node affinity terms that it matches.
     static func affinity(_ cycle: ScoringCycle) -> [Int] {
         let raw = cycle.feasible.map { node in
             cycle.pod.spec.affinity.node.preferred.reduce(0) { sum, preference in
@@ -93,8 +94,9 @@ enum NodeScores {
         return ScorePlugin.normalized(raw, reverse: true)
     }
 
-    /// 0 where the node's annotation names the pod's controller, else 100. Only owners of these two kinds can be named,
-    /// so a StatefulSet's pods always get 100 (node_prefer_avoid_pods.go).
+    /// Scores 0 if the node's preferAvoidPods annotation names the pod's controller, and 100 otherwise. Only
+    /// ReplicationControllers and ReplicaSets count, so a StatefulSet's pods always get 100
+    /// (node_prefer_avoid_pods.go).
     static func avoidPods(_ cycle: ScoringCycle) -> [Int] {
         let owner = cycle.pod.controller.flatMap { owner in
             owner.kind == "ReplicationController" || owner.kind == "ReplicaSet" ? owner : nil

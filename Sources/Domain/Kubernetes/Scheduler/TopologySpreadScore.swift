@@ -4,22 +4,24 @@
     import Glibc
 #endif
 
-/// The soft spread constraints of the current release (podtopologyspread/scoring.go): the pod's own. A pod without any
-/// gets the built-in defaults, which spread by hostname (maxSkew 3) and zone (maxSkew 5) over the pods of its Services
-/// and owner.
+/// The PodTopologySpread score of the current kube-scheduler (podtopologyspread/scoring.go). A node scores higher if
+/// its domains (its host, zone and so on) contain fewer matching pods.
+///
+/// It uses the pod's ScheduleAnyway constraints. A pod without any constraints gets the built-in defaults, which spread
+/// the pods of its Services and controller by hostname (maxSkew 3) and zone (maxSkew 5).
 enum TopologySpreadScore {
     static func score(_ cycle: ScoringCycle) -> [Int] {
-        let isDefault = cycle.pod.spec.topologySpreadConstraints.isEmpty
-        let constraints = isDefault ? defaults(cycle) : SpreadConstraint.explicit(of: cycle.pod, .scheduleAnyway)
+        let usesDefaults = cycle.pod.spec.topologySpreadConstraints.isEmpty
+        let constraints = usesDefaults ? defaults(cycle) : SpreadConstraint.explicit(of: cycle.pod, .scheduleAnyway)
         guard !constraints.isEmpty else { return cycle.feasible.map { _ in 0 } }
-        // Nodes that lack a key are excluded from a pod's own constraints, but the defaults still spread by hostname.
+        // For each feasible node, whether it gets a score. Explicit constraints skip nodes that lack a topology label.
         let scored = cycle.feasible.map { node in
-            isDefault || constraints.allSatisfy { node.node.labels[$0.topologyKey] != nil }
+            usesDefaults || constraints.allSatisfy { node.node.labels[$0.topologyKey] != nil }
         }
-        var raw = cycle.feasible.map { _ in 0.0 }
+        var penalties = cycle.feasible.map { _ in 0.0 }
         for constraint in constraints {
             let domains = constraint.domains(
-                cycle, scored: scored, requiresAllKeys: !isDefault, constraints: constraints)
+                cycle, scored: scored, requiresAllKeys: !usesDefaults, constraints: constraints)
             let isByHostname = constraint.topologyKey == Zone.hostname
             let domainCount = isByHostname ? scored.count(where: \.self) : domains.count
             // Upstream's topologyNormalizingWeight: a pod weighs more in a topology with many domains.
@@ -32,18 +34,18 @@ enum TopologySpreadScore {
                     } else {
                         domains.first { $0.value == value }?.count ?? 0
                     }
-                raw[index] += Double(count) * weight + Double(constraint.maxSkew &- 1)
+                penalties[index] += Double(count) * weight + Double(constraint.maxSkew &- 1)
             }
         }
-        return normalized(raw.map { ScorePlugin.truncated($0.rounded()) }, scored: scored)
+        return normalized(penalties.map { ScorePlugin.truncated($0.rounded()) }, scored: scored)
     }
 
-    /// ⌊100·(max + min − s)/max⌋ over the scored nodes, 100 where max is 0; 0 for the others.
-    private static func normalized(_ raw: [Int], scored: [Bool]) -> [Int] {
-        let values = raw.indices.filter { scored[$0] }.map { raw[$0] }
+    /// Converts penalties to scores in 0...100: the lowest penalty gets 100. Nodes that are not scored get 0.
+    private static func normalized(_ penalties: [Int], scored: [Bool]) -> [Int] {
+        let values = penalties.indices.filter { scored[$0] }.map { penalties[$0] }
         let largest = max(values.max() ?? 0, 0)
         let smallest = values.min() ?? 0
-        return zip(raw, scored).map { value, isScored in
+        return zip(penalties, scored).map { value, isScored in
             if !isScored { return 0 }
             if largest == 0 { return ScorePlugin.maximum }
             return (ScorePlugin.maximum &* (largest &+ smallest &- value)) / largest
@@ -66,14 +68,14 @@ enum TopologySpreadScore {
         for service in objects.services where service.selects(pod) {
             selector.matchLabels = selector.matchLabels.merging(service.selector ?? [:])
         }
-        if let owner = pod.controller, let owned = objects.selector(of: owner, in: pod.namespace) {
+        if let owner = pod.controller, let ownerSelector = objects.selector(of: owner, in: pod.namespace) {
             // A ReplicationController's labels replace those of a Service; other selectors are added to them.
             if owner.kind == OtherWorkload.Kind.replicationController.rawValue {
-                selector.matchLabels = selector.matchLabels.merging(owned.matchLabels)
+                selector.matchLabels = selector.matchLabels.merging(ownerSelector.matchLabels)
                 return selector.isEmpty ? nil : selector
             }
-            selector.matchExpressions += owned.matchExpressions
-            selector.matchExpressions += owned.matchLabels.entries.map {
+            selector.matchExpressions += ownerSelector.matchExpressions
+            selector.matchExpressions += ownerSelector.matchLabels.entries.map {
                 LabelRequirement(key: $0.key, operator: .isIn, values: [$0.value])
             }
         }

@@ -40,16 +40,16 @@ package enum VolumeBinder {
             }.map { volumes[$0] }
         }
         if fitting.isEmpty { return [] }
-        if let wanted = claim.volumeName {
+        if let requestedName = claim.volumeName {
             return fitting.filter { volume in
-                guard volume.name == wanted else { return false }
+                guard volume.name == requestedName else { return false }
                 return (volume.claim == nil && isFree(volume)) || isReserved(volume, for: claim)
             }
         }
         var eligible = fitting.filter { isReserved($0, for: claim) || isAvailable($0, to: claim, in: objects) }
         if node == nil {
-            let modes = eligible.map(\.accessModes.count).min()
-            eligible.removeAll { $0.accessModes.count != modes }
+            let fewestAccessModes = eligible.map(\.accessModes.count).min()
+            eligible.removeAll { $0.accessModes.count != fewestAccessModes }
         }
         if let reserved = eligible.first(where: { isReserved($0, for: claim) }) {
             return isMountable(reserved, node) ? [reserved] : []
@@ -77,15 +77,17 @@ package enum VolumeBinder {
     }
 
     /// Binds a claim to a volume of the given name, in both objects.
+    ///
+    /// - Parameter index: the claim's index in `objects.persistentVolumeClaims`.
     package static func join(claim index: Int, to volume: String, in objects: inout ClusterObjects) {
         guard objects.persistentVolumeClaims.indices.contains(index),
-            let position = objects.persistentVolumes.firstIndex(where: { $0.name == volume })
+            let volumeIndex = objects.persistentVolumes.firstIndex(where: { $0.name == volume })
         else { return }
         let claim = objects.persistentVolumeClaims[index]
         objects.persistentVolumeClaims[index].volumeName = volume
         objects.persistentVolumeClaims[index].phase = .bound
-        objects.persistentVolumes[position].phase = .bound
-        objects.persistentVolumes[position].claim = ClaimReference(
+        objects.persistentVolumes[volumeIndex].phase = .bound
+        objects.persistentVolumes[volumeIndex].claim = ClaimReference(
             namespace: claim.namespace, name: claim.name, uid: claim.uid)
     }
 
@@ -121,9 +123,9 @@ package enum VolumeBinder {
     ) -> Binding {
         let claim = objects.persistentVolumeClaims[index]
         // The manifests have no volumes if the user may not list them, but the claim still names its volume.
-        if let named = claim.volumeName, objects.persistentVolumes.isEmpty {
+        if let volumeName = claim.volumeName, objects.persistentVolumes.isEmpty {
             objects.persistentVolumeClaims[index].phase = .bound
-            return .bound(volume: named)
+            return .bound(volume: volumeName)
         }
         guard claim.volumeName == nil, let storage = storageClass(of: claim, in: objects), storage.provisions else {
             return .pending
@@ -151,6 +153,7 @@ package enum VolumeBinder {
         return objects.storageClasses.first { $0.name == name }
     }
 
+    /// Whether the volume's `claimRef` points to this claim, and not to a deleted claim of the same name.
     private static func isReserved(_ volume: PersistentVolume, for claim: PersistentVolumeClaim) -> Bool {
         guard let reference = volume.claim, reference.name == claim.name, reference.namespace == claim.namespace else {
             return false
@@ -165,6 +168,7 @@ package enum VolumeBinder {
         volume.phase == .available || volume.phase == .pending
     }
 
+    /// Whether the volume is unclaimed, and matches the claim's selector and storage class.
     private static func isAvailable(
         _ volume: PersistentVolume, to claim: PersistentVolumeClaim, in objects: ClusterObjects
     ) -> Bool {
@@ -173,6 +177,7 @@ package enum VolumeBinder {
         return volume.storageClass == className(of: claim, in: objects)
     }
 
+    /// Whether the volume's node affinity admits `node`. True if no node is chosen yet.
     private static func isMountable(_ volume: PersistentVolume, _ node: KubernetesNode?) -> Bool {
         guard let node, let terms = volume.nodeAffinity else { return true }
         return terms.contains { $0.matches(node) }

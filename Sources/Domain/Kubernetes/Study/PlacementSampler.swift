@@ -13,11 +13,12 @@ package struct PlacementSampler {
     package init(_ study: PlacementStudy) {
         self.study = study
         settled = study.start
-        cache = DecisionCache(
-            isCacheable: study.start.persistentVolumes.isEmpty
-                || study.start.storageClasses.allSatisfy { $0.bindingMode == .immediate },
-            distinguishesVolumes: study.start.persistentVolumes.contains { $0.nodeAffinity != nil }
-                || study.start.storageClasses.contains { $0.reach != .everywhere })
+        let existingVolumes = study.start.persistentVolumes
+        let classes = study.start.storageClasses
+        let isCacheable: Bool = existingVolumes.isEmpty || classes.allSatisfy { $0.bindingMode == .immediate }
+        let volumesRestrictNodes: Bool =
+            existingVolumes.contains { $0.nodeAffinity != nil } || classes.contains { $0.reach != .everywhere }
+        cache = DecisionCache(isCacheable: isCacheable, distinguishesVolumes: volumesRestrictNodes)
     }
 
     /// - Parameters:
@@ -25,7 +26,7 @@ package struct PlacementSampler {
     ///   - binding: breaks the volume binder's ties.
     package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Draw {
         // All objects of the cluster. Only the claims and volumes change during a draw.
-        var volumes = study.start
+        var cluster = study.start
         var sample = PlacementStudy.Draw(assignment: [], volumes: [])
         var placed = PlacedPods(study)
         for pod in study.created {
@@ -35,22 +36,22 @@ package struct PlacementSampler {
                 continue
             }
             for name in pod.spec.claimNames {
-                _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &volumes, random: &binding)
+                _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &cluster, random: &binding)
             }
-            let verdict = cache.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
-                placed.evaluate(pod, after: sample.assignment, in: volumes)
+            let verdict = cache.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: cluster)) {
+                placed.evaluate(pod, after: sample.assignment, in: cluster)
             }
             let node = Scheduler.choose(among: verdict.tied, random: &choice)
             if let node {
-                volumes = pick(study.bindingAfterPlacement(of: pod, on: node, in: volumes), &binding)
+                cluster = pick(study.bindingAfterPlacement(of: pod, on: node, in: cluster), &binding)
             }
             sample.assignment.append(node.map { .node($0) } ?? .pending(reason: verdict.unschedulableReason))
-            let boundVolumes = PlacementSampler.claims(of: pod, in: volumes).map { claim in
+            let boundVolumes = PlacementSampler.claims(of: pod, in: cluster).map { claim in
                 claim?.phase == .bound ? claim?.volumeName : nil
             }
             sample.volumes.append(boundVolumes)
         }
-        settled = volumes
+        settled = cluster
         return PlacementStudy.Draw(
             assignment: study.byNumber(sample.assignment), volumes: study.byNumber(sample.volumes))
     }
@@ -58,10 +59,10 @@ package struct PlacementSampler {
     /// Picks one way of binding the claims, by its probability.
     private func pick(_ branches: [VolumeBranches], _ random: inout RandomStream) -> ClusterObjects {
         guard branches.count > 1 else { return branches[0].objects }
-        var rest = random.uniform()
+        var remainingProbability = random.uniform()
         for branch in branches {
-            rest -= branch.probability
-            if rest < 0 { return branch.objects }
+            remainingProbability -= branch.probability
+            if remainingProbability < 0 { return branch.objects }
         }
         return branches[branches.count - 1].objects
     }
@@ -77,7 +78,7 @@ private struct PlacedPods {
     private var scheduler: Scheduler
     private var pods: [Pod]
     /// The number of placements that `pods` reflects.
-    private var known: Int = 0
+    private var appliedPlacementCount: Int = 0
 
     init(_ study: PlacementStudy) {
         created = study.created
@@ -85,23 +86,25 @@ private struct PlacedPods {
         pods = study.start.pods
     }
 
-    mutating func evaluate(_ pod: Pod, after placements: [Placement], in volumes: ClusterObjects) -> Decision {
-        for position in known..<placements.count {
+    mutating func evaluate(_ pod: Pod, after placements: [Placement], in cluster: ClusterObjects) -> Decision {
+        for position in appliedPlacementCount..<placements.count {
             guard let node = placements[position].node else { continue }
             let running = created[position].running(on: node)
             pods.append(running)
             scheduler.cache(running)
         }
-        known = placements.count
-        var objects = volumes
+        appliedPlacementCount = placements.count
+        var objects = cluster
         objects.pods = pods
         return scheduler.evaluate(pod: pod, in: objects)
     }
 }
 
-/// Caches decisions for the same pods in the same places. A decision depends on which of the pod's claims are bound,
-/// and, if volumes are tied to nodes, on those volumes. With claims that wait for the pod's node it depends on all
-/// remaining volumes, so nothing is cached then, unless every volume is provisioned for its claim.
+/// Caches scheduling decisions by the placements of the earlier pods and the state of the pod's claims.
+///
+/// The key includes the names of the bound volumes only if volumes restrict nodes (`distinguishesVolumes`). If a
+/// WaitForFirstConsumer claim can choose among existing volumes, the decision depends on more than the key, so the
+/// cache is off (`isCacheable` is false).
 private struct DecisionCache {
     struct Key: Hashable {
         /// The placements of the earlier pods, in creation order.
@@ -136,7 +139,7 @@ private struct DecisionCache {
             return distinguishesVolumes ? claim.volumeName : ""
         }
         let key = Key(path: path, claims: bound)
-        if isCacheable, let known = verdicts[key] { return known }
+        if isCacheable, let cached = verdicts[key] { return cached }
         let decision = evaluate()
         let verdict = Verdict(tied: decision.tied, unschedulableReason: decision.unschedulableReason ?? "")
         if isCacheable, verdicts.count < DecisionCache.limit { verdicts[key] = verdict }

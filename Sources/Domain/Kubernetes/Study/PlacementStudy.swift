@@ -6,6 +6,9 @@ import Randomness
 /// Each pod's claims are bound, the pod is scheduled and taken to be Running and Ready before the next is created.
 /// Under OrderedReady a pod that stays pending ends the creation of its set; under Parallel the others are still tried.
 /// Pods that the sets already have in the objects are left out; their claims are kept.
+///
+/// Pods are indexed in two ways. An "assignment" lists placements by pod number, as in `PodRoster`. A "path" lists the
+/// placements so far by position in creation order. `byNumber` converts a path to an assignment.
 package struct PlacementStudy: Sendable {
     package private(set) var scheduler: Scheduler
     /// The cluster without the sets' own pods, with all claims that they will have.
@@ -85,8 +88,8 @@ package struct PlacementStudy: Sendable {
         objects.services = []
         // Only the selectors of Services and StatefulSets count, for the default spreading.
         for service in start.services {
-            let selecting = Service(namespace: service.namespace, name: "", selector: service.selector)
-            if !objects.services.contains(selecting) { objects.services.append(selecting) }
+            let selectorOnly = Service(namespace: service.namespace, name: "", selector: service.selector)
+            if !objects.services.contains(selectorOnly) { objects.services.append(selectorOnly) }
         }
         objects.statefulSets = start.statefulSets.map {
             StatefulSet(namespace: $0.namespace, name: $0.name, selector: $0.selector)
@@ -113,7 +116,7 @@ package struct PlacementStudy: Sendable {
     /// Every assignment with its probability, by walking all ties; nil if more than `limit` leaves would be reached.
     package func exact(limit: Int = 20_000) -> PlacementDistribution? {
         var tally = OutcomeTally(limit: limit)
-        visit(volumes: start, path: [], probability: 1, fraction: .one, &tally)
+        visit(objects: start, path: [], probability: 1, fraction: .one, &tally)
         return tally.isComplete ? PlacementDistribution(outcomes: tally.outcomes, trials: nil) : nil
     }
 
@@ -130,8 +133,8 @@ package struct PlacementStudy: Sendable {
     /// The most evaluations of one node for one pod that `likely` spends on sampling, which take about 0.3 s.
     private static let sampledEvaluations = 30_000
 
-    /// The distribution that all callers use, so that they agree on a model's likeliest placement. No proof of survival
-    /// rests on it, so a sample is enough.
+    /// The distribution with standard limits, so that all commands agree on a model's likeliest placement. It may be
+    /// sampled, and can then miss rare placements.
     package func likely(seed: UInt64 = 1) -> PlacementDistribution {
         let trials = Self.sampledEvaluations / max(1, pods.count * start.nodes.count)
         return distribution(trials: max(50, trials), seed: seed, limit: 4000)
@@ -142,7 +145,7 @@ package struct PlacementStudy: Sendable {
     /// - Parameter path: the placements so far, in creation order. `probability` and `fraction` are both the
     ///   probability of that path; the latter is exact, or nil after an overflow.
     private func visit(
-        volumes: ClusterObjects, path: [Placement], probability: Double, fraction: Fraction?,
+        objects: ClusterObjects, path: [Placement], probability: Double, fraction: Fraction?,
         _ tally: inout OutcomeTally
     ) {
         guard tally.isComplete else { return }
@@ -151,26 +154,27 @@ package struct PlacementStudy: Sendable {
             return
         }
         guard !awaitsPredecessor(path) else {
-            visit(volumes: volumes, path: path + [.notCreated], probability: probability, fraction: fraction, &tally)
+            visit(objects: objects, path: path + [.notCreated], probability: probability, fraction: fraction, &tally)
             return
         }
         let pod = created[path.count]
-        for bound in VolumeBranches.binding(pod, in: volumes, on: nil) {
-            let decision = scheduler.evaluate(pod: pod, in: populated(bound.objects, created, path))
-            let fraction = bound.fraction.flatMap { fraction?.times($0) }
-            let probability = probability * bound.probability
+        // Claims with Immediate binding are bound before scheduling, and the others after the node is chosen.
+        for earlyBinding in VolumeBranches.binding(pod, in: objects, on: nil) {
+            let decision = scheduler.evaluate(pod: pod, in: populated(earlyBinding.objects, created, path))
+            let fraction = earlyBinding.fraction.flatMap { fraction?.times($0) }
+            let probability = probability * earlyBinding.probability
             if decision.tied.isEmpty {
                 visit(
-                    volumes: bound.objects, path: path + [placement(nil, decision)], probability: probability,
+                    objects: earlyBinding.objects, path: path + [placement(nil, decision)], probability: probability,
                     fraction: fraction, &tally)
             }
             for node in decision.tied {
-                for settled in bindingAfterPlacement(of: pod, on: node, in: bound.objects) {
-                    let share = Fraction(1, decision.tied.count).flatMap { settled.fraction?.times($0) }
+                for settled in bindingAfterPlacement(of: pod, on: node, in: earlyBinding.objects) {
+                    let branchFraction = Fraction(1, decision.tied.count).flatMap { settled.fraction?.times($0) }
                     visit(
-                        volumes: settled.objects, path: path + [.node(node)],
+                        objects: settled.objects, path: path + [.node(node)],
                         probability: probability * settled.probability / Double(decision.tied.count),
-                        fraction: share.flatMap { fraction?.times($0) }, &tally)
+                        fraction: branchFraction.flatMap { fraction?.times($0) }, &tally)
                 }
             }
         }
@@ -187,9 +191,9 @@ package struct PlacementStudy: Sendable {
         guard pods.indices.contains(number) else { return Decision(nodes: [], tied: [], unschedulableReason: nil) }
         var others = Array(assignment.prefix(pods.count))
         if others.indices.contains(number) { others[number] = .notCreated }
-        let volumes = VolumeBranches.binding(pods[number], in: settled(others), on: nil)[0].objects
+        let objects = VolumeBranches.binding(pods[number], in: settled(others), on: nil)[0].objects
         return scheduler.evaluate(
-            pod: pods[number], in: populated(volumes, pods, others), explainingAll: explainingAll)
+            pod: pods[number], in: populated(objects, pods, others), explainingAll: explainingAll)
     }
 
     /// The scheduler's decision for a pod that is not in the roster.
@@ -200,15 +204,15 @@ package struct PlacementStudy: Sendable {
     /// The objects after binding the claims of all placed pods. In pod number order, each unbound claim gets the first
     /// volume that fits, or a provisioned one.
     package func settled(_ assignment: [Placement]) -> ClusterObjects {
-        var volumes = start
+        var objects = start
         let unbound = Set(start.persistentVolumeClaims.lazy.filter { $0.phase != .bound }.map(\.name))
         if unbound.isEmpty { return start }
         for (pod, placement) in zip(pods, assignment) {
             guard let node = placement.node, pod.spec.claimNames.contains(where: unbound.contains) else { continue }
-            volumes = VolumeBranches.binding(pod, in: volumes, on: nil)[0].objects
-            volumes = bindingAfterPlacement(of: pod, on: node, in: volumes)[0].objects
+            objects = VolumeBranches.binding(pod, in: objects, on: nil)[0].objects
+            objects = bindingAfterPlacement(of: pod, on: node, in: objects)[0].objects
         }
-        return volumes
+        return objects
     }
 
     // MARK: Steps
@@ -285,11 +289,13 @@ extension Pod {
     }
 }
 
-/// The leaves of the enumeration, equal ones merged.
+/// Sums the probabilities of equal assignments. Each call of `add` is one leaf of the tree of random choices, and
+/// `isComplete` becomes false if the tree has more than `limit` leaves, or is expected to.
 private struct OutcomeTally {
     let limit: Int
     var outcomes: [PlacementOutcome] = []
     var isComplete = true
+    /// The index of each assignment in `outcomes`.
     private var positions: [[Placement]: Int] = [:]
     private var leafCount = 0
 

@@ -4,6 +4,10 @@ package import Randomness
 ///
 /// Decisions are cached. Pods of one set, and nodes that differ only in name, are interchangeable in the cache, so a
 /// few thousand decisions cover most of the placements that occur.
+///
+/// To that end, each node gets a state key: a hash of everything that affects its score. The cache maps a hash of all
+/// state keys to the keys of the best nodes, and any node with such a key may be chosen. Pods are indexed by their
+/// number in the roster, and nodes by their position in `ClusterObjects.nodes`.
 package struct Rescheduler {
     /// The volumes that the pods got when they were first placed.
     package final class Volumes {
@@ -24,27 +28,27 @@ package struct Rescheduler {
     /// By node: a hash that interchangeable nodes share.
     private let nodeKeys: [UInt64]
     /// The keys of the best nodes, by the hash of the whole scheduling input.
-    private var decisions: [UInt64: [UInt64]] = [:]
+    private var bestKeysByInput: [UInt64: [UInt64]] = [:]
     /// By node, during one decision: a hash of its traits, its state and the pods on it. Nodes with the same key get
     /// the same score. It is a property only to avoid an allocation for each decision.
     private var stateKeys: [UInt64]
 
     /// The number of decisions that were not in the cache.
-    package var evaluations: Int { decisions.count }
+    package var evaluations: Int { bestKeysByInput.count }
 
     package init(objects: ClusterObjects, roster: PodRoster, version: KubernetesVersion) {
         let study = PlacementStudy(objects: objects, roster: roster, version: version)
         self.study = study
         pods = study.pods
         setKeys = roster.seats.map { Self.hash(UInt64($0.set)) }
-        let decisions = roster.sets.map { set in
+        let lonePodDecisions = roster.sets.map { set in
             var withoutClaims = set
             withoutClaims.volumeClaimTemplates = []
             return study.scheduler.evaluate(pod: withoutClaims.pod(ordinal: 0, version: version), in: study.start)
         }
-        let others = Dictionary(grouping: study.start.pods.filter { !$0.isFinished }) { $0.nodeName ?? "" }
+        let otherPodsByNode = Dictionary(grouping: study.start.pods.filter { !$0.isFinished }) { $0.nodeName ?? "" }
         let traits = study.start.nodes.enumerated().map { index, node in
-            NodeTraits(node, pods: others[node.name] ?? [], verdicts: decisions.map { $0.nodes[index] })
+            NodeTraits(node, pods: otherPodsByNode[node.name] ?? [], verdicts: lonePodDecisions.map { $0.nodes[index] })
         }
         nodeKeys = traits.map { nodeTraits in
             let firstEqualNode = traits.firstIndex(of: nodeTraits) ?? 0
@@ -68,7 +72,7 @@ package struct Rescheduler {
     /// The node that the scheduler picks for a pod, by its index among the objects' nodes; nil if none takes it.
     ///
     /// - Parameters:
-    ///   - nodeOfPod: -1 for a pod without a node. The pod's own entry is ignored.
+    ///   - nodeOfPod: the node index of each pod, or -1 if it has no node. The entry of `pod` is ignored.
     ///   - isClosed: whether each node is cordoned or down.
     package mutating func node(
         for pod: Int, nodeOfPod: [Int], isClosed: [Bool], volumes: Volumes, random: inout RandomStream
@@ -84,14 +88,14 @@ package struct Rescheduler {
         }
         // A sum does not depend on the order of the nodes.
         let inputHash = stateKeys.reduce(setKeys[pod]) { $0 &+ Self.hash($1) }
-        let bestKeys = decisions[inputHash] ?? decide(inputHash, pod, nodeOfPod, isClosed, volumes)
+        let bestKeys = bestKeysByInput[inputHash] ?? decide(inputHash, pod, nodeOfPod, isClosed, volumes)
         // Picks one of the best nodes at random.
-        let tied = stateKeys.count(where: bestKeys.contains)
-        guard tied > 0 else { return nil }
-        var rank = random.below(tied)
+        let tiedCount = stateKeys.count(where: bestKeys.contains)
+        guard tiedCount > 0 else { return nil }
+        var tiedNodesToSkip = random.below(tiedCount)
         for node in stateKeys.indices where bestKeys.contains(stateKeys[node]) {
-            if rank == 0 { return node }
-            rank -= 1
+            if tiedNodesToSkip == 0 { return node }
+            tiedNodesToSkip -= 1
         }
         return nil
     }
@@ -108,7 +112,7 @@ package struct Rescheduler {
         let tied = Set(evaluate(pods[pod], in: objects, placements: placements).tied)
         let bestKeys = Set(stateKeys.indices.filter { tied.contains(objects.nodes[$0].name) }.map { stateKeys[$0] })
             .sorted()
-        decisions[inputHash] = bestKeys
+        bestKeysByInput[inputHash] = bestKeys
         return bestKeys
     }
 

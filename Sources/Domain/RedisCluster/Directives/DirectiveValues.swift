@@ -7,6 +7,7 @@ package struct InvalidValue: Error, Sendable, Equatable {
 
 /// The values that a server accepts for a directive (config.c).
 enum DirectiveValues: Sendable {
+    /// `yes` or `no`.
     case flag
     /// An integer range, without a unit.
     case number(Int64, Int64)
@@ -34,19 +35,20 @@ enum DirectiveValues: Sendable {
         switch self {
         case .arguments(let minimum, let maximum):
             guard (minimum...maximum).contains(arguments.count) else {
-                let wanted = minimum == maximum ? "\(minimum)" : "\(minimum) or more"
+                let expectedCount = minimum == maximum ? "\(minimum)" : "\(minimum) or more"
                 throw InvalidValue(
-                    why: "redis-server takes \(wanted) arguments here, but got \(arguments.count)",
-                    instead: "write \(wanted)")
+                    why: "redis-server takes \(expectedCount) arguments here, but got \(arguments.count)",
+                    instead: "write \(expectedCount)")
             }
             return arguments.joined(separator: " ")
-        case .words(let known): return try wordList(Self.split(arguments), of: known)
+        case .words(let allowedWords): return try wordList(Self.split(arguments), of: allowedWords)
         case .savePoints: return try savePoints(arguments)
         case .bufferLimits: return try bufferLimits(Self.split(arguments))
         default: return try text(of: Self.single(arguments))
         }
     }
 
+    /// Validates and normalizes the value of a directive that takes exactly one argument.
     private func text(of word: String) throws(InvalidValue) -> String {
         switch self {
         case .flag:
@@ -76,8 +78,8 @@ enum DirectiveValues: Sendable {
                 throw InvalidValue(why: "redis-server takes 0% to 100%", instead: "write 5%, or a number of bytes")
             }
             return word
-        case .word(let known):
-            let choices = known.split(separator: " ").map(String.init)
+        case .word(let allowedWords):
+            let choices = allowedWords.split(separator: " ").map(String.init)
             guard choices.contains(word.lowercased()) else {
                 throw InvalidValue(
                     why: "the server takes \(choices.joined(separator: ", "))", instead: "write one of them")
@@ -117,14 +119,15 @@ enum DirectiveValues: Sendable {
         return product.partialValue
     }
 
-    private func wordList(_ words: [String], of known: String) throws(InvalidValue) -> String {
-        let choices = known.split(separator: " ").map(String.init)
+    private func wordList(_ words: [String], of allowedWords: String) throws(InvalidValue) -> String {
+        let choices = allowedWords.split(separator: " ").map(String.init)
         let written = words.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {
             throw InvalidValue(
                 why: "the server takes \(choices.joined(separator: ", "))", instead: "write one or more of them")
         }
-        guard !written.contains("save") || !written.contains("nosave") else {
+        // shutdown-on-sigint and shutdown-on-sigterm accept either word, but not both.
+        if written.contains("save"), written.contains("nosave") {
             throw InvalidValue(why: "the server rejects save together with nosave", instead: "write one of the two")
         }
         return written.joined(separator: " ")
@@ -132,6 +135,7 @@ enum DirectiveValues: Sendable {
 
     private func savePoints(_ arguments: [String]) throws(InvalidValue) -> String {
         if arguments == [""] { return "" }
+        // A word that is not a number becomes -1, so that it is rejected below like a negative number.
         let numbers = Self.split(arguments).map { Int64($0) ?? -1 }
         let seconds = stride(from: 0, to: numbers.count, by: 2).map { numbers[$0] }
         guard !numbers.isEmpty, numbers.count % 2 == 0, numbers.allSatisfy({ $0 >= 0 }), !seconds.contains(0) else {
@@ -149,11 +153,13 @@ enum DirectiveValues: Sendable {
         guard !words.isEmpty, words.count % 4 == 0 else { throw refusal }
         var limits: [String] = []
         for index in stride(from: 0, to: words.count, by: 4) {
-            let kind = words[index].lowercased()
-            guard ["normal", "replica", "slave", "pubsub"].contains(kind), let hard = try? Self.bytes(words[index + 1]),
+            let clientClass = words[index].lowercased()
+            guard ["normal", "replica", "slave", "pubsub"].contains(clientClass),
+                let hard = try? Self.bytes(words[index + 1]),
                 let soft = try? Self.bytes(words[index + 2]), let seconds = Int32(words[index + 3]), seconds >= 0
             else { throw refusal }
-            limits.append("\(kind == "replica" ? "slave" : kind) \(hard) \(soft) \(seconds)")
+            // CONFIG GET prints the replica class under its old name.
+            limits.append("\(clientClass == "replica" ? "slave" : clientClass) \(hard) \(soft) \(seconds)")
         }
         return limits.joined(separator: " ")
     }

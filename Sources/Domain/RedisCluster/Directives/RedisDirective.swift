@@ -3,11 +3,13 @@
 /// `all` is the one table of directives. All code that reads redis.conf, compares configurations, writes them for real
 /// servers or reads them from servers takes names and values from it.
 package struct RedisDirective: Sendable {
+    /// How Rehearse uses the directive's value.
     package enum Use: Sendable, Equatable {
         /// It changes what is simulated.
         case simulation
         /// Used only by `capacity`.
         case sizing
+        /// The value is validated, but affects neither the simulation nor the sizing.
         case nothing
     }
 
@@ -22,7 +24,7 @@ package struct RedisDirective: Sendable {
     package let isSecret: Bool
     /// The versions that have the setting.
     package let lifetime: DirectiveLifetime
-    /// The versions that accept the newer name.
+    /// The versions that accept `name`. The other versions in `lifetime` know only `alias`.
     private let renamed: DirectiveLifetime
     private let values: DirectiveValues
     private let overrides: [Override]
@@ -98,12 +100,14 @@ package struct RedisDirective: Sendable {
     /// Looks up a directive by any of its lower-case names.
     package static func named(_ name: String) -> RedisDirective? { indexByName[name].map { all[$0] } }
 
-    /// The versions whose config.c was read for the table: they refuse any directive not in it. Other versions may
-    /// support more.
+    /// Whether the table lists every directive of this version, so that a server would reject any other name. This
+    /// holds between the oldest and the newest version whose config.c the table is based on.
     package static func isCovered(_ version: ServerVersion) -> Bool {
-        let read = EngineVersion.all.filter { $0.version.product == version.product }
-        return read.contains { !version.isOlder(than: $0.oldestRead) }
-            && read.contains { !$0.version.isOlder(than: version) }
+        let modelled = EngineVersion.all.filter { $0.version.product == version.product }
+        let isTooOld: Bool = modelled.allSatisfy { version.isOlder(than: $0.oldestRead) }
+        if isTooOld { return false }
+        let isTooNew: Bool = modelled.allSatisfy { $0.version.isOlder(than: version) }
+        return !isTooNew
     }
 }
 
