@@ -15,27 +15,28 @@ struct ChangeSteps {
     var layout: RolloutStep?
     /// Manual steps before the objects change.
     var edits: [RolloutStep] = []
-    /// The servers' ConfigMaps that change in place.
+    /// The servers' ConfigMaps that change in place. A pod must not start with their new contents before its turn.
     var pinned: [String] = []
     /// Some StatefulSet is deleted and created again.
     var recreates: Bool = false
 
     func plan(with builder: RolloutBuilder) -> RolloutPlan {
-        let roles = [layout].compactMap(\.self)
+        let layoutSteps = [layout].compactMap(\.self)
         var sections = scaleDownSections
         sections.append(.init("Apply the changed objects", objectSteps(builder.volumes)))
-        sections += scaleUpSections(roles)
-        sections.append(.init("Check the roles", roles))
+        sections += scaleUpSections(layoutSteps)
+        sections.append(.init("Check the roles", layoutSteps))
         sections.append(.init("Verify the result", [.finishChange, .verify]))
+
         var plan = builder.plan(sections, servers: change.model)
         if !change.removedPods.isEmpty || shards < change.shards {
             plan.irreversible = "servers or shards are removed; make a plan for the opposite change instead"
         } else if losesFiles || builder.volumes.addsClaims {
             plan.irreversible = "the pods lose their files; make a plan for the opposite change instead"
         }
-        let old = change.today.kubernetes?.roster.sets ?? []
+        let oldSets = change.today.kubernetes?.roster.sets ?? []
         let setsWithNewStrategy = change.sets.filter { set in
-            old.contains { $0.name == set.name && $0.strategyJSON != set.strategyJSON }
+            oldSets.contains { $0.name == set.name && $0.strategyJSON != set.strategyJSON }
         }
         plan.setStrategies(of: setsWithNewStrategy)
         return plan
@@ -43,8 +44,11 @@ struct ChangeSteps {
 
     /// Whether a replaced server loses its nodes.conf, and so comes back with a new node ID.
     private var losesFiles: Bool {
-        !change.replacedPods.isEmpty
-            && change.files.contains { old, new in old.identity < .worker || !new.findsIdentity(of: old) }
+        guard !change.replacedPods.isEmpty else { return false }
+        return change.files.contains { old, new in
+            let isDeletedWithPod = old.identity < .worker
+            return isDeletedWithPod || !new.findsIdentity(of: old)
+        }
     }
 
     private var scaleDownSections: [RolloutPlan.Section] {
@@ -61,7 +65,8 @@ struct ChangeSteps {
         ]
     }
 
-    /// A restarted server's start script may wait for the new pods, so they are created first.
+    /// Applies the changed objects and replaces the pods. Added pods are created first, because a restarted server's
+    /// start script may wait for them.
     private func objectSteps(_ volumes: VolumeChange) -> [RolloutStep] {
         let growing = change.sets.filter { set in change.addedPods.contains { set.ordinal(ofPod: $0) != nil } }
         let steps = edits + [.applyChange] + growing.map { .scale(workload: $0.resource, replicas: $0.replicas) }
@@ -71,7 +76,7 @@ struct ChangeSteps {
     }
 
     /// The added pods first form the new shards. Any that are left over become replicas of the existing masters.
-    private func scaleUpSections(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
+    private func scaleUpSections(_ layoutSteps: [RolloutStep]) -> [RolloutPlan.Section] {
         let pods = change.addedPods
         let newShards = max(0, shards - change.shards)
         guard !pods.isEmpty else { return [] }
@@ -84,7 +89,7 @@ struct ChangeSteps {
             steps.append(.attach(server: pod, master: change.today.name(ofProcess: index % change.shards)))
         }
         steps.append(.spreadServers(without: []))
-        if newShards > 0 { steps += roles }
+        if newShards > 0 { steps += layoutSteps }
         return [
             .init("Join the new servers", steps),
             .init("Move the slots to \(shards) shards", newShards > 0 ? [.balanceSlots] : []),
@@ -97,7 +102,8 @@ extension ClusterChange {
     var files: [(old: ServerFiles, new: ServerFiles)] {
         guard let old = today.kubernetes, let new = after.kubernetes else { return [] }
         return zip(old.roster.sets, old.files).compactMap { set, files in
-            new.roster.sets.firstIndex { $0.name == set.name }.map { (files, new.files[$0]) }
+            guard let newIndex = new.roster.sets.firstIndex(where: { $0.name == set.name }) else { return nil }
+            return (files, new.files[newIndex])
         }
     }
 }

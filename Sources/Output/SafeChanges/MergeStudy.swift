@@ -15,22 +15,25 @@ package import SystemModel
 import Wording
 
 /// The effects on a running cluster if new manifests are simply applied, as when their pull request is merged.
+///
+/// `today` is the running cluster, and `after` is the one that the new manifests describe. `result(_:)` simulates the
+/// rollout, and `doubts` lists the risks that it can't decide. A set is a workload of servers, such as a StatefulSet.
 package struct MergeStudy {
     @Indirect private(set) var today: LoadedModel
     @Indirect private(set) var after: LoadedModel
     @Indirect package private(set) var change: ClusterChange
     /// The operator or Job that moves slots when the number of pods changes; nil if nothing does.
     package let mover: SlotMover?
-    /// The sets that get a new pod template.
+    /// The names of the sets that get a new pod template.
     package let templates: Set<String>
-    /// The pods that Kubernetes or the operator replaces without being asked.
+    /// The number of pods that Kubernetes or the operator replaces without being asked.
     let restartedPods: Int
 
     /// The sets that must be deleted and created again, with their immutable fields that change.
     let recreated: [String: [String]]
     let builder: RolloutBuilder
     let fields: FieldAccount
-    /// The presets to simulate in place of the libraries in use.
+    /// The names of client presets to simulate in place of the client libraries in use.
     package let namedClients: [String]
 
     /// Nil if no server is affected, or if there is no working cluster on Kubernetes to begin with.
@@ -43,23 +46,25 @@ package struct MergeStudy {
             || today.writtenConfiguration?.lines != after.writtenConfiguration?.lines
             || after.model.defect != nil
             || old.stops.first != new.stops.first
-        let all = Set(new.roster.sets.map(\.name))
-        let templates = changesSettings && after.model.hasFixedShards ? all : after.changedTemplates(since: today)
+        let allSets = Set(new.roster.sets.map(\.name))
+        let templates = changesSettings && after.model.hasFixedShards ? allSets : after.changedTemplates(since: today)
         self.fields = fields
         namedClients = clients
         builder = RolloutBuilder(from: today, to: after)
         recreated = after.changedImmutableFields(since: today)
         let withNewVolumes = builder.volumes.replacedWorkloads
-        var replaced = templates.union(new.roster.sets.filter { withNewVolumes.contains($0.resource) }.map(\.name))
-        if changesSettings || builder.volumes.addsClaims { replaced = all }
-        guard let change = ClusterChange(from: today.model, to: after.model, replacing: replaced) else { return nil }
+        var replacedSets = templates.union(new.roster.sets.filter { withNewVolumes.contains($0.resource) }.map(\.name))
+        if changesSettings || builder.volumes.addsClaims { replacedSets = allSets }
+        guard let change = ClusterChange(from: today.model, to: after.model, replacing: replacedSets) else {
+            return nil
+        }
         restartedPods = change.replacedPods.count { name in
             guard let pod = new.roster.number(ofPod: name) else { return false }
             let set = new.roster.set(of: pod)
             guard templates.contains(set.name) || today.model.outdatedPods[name] != nil else { return false }
             return set.replacedOrdinals.contains(new.roster.seats[pod].ordinal)
         }
-        guard restartedPods > 0 || !replaced.isEmpty || !recreated.isEmpty || change.changesSize else { return nil }
+        guard restartedPods > 0 || !replacedSets.isEmpty || !recreated.isEmpty || change.changesSize else { return nil }
         self.templates = templates
         mover = SlotMover(from: today, to: after)
         self.today = today
@@ -80,7 +85,7 @@ package struct MergeStudy {
     }
 
     /// Why the old version can't be rolled out again; nil if it can.
-    private var oneWay: String? { builder.oneWay }
+    private var rollbackObstacle: String? { builder.oneWay }
 
     /// A clause if new or restarted servers lack settings or users that the running ones have.
     private var runtimeLoss: String? {
@@ -97,13 +102,15 @@ package struct MergeStudy {
         guard today.model.kubernetes?.containers.first?.image != after.model.kubernetes?.containers.first?.image else {
             return nil
         }
-        let unclear = [after.model, today.model].first { model in
+        let unconfirmedModel = [after.model, today.model].first { model in
             let image = ImageVersion(of: model.versionName)
             guard image.agrees(with: model.engine) else { return true }
             let hasMinorVersion = image.written?.contains(".") == true
             return !hasMinorVersion && !builder.changesVersion
         }
-        return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
+        return unconfirmedModel.map {
+            "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm"
+        }
     }
 
     /// Those of the `doubts` that remain even if `apply` chooses the order of the steps.
@@ -137,6 +144,7 @@ package struct MergeStudy {
         var merge = try simulate(change, effort)
         // A restart without the change is simulated only if there is a harm to compare with it.
         var restart: MergeRuns?
+        // A stray is a replica that is left at its master's old address, which any restart can cause.
         if merge.hasManyStrays { restart = try plainRestart(effort) }
         let strayRemark = merge.excuseStrays(usual: restart)
         let effects = try effects(of: merge)
@@ -167,10 +175,10 @@ package struct MergeStudy {
         if let damage = DataFit(change)?.damage { result.harms.append(damage) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
         result.canRollBack = unknownVersion == nil ? true : nil
-        if oneWay != nil || losesData { result.canRollBack = false }
-        if let oneWay {
+        if rollbackObstacle != nil || losesData { result.canRollBack = false }
+        if let rollbackObstacle {
             let resyncClause = strandsReplicas ? ", or make a full resync from it" : ""
-            remarks.append("The image \(oneWay)\(resyncClause).")
+            remarks.append("The image \(rollbackObstacle)\(resyncClause).")
         }
         let deferredPods = change.replacedPods.count - restartedPods
         if deferredPods > 0, !result.atNextRestart {
@@ -217,6 +225,7 @@ package struct MergeStudy {
         return actions.filter { $0.pods > 0 }.map { "\($0.verb) \(Phrase.count($0.pods, "pod"))" }
     }
 
+    /// A caveat about the resharding time if the size of the data is unknown; otherwise empty.
     func sizeRemark(_ result: RolloutResult) -> [String] {
         guard result.reshardingSeconds != nil, DataFit(change)?.isSizeKnown != true else { return [] }
         return ["The time is for empty servers, because the input does not show the number of keys."]
@@ -224,12 +233,13 @@ package struct MergeStudy {
 
     private func simulate(_ change: ClusterChange, _ effort: Effort) throws(Interrupted) -> MergeRuns {
         let model = change.model.underLoad
-        let patience = model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
-        var forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
+        let longestReplacementSeconds =
+            model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
+        var forecast = MergeForecast(change, resizes: mover == nil, patience: longestReplacementSeconds)
         forecast.namedClients = namedClients
         let size = SampleSize(model)
-        let count = if size.isHuge { 1 } else if size.isLarge { 4 } else { 16 }
-        guard let runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) else {
+        let runCount = if size.isHuge { 1 } else if size.isLarge { 4 } else { 16 }
+        guard let runs = effort.map(model, RemoteControl.scenario, count: runCount, forecast.effects) else {
             throw Interrupted()
         }
         return MergeRuns(runs)

@@ -20,7 +20,7 @@ package struct NoSafeWay: Error {
     package init(_ reason: String) { self.reason = reason }
 }
 
-/// A plan for a user's own change, and its simulated cost.
+/// A plan with which `rehearse apply` rolls out a user's changed manifests, and its simulated cost.
 package struct SafeChange {
     private(set) var plan: RolloutPlan
     package let cost: RolloutResult
@@ -55,6 +55,8 @@ package struct SafeChange {
         self.plan = plan
         self.cost = cost
         self.plan.setCost(effects.cost)
+
+        // Describe the final cluster: each server's worker, and each shard's servers by index.
         let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
         let shards = effects.shards.map { $0.compactMap(names.firstIndex) }
         let situation = Situation(workers: names.map { effects.workers[$0] }, shards: shards)
@@ -64,12 +66,16 @@ package struct SafeChange {
 
     /// Finds the plan, and proves in the simulator that it does no harm.
     ///
+    /// - Parameter requestedShards: the final number of shards; nil for the number that the manifests imply.
     /// - Throws: `NoSafeWay` or `Interrupted`.
-    init(for study: MergeStudy, shards wanted: Int?, edits: [RolloutStep] = [], pinned: [String] = [], _ effort: Effort)
+    init(
+        for study: MergeStudy, shards requestedShards: Int?, edits: [RolloutStep] = [], pinned: [String] = [],
+        _ effort: Effort
+    )
         throws
     {
         var steps = ChangeSteps(
-            change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits, pinned: pinned,
+            change: study.change, shards: requestedShards ?? study.change.impliedShards, edits: edits, pinned: pinned,
             recreates: !study.recreated.isEmpty)
         if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
         func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
@@ -85,18 +91,20 @@ package struct SafeChange {
         }
         // The plan should keep today's fault tolerance. If it can't, plan again for what remains, with a warning.
         let survivedToday = Self.survivedLosses(of: study.today.model)
-        var safe = try simulated(surviving: survivedToday, warnings: [])
-        let stillSurvived = safe.end.map { survivedToday.filter(Self.survivedLosses(of: $0.model).contains) }
+        var candidate = try simulated(surviving: survivedToday, warnings: [])
+        let stillSurvived = candidate.end.map { survivedToday.filter(Self.survivedLosses(of: $0.model).contains) }
         if let stillSurvived, stillSurvived != survivedToday {
             let domainNoun = stillSurvived.contains(.loseWorker) ? "zone" : "worker"
             let warning =
                 "WARNING: the cluster survives the loss of a \(domainNoun) today, and does not afterwards. "
                 + "No \(domainNoun) may have a whole shard or half of the masters: change the number of "
                 + "\(domainNoun)s, shards or replicas."
-            safe = try simulated(surviving: stillSurvived, warnings: [warning])
+            candidate = try simulated(surviving: stillSurvived, warnings: [warning])
         }
-        if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }
-        self = safe
+        if let damage = candidate.cost.harms.first {
+            throw NoSafeWay("even with handovers, the change \(damage.words)")
+        }
+        self = candidate
     }
 
     private static func storageActions(_ plan: RolloutPlan, _ study: MergeStudy) -> [String] {
@@ -106,6 +114,7 @@ package struct SafeChange {
         return actions
     }
 
+    /// Sentences about the time in which a shard has only one copy of its data; empty if there is none.
     private static func copyRemark(_ cost: RolloutCost, _ change: ClusterChange) -> [String] {
         guard let sentence = cost.singleCopySentence else { return [] }
         if DataFit(change)?.isSizeKnown == true { return [sentence] }
@@ -122,14 +131,14 @@ package struct SafeChange {
 
     /// A warning if an added pod would reuse a claim that an earlier pod left behind.
     private static func oldClaims(in change: ClusterChange) -> [String] {
-        let needed = change.sets.flatMap { set in
+        let neededClaims = change.sets.flatMap { set in
             change.addedPods.compactMap { set.ordinal(ofPod: $0) }.flatMap(set.claims(ordinal:))
         }
-        let existing = change.today.kubernetes?.objects.persistentVolumeClaims ?? []
-        let old = needed.filter { claim in
-            existing.contains { $0.name == claim.name && $0.namespace == claim.namespace }
+        let existingClaims = change.today.kubernetes?.objects.persistentVolumeClaims ?? []
+        let reusedClaims = neededClaims.filter { claim in
+            existingClaims.contains { $0.name == claim.name && $0.namespace == claim.namespace }
         }
-        return old.isEmpty ? [] : [RolloutPlan.warning(aboutOldClaims: old.map(\.name))]
+        return reusedClaims.isEmpty ? [] : [RolloutPlan.warning(aboutOldClaims: reusedClaims.map(\.name))]
     }
 
     /// The losses that the cluster almost certainly survives: none, a worker, or both a worker and a zone.
@@ -139,6 +148,7 @@ package struct SafeChange {
         return Array(kinds.prefix { state.survivalProbability(of: state.faults(of: $0)) > 0.99 })
     }
 
+    /// The reason why no order of steps makes the change safe, as a clause; nil if none is known.
     private static func obstacle(to study: MergeStudy) -> String? {
         let today = study.today.model
         let after = study.after.model
@@ -166,28 +176,34 @@ package struct SafeChange {
             ?? [today, after].compactMap { $0.kubernetes?.login.obstacle(toRunning: commands) }.first
     }
 
+    /// The reason why the cluster can't be resized as the steps require, as a clause; nil if it can.
     private static func obstacle(to steps: ChangeSteps) -> String? {
         let change = steps.change
         let shards = steps.shards
         if !change.addedPods.isEmpty, !change.removedPods.isEmpty || shards < change.shards {
             return "it adds pods and removes others; make two changes of that, and add first"
         }
-        let most = min(change.after.shape.nodes, change.shards + change.addedPods.count)
-        if shards > most { return "these pods allow at most \(most) shards, because each new shard needs a new pod" }
+        let maxShards = min(change.after.shape.nodes, change.shards + change.addedPods.count)
+        if shards > maxShards {
+            return "these pods allow at most \(maxShards) shards, because each new shard needs a new pod"
+        }
         guard shards < change.shards else { return nil }
         if shards < 3 { return "fewer than three masters can't elect a successor for one of them" }
-        let factor = Double(change.shards) / Double(shards)
-        return DataFit(change)?.shortage(atMultiple: factor, fill: RolloutPlan.fullestTarget).map {
+        let growthPerShard = Double(change.shards) / Double(shards)
+        return DataFit(change)?.shortage(atMultiple: growthPerShard, fill: RolloutPlan.fullestTarget).map {
             "\(shards) shards can't hold the data: that \($0); raise maxmemory and the memory limit first"
         }
     }
 }
 
 extension RolloutForecast {
-    /// Nil after an interruption. Each run has a handover for every shard, so a large cluster needs only one.
+    /// Simulates the plan; nil if interrupted.
     package func effects(_ effort: Effort) -> RolloutEffects? {
-        let runs = effort.map(model, RemoteControl.scenario, count: model.shape.nodes > 12 ? 1 : 3, effects(in:run:))
+        // Each run has a handover for every shard, so one run of a large cluster is a sufficient sample.
+        let runCount = model.shape.nodes > 12 ? 1 : 3
+        let runs = effort.map(model, RemoteControl.scenario, count: runCount, effects(in:run:))
         guard var worst = runs.flatMap(RolloutEffects.init(ofRuns:)) else { return nil }
+        // `exposure` is the time in which some shard has no replica in sync, in seconds. Report it per shard.
         if plan.steps.contains(.replacePods(newVolumes: true)), (1..<Double.infinity).contains(worst.exposure) {
             worst.cost.singleCopySeconds = (worst.exposure / Double(model.shape.masters)).rounded(.up)
         }

@@ -17,6 +17,7 @@ package struct RecordedScene {
     /// On the recording's clock, in µs.
     private let faultTime: Int64
     private let horizon: Int64
+    /// The injected faults, in words.
     private let actions: [(time: Int64, text: String)]
 
     private var views: SceneViews
@@ -49,7 +50,7 @@ package struct RecordedScene {
         for entry in beforeFault { _ = apply(entry) }
         views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: Array($0.values)) })
         recordInitialState()
-        for action in actions { addLine(action.time, nil, "FAULT: \(action.text)", []) }
+        for action in actions { addStoryEvent(action.time, nil, "FAULT: \(action.text)", []) }
         for entry in recording.entries.dropFirst(beforeFault.count) { record(entry) }
     }
 
@@ -65,7 +66,7 @@ package struct RecordedScene {
         guard let observer = entry.observer.flatMap(serverIndex) else { return nil }
         let new: [ClusterView.Node]
         switch entry {
-        case .view(let seen): new = seen.view.nodes
+        case .view(let snapshot): new = snapshot.view.nodes
         case .change(let change): new = change.lines
         case .silence(let silence):
             service.states[observer] = silence.kind
@@ -86,20 +87,20 @@ package struct RecordedScene {
         guard let observer = entry.observer.flatMap(serverIndex) else { return }
         let time = entry.time.microsecondsLater(than: faultTime) * 1000
         guard time <= horizon else { return }
-        let state = service.states[observer]
+        let previousState = service.states[observer]
         let wasOk = service.isOk[observer]
         if let (_, updatedLines) = apply(entry) {
             for line in updatedLines { record(line.new, after: line.old, by: observer, at: time) }
         }
-        if service.states[observer] != state {
+        if service.states[observer] != previousState {
             let state = service.states[observer]
             addChange(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
-            addLine(time, nil, "\(servers[observer].name) \(RecordedService.phrase(state))", [])
+            addStoryEvent(time, nil, "\(servers[observer].name) \(RecordedService.phrase(state))", [])
         }
         if service.isOk[observer] != wasOk {
             let state: Scene.ClusterState = service.isOk[observer] ? .ok : .fail
             addChange(.clusterState(server: name(observer), state), at: time)
-            addLine(time, observer, "changes to cluster_state:\(state.rawValue)", [])
+            addStoryEvent(time, observer, "changes to cluster_state:\(state.rawValue)", [])
         }
         for reply in service.replies(views, at: time) {
             addChange(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
@@ -124,10 +125,13 @@ package struct RecordedScene {
                 case .failed: "counts \(servers[subject].name) as failed (fail)"
                 }
         }
-        addLine(time, observer, phrase, [(old?.text ?? "", line.text)])
+        addStoryEvent(time, observer, phrase, [(old?.text ?? "", line.text)])
     }
 
-    private mutating func addLine(_ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]) {
+    /// `who` is the server that reports the event, if any. `nodes` holds the CLUSTER NODES lines that changed.
+    private mutating func addStoryEvent(
+        _ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]
+    ) {
         story.append(
             StoryEvent(
                 time: time.inMilliseconds, who: who.map(name), text: text,
@@ -150,7 +154,8 @@ package struct RecordedScene {
                 isOk: service.isOk[server],
                 naming: name)
         }
-        initialSlots = service.replies(views, at: -1).map { reply in
+        let beforeFault: Int64 = -1
+        initialSlots = service.replies(views, at: beforeFault).map { reply in
             ReplayResult.SlotRange(
                 shard: reply.shard, slots: reply.slots, master: reply.master.map(name), clients: reply.text)
         }

@@ -7,10 +7,11 @@ import SystemModel
 /// Tracks which slots of a recorded cluster accepted writes: those whose master responded and reported cluster_state
 /// ok.
 struct RecordedService {
+    /// The reply that a client would get to a write to one shard's slots.
     struct Reply: Equatable {
         var shard: Int
         var slots: String
-        /// Nil while no server accepts writes.
+        /// The index of the server that accepts the writes; nil if none does.
         var master: Int?
         /// The reply as a client's log shows it.
         var text: String
@@ -22,20 +23,20 @@ struct RecordedService {
     /// The server that has been promoted, by one-based shard number.
     var owners: [Int: Int] = [:]
     /// Each shard's slots and initial master.
-    private let parts: [(shard: Int, owner: Int, slots: String)]
-    private var previous: [Reply] = []
+    private let shards: [(shard: Int, owner: Int, slots: String)]
+    private var previousReplies: [Reply] = []
     /// In ns after the fault; nil while all slots accept writes.
     private var unservedSince: Int64?
     /// The total length of the outages that have ended, in ns.
-    private var unserved: Int64 = 0
+    private var endedDowntime: Int64 = 0
 
     init(_ model: SystemModel) {
         states = Array(repeating: .answers, count: model.shape.nodes)
         isOk = Array(repeating: true, count: model.shape.nodes)
         let layout = model.initialState.layout(model.shape)
-        parts = (0..<model.shape.masters).compactMap { master in
+        shards = (0..<model.shape.masters).compactMap { master in
             model.initialState.part(ofMaster: master).map { part in
-                (master + 1, master, model.initialState.slotText(of: layout.parts[part]))
+                (shard: master + 1, owner: master, slots: model.initialState.slotText(of: layout.parts[part]))
             }
         }
     }
@@ -43,14 +44,15 @@ struct RecordedService {
     /// The replies for all slot ranges at first, and afterwards for those whose reply has changed.
     /// It also updates the total downtime, so calls must be in chronological order.
     mutating func replies(_ views: SceneViews, at time: Int64) -> [Reply] {
-        let current = parts.map { part in reply(part, views) }
-        let changed = current.indices.filter { !previous.indices.contains($0) || previous[$0] != current[$0] }.map {
-            current[$0]
+        let current = shards.map { part in reply(part, views) }
+        let changedIndices = current.indices.filter { index in
+            !previousReplies.indices.contains(index) || previousReplies[index] != current[index]
         }
-        previous = current
+        let changed = changedIndices.map { current[$0] }
+        previousReplies = current
         let isServed = current.allSatisfy { $0.master != nil }
         if isServed, let since = unservedSince {
-            unserved += time - since
+            endedDowntime += time - since
             unservedSince = nil
         } else if !isServed, unservedSince == nil {
             unservedSince = max(0, time)
@@ -73,8 +75,8 @@ struct RecordedService {
 
     /// How long any slot was down, and whether all slots are served at the end.
     func unserved(until end: Int64) -> (time: Int64, isServed: Bool) {
-        guard let unservedSince else { return (unserved, true) }
-        return (unserved + max(0, end - unservedSince), false)
+        guard let unservedSince else { return (endedDowntime, true) }
+        return (endedDowntime + max(0, end - unservedSince), false)
     }
 
     static func sceneState(_ state: ObservedSilence.Kind) -> Scene.ServerState {
@@ -101,18 +103,20 @@ struct RecordedServer {
     var name: String
     var worker: String
 
-    /// In the order of the node IDs.
+    /// One server for each node ID in `names`, in the same order.
     static func all(of recording: Recording, _ names: [NodeName]) -> [RecordedServer] {
-        var found: [NodeName: ObservedServer] = [:]
-        for case .server(let server) in recording.entries where found[server.id] == nil { found[server.id] = server }
+        var serversByID: [NodeName: ObservedServer] = [:]
+        for case .server(let server) in recording.entries where serversByID[server.id] == nil {
+            serversByID[server.id] = server
+        }
         // A port that all servers share does not distinguish them.
-        let isOnePort = Set(found.values.map(\.address.port)).count == 1
+        let allSharePort = Set(serversByID.values.map(\.address.port)).count == 1
         return names.map { name in
-            guard let server = found[name] else { return RecordedServer(name: name.shortText, worker: "?") }
+            guard let server = serversByID[name] else { return RecordedServer(name: name.shortText, worker: "?") }
             let host = server.address.ip
             let port = server.address.port
             let withPort = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
-            let address = isOnePort && found.count > 1 ? host : withPort
+            let address = allSharePort && serversByID.count > 1 ? host : withPort
             return RecordedServer(name: server.pod ?? address, worker: server.worker ?? host)
         }
     }

@@ -41,6 +41,7 @@ struct SceneObserver: WorldObserver {
     private var masters: [Int] = []
     /// The address to which a client sends each piece's writes: the server that last accepted them.
     private var clientAddresses: [Address] = []
+    /// Each server's worker and each piece's reply at the previous observation.
     private var workers: [Int] = []
     private var replies: [Reply] = []
     /// Whether each server had cluster_state:ok before the fault.
@@ -59,8 +60,10 @@ struct SceneObserver: WorldObserver {
         self.pieces = pieces
     }
 
+    /// The time of the first observation: 1 ns before the fault.
     static let beforeFault: Int64 = -1
 
+    /// Records the changes since the last call. Returns the time of the next observation, or nil after the last.
     mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         if timeIndex == 0 { begin(world) }
         catchUp(with: time)
@@ -173,6 +176,9 @@ struct SceneObserver: WorldObserver {
         }
         // Drop the replies that now repeat the previous one of their part.
         var latest: [Int: Reply] = [:]
-        return smoothed.filter { latest.updateValue($0.reply, forKey: $0.part) != $0.reply }
+        return smoothed.filter { change in
+            let previousReply = latest.updateValue(change.reply, forKey: change.part)
+            return previousReply != change.reply
+        }
     }
 }

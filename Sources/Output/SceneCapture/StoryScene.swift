@@ -19,6 +19,7 @@ package struct StoryScene {
     private let observer: SceneObserver
     private let clientReplies: [(time: Int64, part: Int, reply: SceneObserver.Reply)]
     private let outages: [SceneWorkers.Outage]
+    /// The slot ranges at the end of the run. Each has one owner at a time. A `part` is an index into this array.
     private let pieces: [SlotPiece]
     /// Workers that are single points of failure at the end of the run.
     package let fatalWorkers: [String]
@@ -74,7 +75,7 @@ package struct StoryScene {
     private func name(_ server: Int) -> String { names[server] }
 }
 
-/// Described in docs/schemas.
+/// Builds the `Scene`, whose format is described in docs/schemas.
 extension StoryScene {
     private struct Change {
         /// ns after the fault.
@@ -82,17 +83,20 @@ extension StoryScene {
         let event: SceneChange.Event
     }
 
+    /// The initial state and all changes, in chronological order.
     package var complete: Scene {
         var views = SceneViews(model.shape, views: watch.beginning)
         let servers = servers(views)
         let slots = slots(views)
-        let changes = story.lines.flatMap { line in
+        let viewChanges = story.lines.flatMap { line in
             views.learn(line).map { Change(time: line.time, event: $0.event(naming: name)) }
         }
-        let all = changes + livenessChanges + stateChanges + moves + outageChanges + replyChanges
+        let allChanges = viewChanges + livenessChanges + stateChanges + moves + outageChanges + replyChanges
         return Scene(
             machines: usedWorkers, servers: servers, slots: slots,
-            changes: StoryScene.inOrder(all, \.time).map { SceneChange(time: $0.time.inMilliseconds, event: $0.event) })
+            changes: StoryScene.inOrder(allChanges, \.time).map {
+                SceneChange(time: $0.time.inMilliseconds, event: $0.event)
+            })
     }
 
     /// The scene without the servers' changing views, which is enough for pictures of the start and the end.
@@ -130,12 +134,12 @@ extension StoryScene {
             // The first observation has a reply for each piece.
             let reply = clientReplies.first { $0.part == piece }?.reply ?? SceneObserver.Reply()
             return Scene.SlotRange(
-                slots: range(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
+                slots: slotText(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
                 clients: reply.text)
         }
     }
 
-    private func range(_ piece: Int) -> String {
+    private func slotText(_ piece: Int) -> String {
         model.initialState.slotText(of: pieces[piece].slots)
     }
 
@@ -150,13 +154,13 @@ extension StoryScene {
                 case .answers: .running
                 case .refuses: .down
                 case .loading: .loading
-                case .silent: isOff(answer.process, at: answer.time) ? .down : .frozen
+                case .silent: isWorkerOff(answer.process, at: answer.time) ? .down : .frozen
                 }
             return Change(time: answer.time, event: .state(server: name(answer.process), state))
         }
     }
 
-    private func isOff(_ server: Int, at time: Int64) -> Bool {
+    private func isWorkerOff(_ server: Int, at time: Int64) -> Bool {
         let worker = StoryScene.worker(of: server, before: time, observer.moves)
         return outages.contains { outage in
             guard outage.worker == worker, outage.state == .off else { return false }
@@ -189,7 +193,7 @@ extension StoryScene {
         clientReplies.filter { $0.time >= 0 }.map { answer in
             Change(
                 time: answer.time,
-                event: .slots(range(answer.part), master: master(of: answer.reply), reply: answer.reply.text))
+                event: .slots(slotText(answer.part), master: master(of: answer.reply), reply: answer.reply.text))
         }
     }
 }

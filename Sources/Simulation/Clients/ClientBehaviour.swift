@@ -1,6 +1,6 @@
 /// How a client library handles a cluster: when it refreshes the topology, how it retries, how long it waits.
 ///
-/// Times are ns. Presets have the libraries' own defaults, as their sources say; `source` names them.
+/// Times are in ns. A preset has a library's own defaults, and `source` says where in its code they come from.
 package struct ClientBehaviour: Sendable, Equatable {
     package var name: String
     package var summary: String
@@ -8,10 +8,10 @@ package struct ClientBehaviour: Sendable, Equatable {
     /// A comparison with the real library; nil if it was not measured.
     package var measured: ClientMeasurement? { ClientMeasurement.preset(named: name) }
 
-    /// The real library ran with these settings in the Kubernetes case `clients`.
+    /// Whether the real library was validated with these settings on Kubernetes, in the test case `clients`.
     package var wasRunOnKubernetes: Bool {
         // That case runs every advised preset, the defaults of the same libraries, and those of Lettuce 6.
-        advice != nil || name == "lettuce-6" || hasDefaultSettings && advised != nil
+        advice != nil || name == "lettuce-6" || (hasDefaultSettings && advised != nil)
     }
     /// Only the preset with a library's advised settings has this.
     package internal(set) var advice: ClientAdvice? = nil
@@ -64,7 +64,7 @@ package struct ClientBehaviour: Sendable, Equatable {
 
     /// When the client refreshes the topology, and which servers it asks.
     struct Refresh: Sendable, Equatable {
-        /// The place of the seeds among the servers that it asks.
+        /// When the client queries its seeds (the addresses it was configured with), relative to discovered servers.
         enum Seeds: Sendable {
             case first, last
             /// The first answer replaces them, so the client is lost once all servers have new addresses.
@@ -76,6 +76,7 @@ package struct ClientBehaviour: Sendable, Equatable {
 
         var seeds: Seeds = .last
         var listed: Listed = .shards
+        /// The known servers are queried in random order.
         var shuffles: Bool = true
         /// The client also sends topology queries to any server that a MOVED reply has named, after those it knows.
         var asksRedirectionTargets: Bool = false
@@ -93,6 +94,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         var afterRedirections: Int?
         /// A refresh after MOVED asks the server that replied, so it needs no time.
         var asksRedirectingServer: Bool = false
+        /// Refreshes after an error reply such as CLUSTERDOWN.
         var onRefusal = false
         /// Refreshes after this many consecutive failed attempts of one command.
         var afterFailures: Int?
@@ -149,6 +151,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         return copy
     }
 
+    /// The preset names that do not extend another one: "lettuce", but not "lettuce-6".
     private static let libraries = presets.map(\.name).filter { name in
         !presets.contains { $0.name != name && name.hasPrefix("\($0.name)-") }
     }

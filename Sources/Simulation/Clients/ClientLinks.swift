@@ -3,11 +3,14 @@ import Randomness
 import RedisCluster
 
 /// The connections that a client believes to be open, one per server, and those that it is re-establishing.
+///
+/// `SimulatedClient` owns one instance. Times are in ns after the fault.
 final class ClientLinks {
     /// A connection that was opened, and that has not been seen to end.
     struct Link {
         let address: Address
         let process: Int
+        /// Identifies the server's incarnation, so that a restart breaks the connection.
         let life: UInt32
         /// A command on this connection waits until then for a write pause to end, and blocks the commands behind it.
         fileprivate(set) var heldUntil = Int64.min
@@ -16,18 +19,19 @@ final class ClientLinks {
     }
 
     /// A server that the client tries to reach again.
-    private struct Loss {
+    private struct LostServer {
         let address: Address
         var attempts = 0
-        var next: Int64
-        var markedAt: Int64
+        var nextAttemptAt: Int64
+        /// The start of the current `Refresh.afterLoss` interval.
+        var intervalStart: Int64
     }
 
     private let behaviour: ClientBehaviour
     private var links: [Link] = []
-    private var losses: [Loss] = []
-    /// A loss, or an attempt to reconnect, makes the client ask for the topology.
-    private var hasAlarm = false
+    private var lostServers: [LostServer] = []
+    /// A lost connection or a reconnect attempt has triggered a topology refresh.
+    private var needsRefresh = false
     private var rng: RandomStream
 
     init(_ behaviour: ClientBehaviour, rng: RandomStream) {
@@ -35,18 +39,19 @@ final class ClientLinks {
         self.rng = rng
     }
 
-    /// The next attempt to reconnect.
-    var next: Int64 { losses.reduce(.max) { min($0, $1.next) } }
+    /// The time of the next reconnect attempt; `.max` if there is none.
+    var next: Int64 { lostServers.reduce(.max) { min($0, $1.nextAttemptAt) } }
 
-    private var pauses: BackOff? {
+    /// Nil if the client does not reconnect in the background.
+    private var reconnectBackOff: BackOff? {
         switch behaviour.lostConnection {
-        case .awaited(let pauses), .avoidedOnce(let pauses): pauses
+        case .awaited(let reconnectBackOff), .avoidedOnce(let reconnectBackOff): reconnectBackOff
         case .reopened, .avoided: nil
         }
     }
 
     func open(_ address: Address, _ process: Int, _ world: ClusterSimulation) {
-        losses.removeAll { $0.address == address }
+        lostServers.removeAll { $0.address == address }
         links.removeAll { $0.address == address }
         links.append(Link(address: address, process: process, life: world.life(of: process)))
     }
@@ -60,27 +65,29 @@ final class ClientLinks {
         links.map(\.address).filter { currentLink(to: $0, world, at: time) == nil }
     }
 
-    func stopReconnecting(exceptTo servers: [Address]) { losses.removeAll { !servers.contains($0.address) } }
+    func stopReconnecting(exceptTo servers: [Address]) { lostServers.removeAll { !servers.contains($0.address) } }
 
-    func isLost(_ address: Address) -> Bool { losses.contains { $0.address == address } }
+    func isLost(_ address: Address) -> Bool { lostServers.contains { $0.address == address } }
 
     /// The connection to an address, if it is open as far as the client knows.
+    /// A connection that turns out to be closed is removed, and any reconnect is scheduled.
     func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
         let link = links[index]
-        if world.isConnected(to: link.process, life: link.life, at: time), !isGivenUp(link, world, at: time) {
+        if world.isConnected(to: link.process, life: link.life, at: time), !hasTimedOut(link, world, at: time) {
             return link
         }
         links.remove(at: index)
-        if let pauses {
-            let first = pauses.pause(after: 1, left: 0, rest: 0, &rng)
-            losses.append(Loss(address: address, next: time + max(first, 1), markedAt: time))
-            if behaviour.refresh.afterReconnects == 0 { hasAlarm = true }
+        if let reconnectBackOff {
+            let firstPause = reconnectBackOff.pause(after: 1, left: 0, rest: 0, &rng)
+            lostServers.append(
+                LostServer(address: address, nextAttemptAt: time + max(firstPause, 1), intervalStart: time))
+            if behaviour.refresh.afterReconnects == 0 { needsRefresh = true }
         }
         return nil
     }
 
-    private func isGivenUp(_ link: Link, _ world: ClusterSimulation, at time: Int64) -> Bool {
+    private func hasTimedOut(_ link: Link, _ world: ClusterSimulation, at time: Int64) -> Bool {
         guard link.silentSince < time else { return false }
         if let limit = behaviour.silentServerTimeout, time - link.silentSince >= limit { return true }
         guard let limit = behaviour.silentHostTimeout, time - link.silentSince >= limit else { return false }
@@ -97,7 +104,7 @@ final class ClientLinks {
         return min(end(of: behaviour.silentServerTimeout), end(of: behaviour.silentHostTimeout))
     }
 
-    /// Any other server to which there is a connection.
+    /// A randomly chosen open connection to another address; nil if there is none.
     func any(but address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         var others = links.map(\.address).filter { $0 != address }
         while !others.isEmpty {
@@ -111,6 +118,7 @@ final class ClientLinks {
         links[index].silentSince = isSilence ? min(links[index].silentSince, time) : .max
     }
 
+    /// Blocks the connection until a write pause ends.
     func hold(_ address: Address, until time: Int64) {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return }
         links[index].heldUntil = max(links[index].heldUntil, time)
@@ -118,36 +126,39 @@ final class ClientLinks {
 
     /// Makes the reconnect attempts that are due. Returns the addresses that are reachable again.
     func reconnect(_ world: ClusterSimulation, at time: Int64) -> [Address] {
-        guard let pauses else { return [] }
+        guard let reconnectBackOff else { return [] }
         var reconnected: [Address] = []
-        for index in losses.indices where losses[index].next <= time {
-            losses[index].attempts += 1
-            let loss = losses[index]
-            if let least = behaviour.refresh.afterReconnects, loss.attempts >= least { hasAlarm = true }
-            if let least = behaviour.refresh.afterLoss, time - loss.markedAt >= least {
-                hasAlarm = true
-                losses[index].markedAt = time
+        for index in lostServers.indices where lostServers[index].nextAttemptAt <= time {
+            lostServers[index].attempts += 1
+            let loss = lostServers[index]
+            if let threshold = behaviour.refresh.afterReconnects, loss.attempts >= threshold { needsRefresh = true }
+            if let interval = behaviour.refresh.afterLoss, time - loss.intervalStart >= interval {
+                needsRefresh = true
+                lostServers[index].intervalStart = time
             }
-            var length: Int64 = 1_000_000
+            // An attempt takes 1 ms unless it times out.
+            var attemptDuration: Int64 = 1_000_000
             switch world.connectClient(to: loss.address, at: time) {
             // The kernel of a frozen server accepts the connection, but the handshake gets no answer.
             case .accepted(let process)
             where behaviour.silentServerTimeout != nil && !world.answersClusterSlots(process, at: time):
-                length = behaviour.connectTimeout
+                attemptDuration = behaviour.connectTimeout
             case .accepted(let process):
                 links.append(Link(address: loss.address, process: process, life: world.life(of: process)))
                 reconnected.append(loss.address)
             case .refused: break
-            case .unreachable, .silence: length = behaviour.connectTimeout
+            case .unreachable, .silence: attemptDuration = behaviour.connectTimeout
             }
-            losses[index].next = time + length + pauses.pause(after: loss.attempts + 1, left: 0, rest: 0, &rng)
+            let pause = reconnectBackOff.pause(after: loss.attempts + 1, left: 0, rest: 0, &rng)
+            lostServers[index].nextAttemptAt = time + attemptDuration + pause
         }
-        losses.removeAll { reconnected.contains($0.address) }
+        lostServers.removeAll { reconnected.contains($0.address) }
         return reconnected
     }
 
+    /// Returns whether a topology refresh has been triggered since the last call.
     func takeAlarm() -> Bool {
-        defer { hasAlarm = false }
-        return hasAlarm
+        defer { needsRefresh = false }
+        return needsRefresh
     }
 }

@@ -1,4 +1,4 @@
-/// Clients of JVM languages.
+/// Presets for the JVM's client libraries. Each list starts with the library's defaults, followed by variants.
 extension ClientBehaviour {
     static let second: Int64 = 1_000_000_000
     static let millisecond: Int64 = 1_000_000
@@ -35,19 +35,20 @@ extension ClientBehaviour {
         adaptive.summary = "Lettuce 6 with enableAllAdaptiveRefreshTriggers"
         adaptive.source = "as lettuce; ClusterTopologyRefreshOptions of 6.8: 30 s apart"
         adaptive.refresh.spacing = 30 * second
-        var both = periodic
-        both.name = "lettuce-both"
-        both.summary = "Lettuce 7 with enablePeriodicRefresh(5 s) and a RedisURI timeout of 1 s"
-        both.source = "as lettuce-periodic; RedisURI timeout 1 s, as the libraries' production guides advise"
-        both.commandTimeout = second
-        both.refresh.closedConnectionTimeout = second
-        both.refresh.answerTimeout = 11 * second
-        var six = plain
-        six.name = "lettuce-6"
-        six.summary = "Lettuce 6 defaults: never refreshes the topology"
-        six.source = "as lettuce; ClusterTopologyRefreshOptions of 6.6 have no triggers and no period"
-        six.refresh.afterRedirections = nil
-        six.refresh.afterReconnects = nil
+        var periodicWithTimeout = periodic
+        periodicWithTimeout.name = "lettuce-both"
+        periodicWithTimeout.summary = "Lettuce 7 with enablePeriodicRefresh(5 s) and a RedisURI timeout of 1 s"
+        periodicWithTimeout.source =
+            "as lettuce-periodic; RedisURI timeout 1 s, as the libraries' production guides advise"
+        periodicWithTimeout.commandTimeout = second
+        periodicWithTimeout.refresh.closedConnectionTimeout = second
+        periodicWithTimeout.refresh.answerTimeout = 11 * second
+        var version6 = plain
+        version6.name = "lettuce-6"
+        version6.summary = "Lettuce 6 defaults: never refreshes the topology"
+        version6.source = "as lettuce; ClusterTopologyRefreshOptions of 6.6 have no triggers and no period"
+        version6.refresh.afterRedirections = nil
+        version6.refresh.afterReconnects = nil
         var advised = plain.advising(
             .lettuce, "timeouts of 1 s and 0.5 s, and a refresh every 5 s and on every trigger")
         advised.commandTimeout = second
@@ -58,7 +59,7 @@ extension ClientBehaviour {
         advised.refresh.spacing = second
         advised.refresh.closedConnectionTimeout = second
         advised.refresh.afterReconnects = 1
-        return [plain, six, periodic, adaptive, both, advised]
+        return [plain, version6, periodic, adaptive, periodicWithTimeout, advised]
     }
 
     static var jedis: [ClientBehaviour] {

@@ -1,4 +1,5 @@
-/// Clients of other languages.
+/// Presets for client libraries outside the JVM. Each list starts with the library's defaults, followed by variants.
+/// A timeout of 3,600 s means that the library has none.
 extension ClientBehaviour {
     static var goRedis: [ClientBehaviour] {
         var plain = ClientBehaviour(
@@ -18,11 +19,11 @@ extension ClientBehaviour {
         plain.refresh.afterRedirections = 1
         plain.refresh.spacing = 200 * millisecond
         plain.refresh.remembers = true
-        var often = plain
-        often.name = "go-redis-10s"
-        often.summary = "go-redis with ClusterStateReloadInterval of 10 s, the default before 9.22"
-        often.source = "as go-redis; ClusterOptions.ClusterStateReloadInterval"
-        often.refresh.period = 10 * second
+        var frequentReload = plain
+        frequentReload.name = "go-redis-10s"
+        frequentReload.summary = "go-redis with ClusterStateReloadInterval of 10 s, the default before 9.22"
+        frequentReload.source = "as go-redis; ClusterOptions.ClusterStateReloadInterval"
+        frequentReload.refresh.period = 10 * second
         var advised = plain.advising(.goRedis, "one dial of 0.5 s, a read timeout of 1 s, and a reload after 1 s")
         advised.connects = 1
         advised.connectTimeout = 500 * millisecond
@@ -31,7 +32,7 @@ extension ClientBehaviour {
         advised.refresh.connectTimeout = 500 * millisecond
         advised.refresh.answerTimeout = second
         advised.refresh.period = second
-        return [plain, often, advised]
+        return [plain, frequentReload, advised]
     }
 
     static var redisPy: [ClientBehaviour] {
@@ -57,15 +58,15 @@ extension ClientBehaviour {
         plain.refresh.remembers = true
         plain.refresh.isInline = true
         plain.refresh.avoidsFailed = true
-        var quick = plain.withShortTimeouts
-        quick.name = "redis-py-1s"
-        quick.summary = "redis-py with socket_timeout and socket_connect_timeout of 1 s"
-        quick.source = "as redis-py, with both timeouts set"
-        var seven = valkeyPy[0]
-        seven.name = "redis-py-7"
-        seven.summary = "redis-py before version 8: no timeouts; forgets its seed"
-        seven.source = "as valkey-py, which is a fork of redis-py 5"
-        return [plain, seven, quick, plain.keepingSeed(.redisPy)]
+        var shortTimeout = plain.withShortTimeouts
+        shortTimeout.name = "redis-py-1s"
+        shortTimeout.summary = "redis-py with socket_timeout and socket_connect_timeout of 1 s"
+        shortTimeout.source = "as redis-py, with both timeouts set"
+        var version7 = valkeyPy[0]
+        version7.name = "redis-py-7"
+        version7.summary = "redis-py before version 8: no timeouts; forgets its seed"
+        version7.source = "as valkey-py, which is a fork of redis-py 5"
+        return [plain, version7, shortTimeout, plain.keepingSeed(.redisPy)]
     }
 
     static var valkeyPy: [ClientBehaviour] {
@@ -100,6 +101,7 @@ extension ClientBehaviour {
         return client
     }
 
+    /// The advised preset for a Python client: short timeouts, and the configured startup nodes are never forgotten.
     private func keepingSeed(_ advice: ClientAdvice) -> ClientBehaviour {
         var client = withShortTimeouts.advising(advice, "timeouts of 1 s, and dynamic_startup_nodes=False")
         client.refresh.seeds = .first
@@ -124,17 +126,18 @@ extension ClientBehaviour {
         client.refresh.onRefusal = true
         client.refresh.afterFailures = 1
         client.refresh.endsWaitsAfter = 2 * second
-        var quick = client
-        quick.name = "ioredis-2s"
-        quick.summary = "ioredis with redisOptions.socketTimeout of 2000 ms; blocking commands must wait for less"
-        quick.source = "as ioredis; Redis.setSocketTimeout closes a connection whose commands get no reply"
-        quick.answerTimeout = 2 * second
+        var shortTimeout = client
+        shortTimeout.name = "ioredis-2s"
+        shortTimeout.summary =
+            "ioredis with redisOptions.socketTimeout of 2000 ms; blocking commands must wait for less"
+        shortTimeout.source = "as ioredis; Redis.setSocketTimeout closes a connection whose commands get no reply"
+        shortTimeout.answerTimeout = 2 * second
         var advised = client.advising(.ioredis, "timeouts of 2 s and 1 s, and a refresh every 5 s")
         advised.connectTimeout = second
         advised.answerTimeout = 2 * second
         advised.refresh.period = 5 * second
         advised.refresh.countsFromLast = true
-        return [client, quick, advised]
+        return [client, shortTimeout, advised]
     }
 
     static var nodeRedis: [ClientBehaviour] {

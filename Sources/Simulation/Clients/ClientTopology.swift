@@ -3,10 +3,14 @@ import Randomness
 import RedisCluster
 
 /// A client's view of which servers serve which slots, and how it refreshes that view.
+///
+/// `SimulatedClient` requests a refresh with `want`, and calls `proceed` to start or continue it. A refresh takes no
+/// time unless a server is slow or silent. Times are in ns after the fault, and `.max` means never.
 final class ClientTopology {
     private let policy: ClientBehaviour.Refresh
     /// Commands look the topology up all the time, so even a lazy refresh is periodic.
     private let isBusy: Bool
+    /// The endpoints that the client was configured with.
     private let seeds: [Source]
     /// The owner of each slot range.
     var owners: [Address]
@@ -16,13 +20,13 @@ final class ClientTopology {
     private(set) var foundNoServer: Bool = false
     /// With `listDelay`: the servers that a refresh asks.
     private var delayedList: DelayedServerList?
-    private var nextRegular: Int64
-    private var isWanted: Bool = false
+    private var nextPeriodicRefresh: Int64
+    private var isRefreshRequested: Bool = false
     private var isUrgent: Bool = false
-    private var notBefore: Int64 = .min
+    private var earliestRefresh: Int64 = .min
     private var redirections: Int = 0
     private var redirectionTargets: [Address] = []
-    private var query: Query?
+    private var pendingRefresh: PendingRefresh?
     private var rng: RandomStream
 
     private enum Source {
@@ -31,11 +35,11 @@ final class ClientTopology {
     }
 
     /// A refresh that waits for a server that does not answer.
-    private struct Query {
+    private struct PendingRefresh {
         var until: Int64
-        /// The sources to ask after that.
+        /// The sources to ask when the wait ends.
         var remaining: ArraySlice<Source>
-        /// The answer that takes effect after that.
+        /// An answer already received, which takes effect when the wait ends.
         var answer: TopologyAnswer?
         /// The servers that have accepted a connection for this refresh.
         var connected: [(process: Int, life: UInt32)] = []
@@ -43,9 +47,11 @@ final class ClientTopology {
 
     private enum Reply {
         case topology(TopologyAnswer)
+        /// The query fails at once.
         case nothing
+        /// The query times out after this duration.
         case silence(Int64)
-        /// It will answer after this time.
+        /// The server will answer after this duration.
         case late(Int64)
     }
 
@@ -53,7 +59,7 @@ final class ClientTopology {
     init(_ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, rng: RandomStream) {
         let policy = setup.behaviour.refresh
         let addresses = (0..<world.processCount).map { world.addressForClients(world.address(of: $0)) }
-        let present = addresses.filter { $0 != noAddress }
+        let assignedAddresses = addresses.filter { $0 != noAddress }
         let masters = (0..<world.slotPieceCount).map { part -> Address in
             let server = world.server(ofPart: part)
             return server < 0 ? noAddress : addresses[server]
@@ -63,13 +69,13 @@ final class ClientTopology {
         self.policy = policy
         self.rng = stream
         isBusy = setup.pace == .busy
-        seeds = setup.access == .service ? [.service] : present.map(Source.server)
+        seeds = setup.access == .service ? [.service] : assignedAddresses.map(Source.server)
         owners = masters
-        servers = policy.listed == .masters ? present.filter(masters.contains) : present
-        nextRegular = policy.period.map { start + Int64(phase * Double($0)) } ?? .max
+        servers = policy.listed == .masters ? assignedAddresses.filter(masters.contains) : assignedAddresses
+        nextPeriodicRefresh = policy.period.map { start + Int64(phase * Double($0)) } ?? .max
         if let delay = policy.listDelay, let period = policy.period {
-            let past = stride(from: nextRegular - period, through: start - delay, by: -Int(period))
-            delayedList = DelayedServerList(present, refreshes: past.reversed(), delay: delay)
+            let pastRefreshTimes = stride(from: nextPeriodicRefresh - period, through: start - delay, by: -Int(period))
+            delayedList = DelayedServerList(assignedAddresses, refreshes: pastRefreshTimes.reversed(), delay: delay)
         }
     }
 
@@ -77,25 +83,27 @@ final class ClientTopology {
 
     /// The time of the next work that no command triggers.
     var next: Int64 {
-        if let query { return query.until }
-        return min(isPeriodic ? nextRegular : .max, isWanted && !policy.isInline ? notBefore : .max)
+        if let pendingRefresh { return pendingRefresh.until }
+        let periodicTime: Int64 = isPeriodic ? nextPeriodicRefresh : .max
+        let backgroundTime: Int64 = isRefreshRequested && !policy.isInline ? earliestRefresh : .max
+        return min(periodicTime, backgroundTime)
     }
 
     /// The end of the current wait of a refresh; nil if none is running.
-    var busyUntil: Int64? { query?.until }
+    var busyUntil: Int64? { pendingRefresh?.until }
 
     /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
     func want(at time: Int64, isUrgent: Bool = false) {
-        if query != nil, !policy.isInline { return }
+        if pendingRefresh != nil, !policy.isInline { return }
         if isUrgent {
-            notBefore = min(notBefore, time)
+            earliestRefresh = min(earliestRefresh, time)
             self.isUrgent = true
         }
-        if time >= notBefore || policy.remembers { isWanted = true }
+        if time >= earliestRefresh || policy.remembers { isRefreshRequested = true }
     }
 
     func noteCommand(at time: Int64) {
-        if !isPeriodic, time >= nextRegular { want(at: time) }
+        if !isPeriodic, time >= nextPeriodicRefresh { want(at: time) }
     }
 
     /// Returns whether this MOVED calls for a refresh.
@@ -113,25 +121,30 @@ final class ClientTopology {
     func proceed(
         _ world: ClusterSimulation, at time: Int64, byCommand: Bool, failed: (Address) -> Bool
     ) -> Bool {
-        if let waiting = query {
+        if let waiting = pendingRefresh {
             guard waiting.until <= time else { return false }
-            query = nil
+            pendingRefresh = nil
             if let answer = waiting.answer { return adopt(answer, at: time) }
-            let hasLostOne = waiting.connected.contains { !world.isConnected(to: $0.process, life: $0.life, at: time) }
-            return ask(waiting.remaining, world, at: time, delay: hasLostOne ? policy.closedConnectionTimeout : nil)
+            let hasLostConnection = waiting.connected.contains {
+                !world.isConnected(to: $0.process, life: $0.life, at: time)
+            }
+            return ask(
+                waiting.remaining, world, at: time, delay: hasLostConnection ? policy.closedConnectionTimeout : nil)
         }
-        let isRegular = isPeriodic && nextRegular <= time
-        guard isRegular || isWanted && time >= notBefore && byCommand == policy.isInline else { return false }
-        if isRegular || policy.countsFromLast, let period = policy.period { nextRegular = time + period }
-        if isWanted { notBefore = time + policy.spacing }
+        let isPeriodicDue = isPeriodic && nextPeriodicRefresh <= time
+        // Only a command starts an inline refresh, and a command never starts a background one.
+        let isRequestDue = isRefreshRequested && time >= earliestRefresh && byCommand == policy.isInline
+        guard isPeriodicDue || isRequestDue else { return false }
+        if isPeriodicDue || policy.countsFromLast, let period = policy.period { nextPeriodicRefresh = time + period }
+        if isRefreshRequested { earliestRefresh = time + policy.spacing }
         let sources = sources(at: time, failed)
-        isWanted = false
+        isRefreshRequested = false
         isUrgent = false
         if policy.asksAll, let wait = longestSilence(of: servers, world, at: time) {
-            query = Query(until: time + wait, remaining: sources[...], answer: nil)
+            pendingRefresh = PendingRefresh(until: time + wait, remaining: sources[...], answer: nil)
             for address in servers {
                 guard case .accepted(let process) = world.connectClient(to: address, at: time) else { continue }
-                query?.connected.append((process, world.life(of: process)))
+                pendingRefresh?.connected.append((process, world.life(of: process)))
             }
             return false
         }
@@ -167,7 +180,7 @@ final class ClientTopology {
         return result
     }
 
-    /// Asks one source after another, until one answers or hangs.
+    /// Asks one source after another, until one answers or hangs. Returns whether the topology has changed.
     ///
     /// - Parameter delay: the time after which the answer takes effect.
     private func ask(
@@ -182,14 +195,14 @@ final class ClientTopology {
                 let unasked = policy.asksAll ? listed(in: answer).filter { !servers.contains($0) } : []
                 let wait = (delay ?? 0) + (longestSilence(of: unasked, world, at: time) ?? 0)
                 guard wait > 0 else { return adopt(answer, at: time) }
-                query = Query(until: time + wait, remaining: [], answer: answer)
+                pendingRefresh = PendingRefresh(until: time + wait, remaining: [], answer: answer)
                 return false
             case .late(let wait):
-                query = Query(until: time + wait + (delay ?? 0), remaining: withThisOne, answer: nil)
+                pendingRefresh = PendingRefresh(until: time + wait + (delay ?? 0), remaining: withThisOne, answer: nil)
                 return false
             // A client that asks all servers at once has waited for them already.
             case .silence(let wait) where !policy.asksAll:
-                query = Query(until: time + wait, remaining: remaining, answer: nil)
+                pendingRefresh = PendingRefresh(until: time + wait, remaining: remaining, answer: nil)
                 return false
             case .nothing, .silence: continue
             }
@@ -198,6 +211,7 @@ final class ClientTopology {
         return false
     }
 
+    /// The longest wait for any of the addresses to answer or time out; nil if all respond at once.
     private func longestSilence(of addresses: [Address], _ world: ClusterSimulation, at time: Int64) -> Int64? {
         addresses.compactMap { address -> Int64? in
             switch world.connectClient(to: address, at: time) {
@@ -248,22 +262,23 @@ final class ClientTopology {
         }
     }
 
+    /// Updates the view. Returns whether a range has a new owner, or a known server is no longer listed.
     private func adopt(_ answer: TopologyAnswer, at time: Int64) -> Bool {
         foundNoServer = false
         redirectionTargets = []
-        if policy.countsFromLast, let period = policy.period { nextRegular = time + period }
-        var isNews = false
+        if policy.countsFromLast, let period = policy.period { nextPeriodicRefresh = time + period }
+        var hasChanged = false
         for part in owners.indices where part < answer.owners.count {
             let owner = answer.owners[part]
             guard owner != noAddress, owner != owners[part] else { continue }
             owners[part] = owner
-            isNews = true
+            hasChanged = true
         }
         let current = listed(in: answer)
-        guard !current.isEmpty else { return isNews }
-        isNews = isNews || !servers.allSatisfy(current.contains)
+        guard !current.isEmpty else { return hasChanged }
+        hasChanged = hasChanged || !servers.allSatisfy(current.contains)
         servers = current
         delayedList?.noteRefresh(listing: current, at: time)
-        return isNews
+        return hasChanged
     }
 }

@@ -8,7 +8,7 @@ import RedisCluster
 /// A connect to the address of a removed pod lasts until its timeout. The worker may send "host unreachable", but only
 /// once a second for all connects from one host (`net.ipv4.icmp_ratelimit`), so a client can't count on that.
 ///
-/// The client only reads the simulation's state. Times are ns after the fault.
+/// The client only reads the simulation's state. Times are ns after the fault. A `part` is a slot range's index.
 final class SimulatedClient {
     /// The polling interval while waiting for a running server; it grows to a 256th of the wait.
     private static let pollInterval: Int64 = 10_000_000
@@ -26,10 +26,10 @@ final class SimulatedClient {
     private let links: ClientLinks
     private var rng: RandomStream
 
-    /// The commands for one slot range.
+    /// The state machine of the write loop for one slot range, which has one command in progress at a time.
     private struct Lane {
         var state: State = .idle
-        /// When something happens next.
+        /// The time of the lane's next step.
         var at: Int64
         var startedAt: Int64 = 0
         /// The attempts of the current command, the connects of the current attempt, and consecutive failed attempts.
@@ -41,6 +41,7 @@ final class SimulatedClient {
         /// The next attempt begins with a topology refresh.
         var needsRefresh: Bool = false
         var askedAt: Int64 = 0
+        /// The end of the write pause that blocks the command.
         var heldUntil: Int64 = .min
         /// When the client closes the connection that it waits on.
         var cutAt: Int64 = .max
@@ -48,7 +49,9 @@ final class SimulatedClient {
     }
 
     private enum State {
-        case idle, attempting, listening, queued
+        case idle, attempting
+        /// The command waits for its reply (`listening`), or for a background reconnect (`queued`).
+        case listening, queued
         /// It waits for a connect that is going to fail.
         case connecting
         /// Its commands succeed at once, so they are skipped until the cluster or the topology changes.
@@ -80,7 +83,7 @@ final class SimulatedClient {
     func outcome(at end: Int64) -> ClientOutcome {
         let isStuck = lanes.contains { lane in
             let isWaiting = lane.state != .idle && lane.state != .resting
-            return lane.record.isFailing || isWaiting && end - lane.startedAt > WriteRecord.lateness
+            return lane.record.isFailing || (isWaiting && end - lane.startedAt > WriteRecord.lateness)
         }
         return ClientOutcome(lanes.map(\.record), isStuck: isStuck)
     }
@@ -96,7 +99,7 @@ final class SimulatedClient {
         }
     }
 
-    /// Some server or the owner of some slots has changed.
+    /// Reacts to a change of a server's state, or of the owner of some slots.
     func noticeChange(at time: Int64, _ world: ClusterSimulation) {
         wakeRestingLanes(at: time)
         for part in lanes.indices where lanes[part].state == .listening { lanes[part].at = time }
@@ -109,7 +112,7 @@ final class SimulatedClient {
 
     /// Runs all work that is due, and returns the time of the next work.
     func proceed(at time: Int64, _ world: ClusterSimulation) -> Int64 {
-        if lanes.count < world.slotPieceCount { follow(world.slotPieces) }
+        if lanes.count < world.slotPieceCount { addLanes(world.slotPieces) }
         if links.next <= time { reconnect(world, at: time) }
         if topology.next <= time { refresh(world, at: time, byCommand: false) }
         for part in lanes.indices where lanes[part].at <= time { step(part, world, at: time) }
@@ -126,7 +129,7 @@ final class SimulatedClient {
     }
 
     /// Slots split off by a resharding start with their origin's state and are tracked separately from now on.
-    private func follow(_ pieces: [SlotPiece]) {
+    private func addLanes(_ pieces: [SlotPiece]) {
         for case let (origin, _)? in pieces.dropFirst(lanes.count).map(\.origin) {
             lanes.append(lanes[origin])
             topology.owners.append(topology.owners[origin])
@@ -141,10 +144,10 @@ final class SimulatedClient {
     }
 
     private func refresh(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
-        let hasNews = topology.proceed(world, at: time, byCommand: byCommand) { address in
+        let hasChanged = topology.proceed(world, at: time, byCommand: byCommand) { address in
             links.isLost(address) || lanes.contains { $0.failures > 0 && $0.target == address }
         }
-        if hasNews { adoptTopology(at: time) }
+        if hasChanged { adoptTopology(at: time) }
     }
 
     /// Gives up the servers that the new topology no longer lists.
@@ -171,7 +174,7 @@ final class SimulatedClient {
             topology.noteCommand(at: time)
         }
         if let limit = behaviour.commandTimeout, time - lanes[part].startedAt >= limit { return fail(part, at: time) }
-        if lanes[part].cutAt <= time { return cutOff(part, at: time) }
+        if lanes[part].cutAt <= time { return handleClosedConnection(part, at: time) }
         switch lanes[part].state {
         case .listening: awaitReply(part, world, at: time)
         case .connecting: failToConnect(part, at: time)
@@ -189,7 +192,7 @@ final class SimulatedClient {
         let target = target(of: part, at: time)
         lanes[part].target = target
         let hadLink = links.has(target)
-        if let link = links.currentLink(to: target, world, at: time) { return ask(part, link, world, at: time) }
+        if let link = links.currentLink(to: target, world, at: time) { return sendCommand(part, link, world, at: time) }
         switch behaviour.lostConnection {
         case .reopened where hadLink && behaviour.usesClosedConnections: retry(part, at: time)
         case .reopened, .avoided: connect(part, world, at: time)
@@ -197,7 +200,7 @@ final class SimulatedClient {
         case .avoidedOnce:
             if lanes[part].redirect == nil, let other = links.any(but: target, world, at: time) {
                 lanes[part].target = other.address
-                ask(part, other, world, at: time)
+                sendCommand(part, other, world, at: time)
             } else if links.isLost(target) {
                 queue(part)
             } else {
@@ -213,9 +216,9 @@ final class SimulatedClient {
             return owner
         }
         let masters = topology.servers.filter(topology.owners.contains)
-        let choice = masters.isEmpty ? topology.servers : masters
+        let candidates = masters.isEmpty ? topology.servers : masters
         // Without any server, the attempt fails at once, and the refresh after it asks the seeds.
-        return choice.isEmpty ? noAddress : choice[rng.below(choice.count)]
+        return candidates.isEmpty ? noAddress : candidates[rng.below(candidates.count)]
     }
 
     /// Waits until the connection is re-established or the command times out.
@@ -253,7 +256,7 @@ final class SimulatedClient {
         }
     }
 
-    private func ask(_ part: Int, _ link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
+    private func sendCommand(_ part: Int, _ link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
         lanes[part].state = .listening
         lanes[part].askedAt = time
         lanes[part].heldUntil = .min
@@ -264,12 +267,12 @@ final class SimulatedClient {
         if let link = links.currentLink(to: lanes[part].target, world, at: time) {
             awaitReply(part, on: link, world, at: time)
         } else {
-            cutOff(part, at: time)
+            handleClosedConnection(part, at: time)
         }
     }
 
     /// The connection closes while the client waits for a reply.
-    private func cutOff(_ part: Int, at time: Int64) {
+    private func handleClosedConnection(_ part: Int, at time: Int64) {
         if behaviour.retriesLost { retry(part, at: time) } else { fail(part, at: time) }
     }
 
@@ -283,19 +286,20 @@ final class SimulatedClient {
         case .done:
             let isSteady = lanes[part].attempt == 1 && link.process == world.server(ofPart: part)
             succeed(part, at: time, mayRest: isSteady && link.address == topology.owners[part])
-        case .moved(let address): follow(part, to: world.addressForClients(address), from: link, world, at: time)
+        case .moved(let address):
+            followRedirect(part, to: world.addressForClients(address), from: link, world, at: time)
         case .refused:
             guard behaviour.retriesRefused else { return fail(part, at: time) }
             if behaviour.refresh.onRefusal { wantRefresh(part, at: time, isUrgent: true) }
             retry(part, at: time, pausing: behaviour.refusalPause, isConnected: true)
         case .silence:
-            hold(part, on: link, world, at: time)
+            noteWritePause(part, on: link, world, at: time)
             let isWatched = hungServers.watch(link, world, at: time)
             listen(part, at: time, nextPoll: isWatched ? links.deadline(of: link, at: time) : nil)
         }
     }
 
-    private func follow(
+    private func followRedirect(
         _ part: Int, to address: Address, from link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
         switch behaviour.learnsFromMoved {
@@ -325,15 +329,15 @@ final class SimulatedClient {
 
     /// A server that answers other commands but not this write has paused writes. Commands that arrived meanwhile wait
     /// until the pause ends, even if a new master was elected long before (6.2 before 6.2.8).
-    private func hold(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
+    private func noteWritePause(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
         guard let pause, world.answersClusterSlots(link.process, at: time),
-            let began = world.recorder.servingChanges.last(where: { $0.part == part })?.time
+            let pauseStart = world.recorder.servingChanges.last(where: { $0.part == part })?.time
         else { return }
-        lanes[part].heldUntil = began + pause
-        if behaviour.isShared { links.hold(link.address, until: began + pause) }
+        lanes[part].heldUntil = pauseStart + pause
+        if behaviour.isShared { links.hold(link.address, until: pauseStart + pause) }
     }
 
-    /// - Parameter nextPoll: replaces the usual interval.
+    /// Keeps waiting for the reply, or retries after its timeout. `nextPoll` overrides the time of the next check.
     private func listen(_ part: Int, at time: Int64, nextPoll: Int64? = nil) {
         let waited = time - lanes[part].askedAt
         guard let limit = behaviour.answerTimeout, waited >= limit else {
@@ -349,7 +353,7 @@ final class SimulatedClient {
         retry(part, at: time)
     }
 
-    /// An attempt has failed.
+    /// Handles a failed attempt: schedules the next one, or fails the command if none is left.
     private func retry(_ part: Int, at time: Int64, pausing extra: Int64 = 0, isConnected: Bool = false) {
         if behaviour.lostConnection == .avoided, !isConnected { topology.forget(lanes[part].target) }
         let staysWithServer = behaviour.retriesSameServerFirst && lanes[part].attempt == 1
@@ -357,14 +361,15 @@ final class SimulatedClient {
         lanes[part].failures += 1
         lanes[part].attempt += 1
         lanes[part].connects = 0
-        let left = behaviour.attempts + 1 - lanes[part].attempt
-        let rest = behaviour.commandTimeout.map { lanes[part].startedAt + $0 - time } ?? 0
-        let pause = extra + behaviour.backOff.pause(after: lanes[part].failures, left: left, rest: rest, &rng)
-        if let least = behaviour.refresh.afterFailures, lanes[part].failures >= least {
+        let attemptsLeft = behaviour.attempts + 1 - lanes[part].attempt
+        let timeLeft = behaviour.commandTimeout.map { lanes[part].startedAt + $0 - time } ?? 0
+        let pause =
+            extra + behaviour.backOff.pause(after: lanes[part].failures, left: attemptsLeft, rest: timeLeft, &rng)
+        if let threshold = behaviour.refresh.afterFailures, lanes[part].failures >= threshold {
             wantRefresh(part, at: time)
-            if least > 1 { lanes[part].failures = 0 }
+            if threshold > 1 { lanes[part].failures = 0 }
         }
-        guard left > 0 else { return fail(part, at: time) }
+        guard attemptsLeft > 0 else { return fail(part, at: time) }
         wait(part, .attempting, until: time + max(Self.moment, pause))
     }
 

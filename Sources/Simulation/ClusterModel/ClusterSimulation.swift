@@ -24,7 +24,7 @@ package final class ClusterSimulation {
     let shape: ClusterShape
     /// The number of processes.
     let count: Int
-    /// By process.
+    /// Each process's version and settings, at the start of a run and now.
     let initialTraits: [ServerTraits]
     var traits: [ServerTraits]
     /// The longest node timeout of any server, ms.
@@ -59,13 +59,13 @@ package final class ClusterSimulation {
     var alarms: Alarms
     let cronPeriods: CronPeriods
     let costs: Costs
-    /// If false, every tick is simulated individually: slower, with the same outcome, as a test shows. Also false if
-    /// not every tick runs clusterCron.
+    /// Whether ticks with no work are passed in batches. Simulating each one is slower and has the same outcome.
+    /// Batching requires that every tick runs clusterCron.
     package var batchesQuietTicks: Bool
 
     // Rest: shortcuts for the time in which gossip changes nothing
     var sleep = BusSleep()
-    /// A buffer that `unparkServers` reuses.
+    /// Scratch storage for `unparkServers`, kept here to avoid allocations.
     var lastRounds: [(time: Int64, process: Int)] = []
     let warmUps: SharedWarmUps
     /// If false, the bus never sleeps and each run has its own warm-up. That is slower, and a test shows that the
@@ -79,8 +79,9 @@ package final class ClusterSimulation {
     let pods: PodWorld?
 
     // Replication
+    /// Each process's replication link to its master.
     let links: UnsafeMutablePointer<ReplicaLink>
-    /// The last history ID assigned. The processes' initial histories are numbered from 1.
+    /// The last replication history ID (the model's replid) assigned. The initial histories are numbered from 1.
     var lastHistory: UInt32 = 0
 
     // Trace
@@ -154,6 +155,7 @@ package final class ClusterSimulation {
     @inline(__always)
     func wall(_ time: Int64) -> Milliseconds { clock.milliseconds(at: time) }
 
+    /// This run's independent random stream for one purpose and one entity, such as a process.
     func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
         RandomStream(seed: seed, runNumber: UInt64(outcome.runNumber), purpose: purpose, entity: UInt64(entity))
     }
@@ -168,11 +170,13 @@ package final class ClusterSimulation {
         return outcome
     }
 
-    /// A rolling restart may move the horizon earlier, but always leaves time for the cluster to settle.
+    /// Runs to the horizon. A rolling restart may move the horizon earlier, so it is simulated one poll at a time.
     func runToHorizon() {
-        let restarts = scenario?.timeline.contains { if case .restartServers = $0.action { true } else { false } }
+        let hasRollingRestart = scenario?.timeline.contains {
+            if case .restartServers = $0.action { true } else { false }
+        }
         var time = max(events.now, faultTime)
-        while restarts == true, time + ServerRestarts.pollInterval < horizon {
+        while hasRollingRestart == true, time + ServerRestarts.pollInterval < horizon {
             time += ServerRestarts.pollInterval
             runUnlessStopped(until: time)
         }
@@ -193,18 +197,19 @@ package final class ClusterSimulation {
         }
     }
 
-    /// These take about 0.1 s at most. A usual run of a small cluster has fewer, so it is finished and counts.
+    /// The number of events and ticks between calls of `shouldStop`: about 0.1 s of real time at most. A typical run of
+    /// a small cluster is shorter, so it finishes instead of being abandoned.
     var stepsBetweenStopChecks: Int { max(500, 1_000_000 / count) }
 
     /// Returns false if the horizon is not reached within this many events and ticks.
     private func run(until horizon: Int64, steps: Int) -> Bool {
         for _ in 0..<steps {
-            let alarm = alarms.earliest
-            if let event = events.next(notAfter: min(alarm, horizon)) {
+            let nextTickTime = alarms.earliest
+            if let event = events.next(notAfter: min(nextTickTime, horizon)) {
                 eventCount &+= 1
                 if servers.exceedsCache { prepareForNext() }
                 dispatch(event)
-            } else if alarm <= horizon {
+            } else if nextTickTime <= horizon {
                 tickDue(alarms.owner)
             } else {
                 for p in 0..<count { passQuietTicks(p, until: horizon) }
@@ -214,6 +219,7 @@ package final class ClusterSimulation {
         return false
     }
 
+    /// Handles the two most frequent events inline, and keeps all others out of the hot loop.
     @inline(__always)
     private func dispatch(_ event: Event) {
         switch event {

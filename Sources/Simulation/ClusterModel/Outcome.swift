@@ -4,24 +4,25 @@ package import SystemModel
 /// The result of one run. Times are ns after the fault; -1 if it never happened.
 package struct Outcome: Sendable, Equatable {
     package var runNumber: Int
+    /// The time of each `Milestone`, indexed by its raw value.
     package var milestones = [Int64](repeating: -1, count: Milestone.allCases.count)
-    /// Durations are ns.
+    /// The value of each `Figure`, indexed by its raw value. Durations are in ns.
     package var figures = [Double](repeating: 0, count: Figure.allCases.count)
     /// At the horizon every slot is writable and every running node's cluster_state is ok.
     package var recovered = false
     /// Some slot still has no master that accepts writes at the horizon.
     package var unservedAtHorizon = false
-    /// The time in which at least one slot had no master that accepts writes, and that time for the worst slot range;
-    /// ns.
+    /// The total time in which at least one slot had no master that accepts writes, in ns.
     package var anySlotUnserved: Int64 = 0
+    /// The total downtime of the slot range that was down longest, in ns.
     package var worstSlotUnserved: Int64 = 0
     /// Why the cluster did not recover, if it did not.
     package var obstacle = Obstacle.none
     /// Lost writes that some replica had confirmed, so that a client's WAIT 1 had returned 1 for them.
     package var confirmedWritesLost: Double = 0
-    /// Nodes of this run that were hit, by process index.
+    /// The indices of the processes that a fault hit.
     package var victims: [Int] = []
-    /// The other things that are missing at the horizon, whether or not every slot accepts writes.
+    /// The problems other than downtime that remain at the horizon, which is the end of the simulated time.
     package var missing: Missing = []
 
     package init(runNumber: Int) { self.runNumber = runNumber }
@@ -44,7 +45,7 @@ package struct Outcome: Sendable, Equatable {
     package var promotions: Int { Int(self[.promotions]) }
     package var falseFailovers: Int { Int(self[.falseFailovers]) }
 
-    /// Deficiencies that matter only at the next fault.
+    /// Problems that a cluster can have even though all slots accept writes.
     package struct Missing: OptionSet, Sendable, BitwiseCopyable {
         package let rawValue: UInt8
         package init(rawValue: UInt8) { self.rawValue = rawValue }

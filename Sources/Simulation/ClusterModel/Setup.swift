@@ -4,6 +4,9 @@ import RedisCluster
 import SystemModel
 
 /// The initial state of a run: a long-running cluster at a random moment.
+///
+/// `p` and `q` are process indices, of which the initial masters have the lowest. `nodes[p]` is the cluster state as
+/// `p` sees it. `beginning` is set only when a recording is replayed, and then replaces random draws.
 extension ClusterSimulation {
     /// Resets the simulation for the run with this number, builds the running cluster, and schedules the faults.
     package func prepare(_ index: Int) {
@@ -42,15 +45,15 @@ extension ClusterSimulation {
     /// whatever their initial values. The fault itself strikes at a random phase.
     package static let warmUp: Int64 = .seconds(60)
 
-    /// 2022-07-04, when the reference deployment was observed; any date will do.
+    /// The earliest wall-clock time at which a run starts, in ns since 1970. The date, 2022-07-04, is arbitrary.
     static let epoch: Int64 = 1_656_911_837_000_000_000
 
     /// Draws the wall clock within 10 s of `epoch`, and the time of the fault within 2 s after the warm-up. A replay
     /// takes both from its recording.
     private func setClocks() {
-        var clock = stream(.wallClock, 0)
-        let drawn = ClusterSimulation.epoch + Int64(clock.uniform() * 1e10)
-        self.clock.offset = beginning.map { $0.wallClock * 1000 } ?? drawn
+        var clockRNG = stream(.wallClock, 0)
+        let randomStart = ClusterSimulation.epoch + Int64(clockRNG.uniform() * 1e10)
+        clock.offset = beginning.map { $0.wallClock * 1000 } ?? randomStart
         faults.reset(stream(.fault, 0), orders: stream(.creation, 1))
         let warmUpTime = Int64.milliseconds(longestNodeTimeout) + ClusterSimulation.warmUp
         faultTime = beginning?.lead ?? warmUpTime + Int64(faults.rng.uniform() * 2e9)
@@ -64,8 +67,8 @@ extension ClusterSimulation {
         bus.reset()
         resetProcesses()
         resetRevisions()
-        var boot = stream(.wallClock, 1)
-        network.reset(bootAge: Int64(boot.uniform() * 1e10))
+        var uptimeRNG = stream(.wallClock, 1)
+        network.reset(bootAge: Int64(uptimeRNG.uniform() * 1e10))
         network.traffic.reset(restBegins: ClusterSimulation.warmUp / 2, faultTime: faultTime)
         storage.reset(clock, stream(.storage, count)) { stream(.storage, $0) }
         resetReplication()
@@ -75,14 +78,14 @@ extension ClusterSimulation {
 
     /// Gives each slot range the shard ID of its master.
     private func nameShards() {
-        var keys = [UInt64](repeating: 0, count: bus.slots.layout.parts.count)
+        var shardKeys = [UInt64](repeating: 0, count: bus.slots.layout.parts.count)
         for p in 0..<shape.masters {
-            if let part = model.initialState.part(ofMaster: p) { keys[part] = initialShardKey(of: p) }
+            if let part = model.initialState.part(ofMaster: p) { shardKeys[part] = initialShardKey(of: p) }
         }
-        bus.nameShards(keys)
+        bus.nameShards(shardKeys)
     }
 
-    /// The number that stands for the shard ID which a server drew at its first start.
+    /// The model's equivalent of the shard ID that a server generated at its first start.
     func initialShardKey(of p: Int) -> UInt64 {
         var identity = stream(.identity, p)
         // The first three numbers of the stream are its node ID.
@@ -100,27 +103,30 @@ extension ClusterSimulation {
     // MARK: Tables
 
     /// Whether the process has been running: an unschedulable pod has never started, and no node has met it.
-    private func isMember(_ p: Int) -> Bool { pods.map { $0.worker(of: p) >= 0 || $0.isDown(p) } ?? true }
+    private func isMember(_ p: Int) -> Bool {
+        guard let pods else { return true }
+        return pods.worker(of: p) >= 0 || pods.isDown(p)
+    }
 
     /// The master that `p` follows in the initial cluster. A replica whose master has never started has no master and
     /// no slots.
     private func initialMaster(of p: Int) -> Int? { shape.master(of: p).flatMap { isMember($0) ? $0 : nil } }
 
-    /// A table as it is after `redis-cli --cluster create`, or as the model says: masters in their epochs, replicas
-    /// attached.
+    /// Fills the node table of `p` with all members, and their roles, slots and config epochs. Unless the model says
+    /// otherwise, these are as `redis-cli --cluster create` leaves them.
     private func fillTable(_ p: Int, _ members: [Int]) {
         nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &rng[p].node, &bus)
-        let time = wall(0)
-        let anHourAgo = time - 3_600_000
+        let wallTime = wall(0)
+        let anHourAgo = wallTime - 3_600_000
         var others: [Peer] = []
         for q in members where q != p {
             let contact = bus.contact(processes[q].nodeID, at: network.addresses[q])
             var peer = Peer(contact, flags: initialMaster(of: q) == nil ? .master : .replica)
             peer.link = .connected
             // A rough age of the peer's last pong, ms. The gossip of the warm-up turns it into that of a steady state.
-            let drawn = rng[p].node.gossip.uniform() * Double(min(traits[p].conf.maxPongAge, 2500))
-            peer.dataReceived = time - (beginning?.pongAges[p * count + q] ?? Int64(drawn))
+            let randomPongAge = rng[p].node.gossip.uniform() * Double(min(traits[p].conf.maxPongAge, 2500))
+            peer.dataReceived = wallTime - (beginning?.pongAges[p * count + q] ?? Int64(randomPongAge))
             peer.configEpoch = initialEpoch(q)
             others.append(peer)
         }
@@ -140,6 +146,7 @@ extension ClusterSimulation {
         model.initialState.configEpoch(ofMaster: initialMaster(of: q) ?? q)
     }
 
+    /// Records each member's master or slots in the node table of `p`.
     private func assignRoles(_ p: Int, _ members: [Int]) {
         for q in members {
             let index = nodes[p].table.index(of: processes[q].nodeID)

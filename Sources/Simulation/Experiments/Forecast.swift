@@ -3,6 +3,8 @@ package import Quantities
 package import Statistics
 
 /// The forecast for a fault, from a table of runs: probabilities, times and causes, each with its 95 % interval.
+///
+/// A `Share` is a fraction of all runs. The horizon is the end of a run's simulated time.
 package struct Forecast: Sendable {
     /// The number of runs counted; at least 1.
     package let runCount: Int
@@ -31,9 +33,9 @@ package struct Forecast: Sendable {
 
     /// Nil for a table without a row.
     package init?(_ table: OutcomeTable) {
-        let all = 0..<table.count
-        func share(_ holds: (OutcomeTable.Row) -> Bool) -> Share? {
-            Share(all.count { holds(table[$0]) }, of: table.count)
+        let runNumbers = 0..<table.count
+        func share(_ predicate: (OutcomeTable.Row) -> Bool) -> Share? {
+            Share(runNumbers.count { predicate(table[$0]) }, of: table.count)
         }
         guard let promoted = share(\.promoted), let recovered = share(\.recovered),
             let withoutReplica = share({ $0.recovered && $0.missing.contains(.replica) }),
@@ -55,19 +57,21 @@ package struct Forecast: Sendable {
         worstSlotUnserved = worstSlot
         obstacles = Forecast.obstacles(in: table)
         figures = Figure.allCases.compactMap { figure in
-            Summary(all.map { table.figure(figure, in: $0) }).map(Spread.init)
+            Summary(runNumbers.map { table.figure(figure, in: $0) }).map(Spread.init)
         }
     }
 
     private static func obstacles(in table: OutcomeTable) -> [(obstacle: Outcome.Obstacle, share: Share)] {
-        var found: [(order: Int, obstacle: Outcome.Obstacle, share: Share)] = []
+        var entries: [(order: Int, obstacle: Outcome.Obstacle, share: Share)] = []
         for (order, obstacle) in Outcome.Obstacle.allCases.enumerated() where obstacle != .none {
             let count = (0..<table.count).count { !table[$0].recovered && table[$0].obstacle == obstacle }
-            if count > 0, let share = Share(count, of: table.count) { found.append((order, obstacle, share)) }
+            if count > 0, let share = Share(count, of: table.count) { entries.append((order, obstacle, share)) }
         }
-        // Descending by count, then ascending by declared order.
-        found.sort { ($1.share.count, $0.order) < ($0.share.count, $1.order) }
-        return found.map { (obstacle: $0.obstacle, share: $0.share) }
+        entries.sort { first, second in
+            if first.share.count != second.share.count { return first.share.count > second.share.count }
+            return first.order < second.order
+        }
+        return entries.map { (obstacle: $0.obstacle, share: $0.share) }
     }
 
     /// Over all runs; durations are ns.
@@ -113,6 +117,7 @@ package struct Forecast: Sendable {
         }
     }
 
+    /// The distribution of a downtime. One that has not ended at the horizon counts as infinite.
     private static func downtime(in table: OutcomeTable, _ length: (OutcomeTable.Row) -> Int64) -> Durations? {
         Durations((0..<table.count).map { table[$0].unservedAtHorizon ? .infinity : Double(length(table[$0])) })
     }

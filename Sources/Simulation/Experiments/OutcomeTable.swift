@@ -3,6 +3,9 @@ package import Quantities
 
 /// The outcomes of many runs, one row each, without a heap object per row. Ten million rows take about 2 GB.
 ///
+/// Besides its `Row`, a run has a time for each `Milestone` (a stage of a failover), and a value for each `Figure` (a
+/// measured quantity, such as the lost writes).
+///
 /// Threads write the rows of different runs concurrently, and reading starts only after they are done. There is no
 /// other synchronisation, hence `@unchecked`.
 package final class OutcomeTable: @unchecked Sendable {
@@ -30,12 +33,12 @@ package final class OutcomeTable: @unchecked Sendable {
     let capacity: Int
     private let rows: UnsafeMutablePointer<Row>
     /// One value for each milestone or figure, run after run. A time of -1 means that the milestone was not reached.
-    private let times: UnsafeMutablePointer<Int64>
+    private let milestoneTimes: UnsafeMutablePointer<Int64>
     private let figures: UnsafeMutablePointer<Double>
     /// The number of shards out of service over time, for the first runs.
     private let shardCounts: UnsafeMutablePointer<[ShardCount]>
     /// The number of runs that keep shard counts.
-    private let counted: Int
+    private let shardHistoryCount: Int
     /// The number of filled rows: runs 0..<count.
     package private(set) var count = 0
 
@@ -44,19 +47,19 @@ package final class OutcomeTable: @unchecked Sendable {
     /// - Parameter counted: how many of the first runs keep their shard counts over time.
     package init(capacity: Int, counted: Int = 0) {
         self.capacity = capacity
-        self.counted = min(counted, capacity)
-        shardCounts = .allocate(capacity: self.counted)
-        shardCounts.initialize(repeating: [], count: self.counted)
+        shardHistoryCount = min(counted, capacity)
+        shardCounts = .allocate(capacity: shardHistoryCount)
+        shardCounts.initialize(repeating: [], count: shardHistoryCount)
         rows = .allocate(capacity: capacity)
-        times = .allocate(capacity: capacity * OutcomeTable.milestoneCount)
+        milestoneTimes = .allocate(capacity: capacity * OutcomeTable.milestoneCount)
         figures = .allocate(capacity: capacity * OutcomeTable.figureCount)
     }
 
     deinit {
-        shardCounts.deinitialize(count: counted)
+        shardCounts.deinitialize(count: shardHistoryCount)
         shardCounts.deallocate()
         rows.deallocate()
-        times.deallocate()
+        milestoneTimes.deallocate()
         figures.deallocate()
     }
 
@@ -71,20 +74,21 @@ package final class OutcomeTable: @unchecked Sendable {
         store(outcome.milestones, outcome.figures, of: index)
     }
 
-    /// Called like the other `set`. Copies the array, which the simulation reuses.
+    /// Stores a run's shard counts, if it is among the first runs. `map` makes a real copy, so that the simulation can
+    /// reuse its own buffer.
     func set(_ index: Int, _ counts: [ShardCount]) {
-        if index < counted { shardCounts[index] = counts.map(\.self) }
+        if index < shardHistoryCount { shardCounts[index] = counts.map(\.self) }
     }
 
     /// How many shards were out of service, in order of time, in each of the first runs.
     package var shardHistories: UnsafeBufferPointer<[ShardCount]> {
-        UnsafeBufferPointer(start: shardCounts, count: min(counted, count))
+        UnsafeBufferPointer(start: shardCounts, count: min(shardHistoryCount, count))
     }
 
     private func store(_ milestones: [Int64], _ values: [Double], of index: Int) {
         precondition(milestones.count == OutcomeTable.milestoneCount && values.count == OutcomeTable.figureCount)
         for milestone in 0..<OutcomeTable.milestoneCount {
-            times[index * OutcomeTable.milestoneCount + milestone] = milestones[milestone]
+            milestoneTimes[index * OutcomeTable.milestoneCount + milestone] = milestones[milestone]
         }
         for figure in 0..<OutcomeTable.figureCount {
             figures[index * OutcomeTable.figureCount + figure] = values[figure]
@@ -114,11 +118,11 @@ package final class OutcomeTable: @unchecked Sendable {
     /// Nanoseconds after the fault; nil if the milestone was not reached.
     package func time(of milestone: Milestone, in runNumber: Int) -> Int64? {
         precondition(runNumber < count)
-        let time = times[runNumber * OutcomeTable.milestoneCount + milestone.rawValue]
+        let time = milestoneTimes[runNumber * OutcomeTable.milestoneCount + milestone.rawValue]
         return time < 0 ? nil : time
     }
 
-    /// A number, or ns of a duration.
+    /// The figure's value in one run. Durations are in ns.
     package func figure(_ figure: Figure, in runNumber: Int) -> Double {
         precondition(runNumber < count)
         return figures[runNumber * OutcomeTable.figureCount + figure.rawValue]

@@ -4,7 +4,8 @@ import RedisCluster
 package import Rollouts
 import SystemModel
 
-/// Runs a plan in one run of the simulator. Manual steps take no time.
+/// The `RolloutDriver` that executes a rollout plan on a simulated cluster, in place of kubectl and redis-cli. Manual
+/// steps take no time. `p` is a server's index in the simulation.
 ///
 /// The model has the plan's settings from the start, so CONFIG SET only changes what a server reports. The exceptions
 /// are the two directives that the rollout itself sets while it reassigns replicas.
@@ -15,6 +16,7 @@ package final class SimulatedDriver: RolloutDriver {
     package private(set) var hasChangedObjects: Bool = false
 
     private let plan: RolloutPlan
+    /// The index of each server, by name.
     private let serverNumbers: [String: Int]
     private let sets: [StatefulSet]
     private let nodes: [KubernetesNode]
@@ -23,9 +25,11 @@ package final class SimulatedDriver: RolloutDriver {
     private var newSettings: [String: String]
     /// By server: its settings including those of CONFIG SET. A restart changes the generation, and discards them.
     private var liveSettings: [Int: (generation: UInt32, settings: [String: String])] = [:]
+    /// The memory limits of the pods that were resized in place, in bytes.
     private var memoryLimits: [Int: Int64] = [:]
+    /// The pods whose volume claims have been expanded.
     private var expandedPods: Set<Int> = []
-    private var knownIDs: [NodeName: Int] = [:]
+    private var serversByNodeID: [NodeName: Int] = [:]
     /// Nil if the plan moves no slots.
     private let resharding: ReshardingTime?
     /// The time in the steps that move slots, with their checks.
@@ -33,6 +37,7 @@ package final class SimulatedDriver: RolloutDriver {
     private var savedAt: Double = 0
     /// The next move of slots ends halfway, as if redis-cli had died. Key by key, that leaves a slot open.
     package var interruptsNextMove: Bool = false
+    /// The slot that an interrupted move has left migrating, with its source and target.
     private var openSlot: (slot: Int, servers: [Int])?
     /// Somebody else has changed the pod templates since the rollout last wrote them.
     package private(set) var hasForeignChange: Bool = false
@@ -74,7 +79,8 @@ package final class SimulatedDriver: RolloutDriver {
 
     /// Stores the progress. The time since the last save counts as resharding if that step moved slots.
     package func save(_ progress: RolloutProgress) {
-        switch savedProgress.flatMap({ plan.steps.dropFirst($0.step).first }) {
+        let previousStep = savedProgress.flatMap { plan.steps.dropFirst($0.step).first }
+        switch previousStep {
         case .balanceSlots, .drainShards: reshardingSeconds += now - savedAt
         default: break
         }
@@ -115,11 +121,11 @@ package final class SimulatedDriver: RolloutDriver {
             ObservedCluster.Worker(
                 name: node.name, zone: node.zone, isCordoned: state.isCordoned, isReady: state.isReady)
         }
-        let found = servers.map { name in
+        let observedServers = servers.map { name in
             let reply = Result { () throws(CallFailure) in try status(of: name) }
             return ObservedCluster.Server(name: name, pod: serverNumbers[name].flatMap(pod), reply: reply)
         }
-        return ObservedCluster(servers: found, workloads: workloads, workers: workers)
+        return ObservedCluster(servers: observedServers, workloads: workloads, workers: workers)
     }
 
     private func pod(_ p: Int) -> ObservedCluster.Pod? {
@@ -146,10 +152,12 @@ package final class SimulatedDriver: RolloutDriver {
             let settings = hasChangedObjects ? newSettings : oldSettings
             liveSettings[p] = (server.generation, settings)
             if previous != nil, previous != settings { applySettings(to: p) }
-            knownIDs[server.line.id] = p
+            serversByNodeID[server.line.id] = p
         }
         var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
-        control.forEachPeer(of: p) { status.peers.append(.init(id: $0, master: $1, isReachable: $2)) }
+        control.forEachPeer(of: p) { id, master, isReachable in
+            status.peers.append(.init(id: id, master: master, isReachable: isReachable))
+        }
         status.isClusterOK = server.isClusterOK
         status.isInSync = server.isInSync
         status.offset = server.offset
@@ -159,11 +167,11 @@ package final class SimulatedDriver: RolloutDriver {
         status.runID = String(server.generation)
         status.hasAOF = status.settings["appendonly"] == "yes"
         guard let resharding else { return status }
-        let slots = Double(status.slots.reduce(0) { $0 + $1.count })
+        let slotCount = Double(status.slots.reduce(0) { $0 + $1.count })
         status.contents.method = MigrationMethod(control.engine(of: p).version)
         status.contents.slotCounts = control.slotCounts(seenBy: p)
-        status.contents.keys = Int64(slots * resharding.keysPerSlot)
-        status.contents.dataBytes = Int64(slots * resharding.bytesPerSlot)
+        status.contents.keys = Int64(slotCount * resharding.keysPerSlot)
+        status.contents.dataBytes = Int64(slotCount * resharding.bytesPerSlot)
         if let openSlot, openSlot.servers.contains(p) { status.contents.openSlots = [openSlot.slot] }
         return status
     }
@@ -175,9 +183,9 @@ package final class SimulatedDriver: RolloutDriver {
         case .equality(let server, let reference):
             let actual = try status(of: server).settings
             let wanted = try status(of: reference).settings
-            let names = Set(actual.keys).union(wanted.keys).filter { actual[$0] != wanted[$0] }.subtracting(
-                plan.directives)
-            return Inspection.Result(names.sorted().map { Objection($0, "\(server) has another \($0)") })
+            let differing = Set(actual.keys).union(wanted.keys).filter { actual[$0] != wanted[$0] }
+            let unplanned = differing.subtracting(plan.directives)
+            return Inspection.Result(unplanned.sorted().map { Objection($0, "\(server) has another \($0)") })
         }
     }
 
@@ -189,6 +197,7 @@ package final class SimulatedDriver: RolloutDriver {
         newSettings[directive] = value
     }
 
+    /// Simulates someone else restoring the old pod templates during the rollout.
     package func deployOldTemplates() {
         guard hasChangedObjects, plan.restartsPods else { return }
         control.useTemplates(old: true)
@@ -198,13 +207,13 @@ package final class SimulatedDriver: RolloutDriver {
 
     // MARK: Changing
 
-    private func number(_ name: String) throws(CallFailure) -> Int {
+    private func serverIndex(_ name: String) throws(CallFailure) -> Int {
         guard let p = serverNumbers[name] else { throw CallFailure("the model has no server \(name)", isFinal: true) }
         return p
     }
 
     private func target(_ names: [String]) throws(CallFailure) -> Target {
-        .union(try names.map(number).map(Target.process))
+        .union(try names.map(serverIndex).map(Target.process))
     }
 
     package func perform(_ action: RolloutAction) throws(CallFailure) {
@@ -216,30 +225,30 @@ package final class SimulatedDriver: RolloutDriver {
             control.perform(.replicate(try target([server]), of: try target([master])))
         case .meet(let servers, let other): control.perform(.meet(try target(servers), with: try target([other])))
         case .forget(let id, let servers):
-            if let p = knownIDs[id] { control.perform(.forget(.process(p), by: try target(servers))) }
+            if let p = serversByNodeID[id] { control.perform(.forget(.process(p), by: try target(servers))) }
         case .configure(let servers, let directive, let value):
-            for p in try servers.map(number) {
+            for p in try servers.map(serverIndex) {
                 liveSettings[p]?.settings[directive] = value
                 applySettings(to: p)
             }
         case .deletePod(let server, _):
-            let p = try number(server)
+            let p = try serverIndex(server)
             let getsVolume = control.pod(p)?.isOutdated == true && plan.steps.contains(.replacePods(newVolumes: true))
             control.perform(.deletePod(.process(p), graceSeconds: nil))
             unpinnedPods.remove(p)
             if getsVolume { control.replaceVolume(of: p) }
         case .resize(let server, _, let limit):
-            memoryLimits[try number(server)] = (try? ResourceQuantity(parsing: limit)).map { Int64($0.units) }
-        case .expandClaims(let server): expandedPods.insert(try number(server))
+            memoryLimits[try serverIndex(server)] = (try? ResourceQuantity(parsing: limit)).map { Int64($0.units) }
+        case .expandClaims(let server): expandedPods.insert(try serverIndex(server))
         case .cordon(let workers, let isOn):
             if isOn { control.cordon(workers) } else { control.perform(.uncordon(.union(workers.map(Target.node)))) }
         case .scale(let workload, let replicas): change(workload) { $0.replicas = replicas }
         case .setStrategy(let workload, let strategy):
             change(workload) { $0.strategy = strategy == nil ? .onDelete : .rollingUpdate(partition: 0) }
         case .moveSlots(let slots, let source, let target, let method):
-            try move(slots.flatMap(\.self), from: number(source), to: number(target), method)
+            try move(slots.flatMap(\.self), from: serverIndex(source), to: serverIndex(target), method)
         case .finishSlot(let slot, let source, let target):
-            try move([slot], from: number(source), to: number(target), .keyByKey)
+            try move([slot], from: serverIndex(source), to: serverIndex(target), .keyByKey)
         case .applyChange, .revertChange:
             if plan.restartsPods { control.useTemplates(old: action == .revertChange) }
             hasChangedObjects = action == .applyChange
@@ -253,19 +262,22 @@ package final class SimulatedDriver: RolloutDriver {
 
     private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
         let movedIfInterrupted = method == .keyByKey ? slots.count / 2 : 0
-        let count = interruptsNextMove ? movedIfInterrupted : slots.count
-        let seconds = resharding?.seconds(toMove: count, method, masters: control.slotCounts(seenBy: source).count) ?? 0
+        let movedCount = interruptsNextMove ? movedIfInterrupted : slots.count
+        let seconds =
+            resharding?.seconds(toMove: movedCount, method, masters: control.slotCounts(seenBy: source).count) ?? 0
         let servers = [source, target]
         let generations = servers.map { control.server($0)?.generation }
         control.advance(seconds: seconds)
         interruptsNextMove = false
+        // The move fails if either master was down at its start, or has stopped or restarted since.
         guard !generations.contains(nil), generations == servers.map({ control.server($0)?.generation }) else {
             throw CallFailure("a master was away during the move")
         }
-        control.assignSlots(count, from: source, to: target)
-        openSlot = count < slots.count && method == .keyByKey ? (slots[count], servers) : nil
+        control.assignSlots(movedCount, from: source, to: target)
+        openSlot = movedCount < slots.count && method == .keyByKey ? (slots[movedCount], servers) : nil
     }
 
+    /// Passes the two settings that affect the simulation on to the simulated server.
     private func applySettings(to p: Int) {
         let settings = liveSettings[p]?.settings ?? oldSettings
         control.configure(p) { conf in

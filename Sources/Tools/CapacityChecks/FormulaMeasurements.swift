@@ -21,12 +21,13 @@ package struct FormulaMeasurements: Sendable {
 
     /// A key with one of 256 hash tags, so each slot is as full as in a shard with millions of keys.
     private static func key(_ number: Int) -> String {
-        // Consecutive numbers get unrelated tags.
+        // Hash the number (with SplitMix64's constants), so that consecutive numbers get unrelated tags.
         let mixed = (UInt64(number) &+ 1) &* 0x9E37_79B9_7F4A_7C15
         let tag = String(((mixed ^ (mixed >> 29)) &* 0xBF58_476D_1CE4_E5B9) >> 56, radix: 16)
         let digits = String(number)
-        return "{" + (tag.count < 2 ? "0" : "") + tag + "}"
-            + String(repeating: "0", count: keySize - 4 - digits.count) + digits
+        let paddedTag = (tag.count < 2 ? "0" : "") + tag
+        let prefix = "{" + paddedTag + "}"
+        return prefix + String(repeating: "0", count: keySize - prefix.count - digits.count) + digits
     }
 
     private static func text(_ length: Int) -> String { String(repeating: "x", count: length) }
@@ -65,6 +66,7 @@ package struct FormulaMeasurements: Sendable {
         return MeasuredCase(measurement, (after - before) / Double(keys), on: try await version(of: server))
     }
 
+    /// The commands that create one key with `elements` elements of `size` bytes each.
     private static func write(_ kind: Demand.ValueClass.Kind, elements: Int, size: Int, key: String) -> [[String]] {
         func element(_ index: Int) -> String {
             let digits = String(index)
@@ -74,33 +76,36 @@ package struct FormulaMeasurements: Sendable {
             let digits = String(index)
             return "f" + String(repeating: "0", count: Int(Measurement.fieldSize) - 1 - digits.count) + digits
         }
-        let all = 0..<elements
+        let indices = 0..<elements
         // Value tables rehash incrementally as they are used, so reading them completes the rehash.
         return switch kind {
         case .string: [["SET", key, text(size)]]
-        case .hash: [["HSET", key] + all.flatMap { [field($0), element($0)] }, ["HMGET", key] + all.map(field)]
-        case .list: [["RPUSH", key] + all.map(element)]
-        case .set: [["SADD", key] + all.map(element), ["SMISMEMBER", key] + all.map(element)]
+        case .hash:
+            [["HSET", key] + indices.flatMap { [field($0), element($0)] }, ["HMGET", key] + indices.map(field)]
+        case .list: [["RPUSH", key] + indices.map(element)]
+        case .set: [["SADD", key] + indices.map(element), ["SMISMEMBER", key] + indices.map(element)]
         case .zset:
             [
-                ["ZADD", key] + all.flatMap { ["\(1_234_567.25 + Double($0))", element($0)] },
-                ["ZMSCORE", key] + all.map(element),
+                ["ZADD", key] + indices.flatMap { ["\(1_234_567.25 + Double($0))", element($0)] },
+                ["ZMSCORE", key] + indices.map(element),
             ]
         }
     }
 
     /// `used_memory` once it is stable: tables are rehashed and buffers shrunk in the background.
     private func settledMemory(of server: MeasuredServer) async throws -> Double {
-        var last = -1.0
+        let toleranceBytes = 2000.0
+        var previous = -1.0
         for _ in 0..<100 {
             let used = try await server.info().number("used_memory") ?? 0
-            if (used - last).magnitude < 2000 { return used }
-            last = used
+            if (used - previous).magnitude < toleranceBytes { return used }
+            previous = used
             try await Task.sleep(for: .milliseconds(300))
         }
         throw TookTooLong()
     }
 
+    /// Sends the commands for each key number, pipelining those of 200 keys at a time.
     private func load(_ server: MeasuredServer, _ keys: Range<Int>, _ commands: (Int) -> [[String]]) async throws {
         let connection = try await server.connect()
         for start in stride(from: keys.lowerBound, to: keys.upperBound, by: 200) {
@@ -143,17 +148,17 @@ package struct FormulaMeasurements: Sendable {
         try await server.ask("FLUSHALL", "SYNC")
         try await server.ask("CONFIG", "SET", "rdbcompression", "no")
         try await save(server)
-        let empty = fileSize(server)
+        let emptyFileSize = fileSize(server)
         try await load(server, 0..<keys) { [["SET", Self.key($0), Self.text(size)]] }
         try await save(server)
         return MeasuredCase(
-            .snapshot(keySize: Self.keySize, size: size), (fileSize(server) - empty) / Double(keys),
+            .snapshot(keySize: Self.keySize, size: size), (fileSize(server) - emptyFileSize) / Double(keys),
             on: try await version(of: server))
     }
 
     private func save(_ server: MeasuredServer) async throws {
         try await server.ask("BGSAVE")
-        try await until { try await server.info()["rdb_bgsave_in_progress"] == "0" }
+        try await waitUntil { try await server.info()["rdb_bgsave_in_progress"] == "0" }
     }
 
     private func fileSize(_ server: MeasuredServer) -> Double {
@@ -176,7 +181,7 @@ package struct FormulaMeasurements: Sendable {
             [["SET", Self.key(Int.random(in: 0..<keys, using: &rng)), Self.text(size)]]
         }
         guard try await server.info()["rdb_bgsave_in_progress"] == "1" else { throw TookTooLong() }
-        try await until(maxPolls: 2400) { try await server.info()["rdb_bgsave_in_progress"] == "0" }
+        try await waitUntil(maxPolls: 2400) { try await server.info()["rdb_bgsave_in_progress"] == "0" }
         try await server.ask("CONFIG", "SET", "rdb-key-save-delay", "0")
         return MeasuredCase(
             .copied(keys: keys, writes: writes, size: size),
@@ -205,12 +210,14 @@ package struct FormulaMeasurements: Sendable {
             while nextWriteTime <= (ContinuousClock.now - start) / .seconds(1) {
                 _ = try await connection.send(["SET", Self.key(written % 1000), "x"])
                 written += 1
-                nextWriteTime += (atRandom ? -log(Double.random(in: 0x1p-53...1)) : 1) / Double(writes)
+                // Random writes form a Poisson process, whose gaps are exponential. The lower bound avoids log(0).
+                let relativeGap: Double = atRandom ? -log(Double.random(in: 0x1p-53...1)) : 1
+                nextWriteTime += relativeGap / Double(writes)
             }
             let info = InfoReply(try await connection.send(["INFO", "persistence"]).text ?? "")
-            let syncs = info.number("aof_pending_bio_fsync") ?? 0
-            if syncs > 0, !isSyncing { fsyncCount += 1 }
-            isSyncing = syncs > 0
+            let pendingFsyncs = info.number("aof_pending_bio_fsync") ?? 0
+            if pendingFsyncs > 0, !isSyncing { fsyncCount += 1 }
+            isSyncing = pendingFsyncs > 0
             try await Task.sleep(for: .milliseconds(10))
         }
         let elapsed = (ContinuousClock.now - start) / .seconds(1)
@@ -223,22 +230,23 @@ package struct FormulaMeasurements: Sendable {
 
     // MARK: The bus
 
-    /// Messages per second that a node of a cluster at rest sends.
+    /// Measures the cluster bus messages that each node of an idle cluster sends per second. `nodeTimeout` is in ms.
     package func bus(nodes: Int, nodeTimeout: Int, seconds: Double) async throws -> MeasuredCase {
         var conf = RedisConf()
         conf.nodeTimeout = Int64(nodeTimeout)
         return try await withServers(nodes, conf) { servers in
-            let before = try await messages(servers)
+            let before = try await totalMessagesSent(servers)
             let start = ContinuousClock.now
             try await Task.sleep(for: .seconds(seconds))
             let elapsed = (ContinuousClock.now - start) / .seconds(1)
             return MeasuredCase(
                 .bus(nodes: nodes, nodeTimeout: Double(nodeTimeout) / 1000),
-                (try await messages(servers) - before) / elapsed / Double(nodes), on: try await version(of: servers[0]))
+                (try await totalMessagesSent(servers) - before) / elapsed / Double(nodes),
+                on: try await version(of: servers[0]))
         }
     }
 
-    private func messages(_ servers: [MeasuredServer]) async throws -> Double {
+    private func totalMessagesSent(_ servers: [MeasuredServer]) async throws -> Double {
         var sum = 0.0
         for server in servers {
             let text = try await server.ask("CLUSTER", "INFO").text ?? ""
@@ -248,7 +256,7 @@ package struct FormulaMeasurements: Sendable {
     }
 
     /// Polls up to `maxPolls` times, 50 ms apart. With a deadline, a busy machine would give up after too few polls.
-    private func until(maxPolls: Int = 1200, _ condition: () async throws -> Bool) async throws {
+    private func waitUntil(maxPolls: Int = 1200, _ condition: () async throws -> Bool) async throws {
         for _ in 0..<maxPolls {
             if try await condition() { return }
             try await Task.sleep(for: .milliseconds(50))

@@ -22,29 +22,29 @@ package struct FormulaSuite: Sendable {
         }
     }
 
-    /// The cases, in a fixed order.
+    /// Makes all measurements, in a fixed order.
     package func run() async throws -> [MeasuredCase] {
         var cases: [MeasuredCase] = []
-        func keep(_ measured: MeasuredCase) {
+        func record(_ measured: MeasuredCase) {
             onCase(measured)
             cases.append(measured)
         }
         try await measurements.withServer { server in
-            for measured in try await memory(server) { keep(measured) }
-            keep(try await measurements.connection(server))
-            for size in [10, 1000] { keep(try await measurements.snapshot(server, size: size, keys: 20_000)) }
+            for measured in try await memory(server) { record(measured) }
+            record(try await measurements.connection(server))
+            for size in [10, 1000] { record(try await measurements.snapshot(server, size: size, keys: 20_000)) }
             for (size, keys, writes) in [(100, 200_000, 5000), (100, 200_000, 50_000), (10_000, 10_000, 2000)] {
-                keep(try await measurements.copied(server, size: size, keys: keys, writes: writes, seconds: 20))
+                record(try await measurements.copied(server, size: size, keys: keys, writes: writes, seconds: 20))
             }
         }
         try await measurements.withServer(.writingAOF) { writer in
-            for size in [10, 1000] { keep(try await measurements.appendOnly(writer, size: size, writes: 2000)) }
+            for size in [10, 1000] { record(try await measurements.appendOnly(writer, size: size, writes: 2000)) }
         }
         for (writes, atRandom, seconds) in [(1, false, 20), (1, true, 120), (50, false, 20)] {
-            keep(try await measurements.commits(writes: writes, atRandom: atRandom, seconds: seconds))
+            record(try await measurements.commits(writes: writes, atRandom: atRandom, seconds: seconds))
         }
         for timeout in [5000, 2000] {
-            keep(try await measurements.bus(nodes: 6, nodeTimeout: timeout, seconds: 20))
+            record(try await measurements.bus(nodes: 6, nodeTimeout: timeout, seconds: 20))
         }
         return cases
     }
@@ -67,12 +67,14 @@ package struct FormulaSuite: Sendable {
     }
 }
 
+/// Writes the measurements of one server version as Swift source, for the generated table of measurements.
 extension [MeasuredCase] {
-    /// Source code for the generated file: one constant per server, which compiles fast.
+    /// The declaration of a constant with these cases. One constant for each version compiles faster than a single
+    /// table.
     package var source: String {
         let lines = map { "        (\($0.measurement.source), \(($0.value * 1000).rounded() / 1000))," }
         return """
-                private static let \(name): [(Measurement, Double)] = [
+                private static let \(constantName): [(Measurement, Double)] = [
             \(lines.joined(separator: "\n"))
                 ]
             """
@@ -81,15 +83,16 @@ extension [MeasuredCase] {
     /// This server's line in the generated list of all servers.
     package var entry: String {
         guard let server = first?.server else { return "" }
-        return "        MeasuredVersion(\"\(server.name)\", quantum: \(Int(server.quantum))).did(\(name)),"
+        return "        MeasuredVersion(\"\(server.name)\", quantum: \(Int(server.quantum))).did(\(constantName)),"
     }
 
-    private var name: String {
+    private var constantName: String {
         (first?.server.name ?? "").replacing(" ", with: "").replacing(".", with: "_")
     }
 }
 
 extension Measurement {
+    /// The Swift expression for this value.
     fileprivate var source: String {
         switch self {
         case .memory(let kind, let elements, let size, let keySize, let keys, let expiring):

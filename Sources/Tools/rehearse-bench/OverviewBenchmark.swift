@@ -1,10 +1,12 @@
 import Foundation
 
-/// Times the usual questions as whole processes.
+/// Times common `rehearse` commands, each in a process of its own, and checks the times against their goals.
 struct OverviewBenchmark {
+    /// The path of the `rehearse` executable to measure.
     let program: String
-    /// A build of 02e8ed39; nil skips the goals that refer to it.
+    /// The path of the executable built from commit 02e8ed39; nil skips the goals that are relative to it.
     let baseline: String?
+    /// The repository's root.
     let root: URL
     /// The path of a Helm chart, such as Bitnami's redis-cluster; nil skips that case.
     let chart: String?
@@ -38,21 +40,23 @@ struct OverviewBenchmark {
     private let folder: URL = FileManager.default.temporaryDirectory.appending(path: "rehearse-bench-\(getpid())")
     private var patchFolder: String { folder.appending(path: "fix").path }
 
+    /// Runs the cases whose names contain `word`, or all cases if it is nil.
     func run(named word: String?, targets: inout Targets) throws {
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
         print("CPU seconds and memory with one thread, and the wall time with two")
-        for one in try usualCases() + otherCases() where word.map(one.name.contains) ?? true {
-            print(one.name)
-            switch one.goal {
-            case .fraction(let goal, let arguments): try compare(one, with: arguments, goal: goal, &targets)
-            case .cpuSeconds(let goal): try measure(one, goal: goal, &targets)
+        for benchmark in try usualCases() + otherCases() where word.map(benchmark.name.contains) ?? true {
+            print(benchmark.name)
+            switch benchmark.goal {
+            case .fraction(let goal, let arguments): try compare(benchmark, with: arguments, goal: goal, &targets)
+            case .cpuSeconds(let goal): try measure(benchmark, goal: goal, &targets)
             }
         }
     }
 
-    private func fixed(_ name: String) -> String { root.appending(path: "Tests/FixedModels/\(name)").path }
+    private func modelPath(_ name: String) -> String { root.appending(path: "Tests/FixedModels/\(name)").path }
 
+    /// Generates the input files of a cluster, and returns their paths.
     private func dump(masters: Int, replicas: Int = 1, workers: Int) throws -> [String] {
         try SpreadCluster(masters: masters, replicasPerMaster: replicas, workers: workers).write(into: folder)
     }
@@ -60,9 +64,9 @@ struct OverviewBenchmark {
     private func usualCases() throws -> [Case] {
         let reference = root.appending(path: "models/two-nodes-six-pods").path
         let capacity = [
-            "capacity", fixed("full-cache"), "--set", "demand.keys=90M", "--set", "demand.writes=2k", "--runs", "2",
+            "capacity", modelPath("full-cache"), "--set", "demand.keys=90M", "--set", "demand.writes=2k", "--runs", "2",
         ]
-        let cache = fixed("twelve-pod-cache")
+        let cache = modelPath("twelve-pod-cache")
         let diff = [
             "diff", "\(cache)/old.yaml", "\(cache)/new.yaml", "--on", "\(cache)/cluster.yaml", "--on",
             "\(cache)/nodes.txt", "--patch", patchFolder,
@@ -81,7 +85,7 @@ struct OverviewBenchmark {
     }
 
     private func otherCases() throws -> [Case] {
-        let loaded = [fixed("gke-sessions/today"), fixed("gke-sessions/demand.yaml")]
+        let loaded = [modelPath("gke-sessions/today"), modelPath("gke-sessions/demand.yaml")]
         let gate = ["--fail-on", "lose-worker", "--no-advice"]
         let unplaced = [
             try SpreadCluster(masters: 3, replicasPerMaster: 1, workers: 100).writeManifests(into: folder),
@@ -90,7 +94,7 @@ struct OverviewBenchmark {
         var cases = [
             Case("9 pods with a workload", loaded, .fraction(1)),
             Case("a year of the same", ["availability"] + loaded, .fraction(1)),
-            Case("a cache of 5M keys", [fixed("session-cache")], .fraction(1)),
+            Case("a cache of 5M keys", [modelPath("session-cache")], .fraction(1)),
             Case("a design", Self.design, .fraction(1)),
             Case("18 pods", try dump(masters: 6, replicas: 2, workers: 9), .cpuSeconds(15)),
             Case("a gate on 6 pods", try dump(masters: 3, workers: 6) + gate, .cpuSeconds(1)),
@@ -108,38 +112,42 @@ struct OverviewBenchmark {
         return try ProcessCost(of: program, arguments + ["--jobs", "\(threads)"])
     }
 
-    private func compare(_ one: Case, with oldArguments: [String]?, goal: Double, _ targets: inout Targets) throws {
+    private func compare(_ benchmark: Case, with oldArguments: [String]?, goal: Double, _ targets: inout Targets) throws
+    {
         var costs: [ProcessCost] = []
         var fractions: [Double] = []
         // The two programs take turns, because the speed of a shared machine drifts.
         for _ in 0..<Self.repetitions {
-            let current = try cost(of: program, one.arguments, threads: 1)
+            let current = try cost(of: program, benchmark.arguments, threads: 1)
             costs.append(current)
             guard let baseline else { continue }
-            fractions.append(current.cpu / (try cost(of: baseline, oldArguments ?? one.arguments, threads: 1).cpu))
+            fractions.append(
+                current.cpu / (try cost(of: baseline, oldArguments ?? benchmark.arguments, threads: 1).cpu))
         }
         let median = costs.sorted { $0.cpu < $1.cpu }[Self.repetitions / 2]
-        let wall = try cost(of: program, one.arguments, threads: 2).wall
+        let wall = try cost(of: program, benchmark.arguments, threads: 2).wall
         let format = "  %.1f s, %.0f MB, first output after %.1f s; two threads: %.1f s"
         print(String(format: format, median.cpu, median.peakMegabytes, median.firstResult, wall))
         guard let lowest = fractions.min(), let highest = fractions.max() else { return }
         let fraction = fractions.sorted()[Self.repetitions / 2]
-        let verdict = targets.judge(one.name, fraction <= goal, "\(goal)")
+        let verdict = targets.judge(benchmark.name, fraction <= goal, "\(goal)")
         print(String(format: "  %.2f of 02e8ed39 (%.2f to %.2f) ", fraction, lowest, highest) + verdict)
     }
 
-    private func measure(_ one: Case, goal: Double, _ targets: inout Targets) throws {
-        let cost = try ProcessCost(of: program, one.arguments + ["--jobs", "1"])
+    private func measure(_ benchmark: Case, goal: Double, _ targets: inout Targets) throws {
+        let cost = try ProcessCost(of: program, benchmark.arguments + ["--jobs", "1"])
         print(
             String(format: "  whole answer: %.1f s ", cost.cpu)
-                + targets.judge(one.name, cost.cpu <= goal, "\(Int(goal)) s"))
-        guard goal >= 300 else { return }
+                + targets.judge(benchmark.name, cost.cpu <= goal, "\(Int(goal)) s"))
+        // Only the largest cluster also has goals for its first output and its memory.
+        let isLargestCluster = goal >= 300
+        guard isLargestCluster else { return }
         print(
             String(format: "  first verdicts: %.1f s ", cost.firstMessage)
-                + targets.judge("\(one.name), verdicts", cost.firstMessage <= 2, "2 s"))
+                + targets.judge("\(benchmark.name), verdicts", cost.firstMessage <= 2, "2 s"))
         // The peak is that of all children so far, and the largest cluster comes last.
         print(
             "  memory: \(Int(cost.peakMegabytes)) MB "
-                + targets.judge("\(one.name), memory", cost.peakMegabytes <= 1000, "1 GB"))
+                + targets.judge("\(benchmark.name), memory", cost.peakMegabytes <= 1000, "1 GB"))
     }
 }

@@ -1,6 +1,8 @@
 import Foundation
 
-/// A dump and CLUSTER NODES of pods in three zones, with the servers of each shard in different zones.
+/// Generates benchmark input: the Kubernetes objects and CLUSTER NODES of a cluster spread over three zones.
+///
+/// The first pods are the masters, followed by each shard's first replica, then each shard's second, and so on.
 struct SpreadCluster {
     let masters: Int
     let replicasPerMaster: Int
@@ -8,13 +10,13 @@ struct SpreadCluster {
 
     private var pods: Range<Int> { 0..<masters * (1 + replicasPerMaster) }
 
-    /// - Returns: the paths of the two files.
+    /// Writes the objects as YAML and the CLUSTER NODES text, and returns the paths of the two files.
     func write(into folder: URL) throws -> [String] {
-        let objects = ([configuration, statefulSet] + (0..<workers).map(node) + pods.map(pod)).joined(
-            separator: "\n---\n")
+        let documents = [configuration, statefulSet] + (0..<workers).map(node) + pods.map(pod)
+        let objects = documents.joined(separator: "\n---\n")
         let files = [
             ("\(pods.count)-on-\(workers).yaml", objects),
-            ("\(pods.count)-on-\(workers).nodes.txt", pods.map(line).joined(separator: "\n")),
+            ("\(pods.count)-on-\(workers).nodes.txt", pods.map(clusterNodesLine).joined(separator: "\n")),
         ]
         return try files.map { name, text in
             try Data((text + "\n").utf8).write(to: folder.appending(path: name))
@@ -22,7 +24,7 @@ struct SpreadCluster {
         }
     }
 
-    /// - Returns: the path of the workers and the manifests, with required anti-affinity and without pods.
+    /// Writes the Nodes and the manifests, with required anti-affinity and without pods. Returns the file's path.
     func writeManifests(into folder: URL) throws -> String {
         let rule = """
                   affinity:
@@ -37,17 +39,18 @@ struct SpreadCluster {
         return file.path
     }
 
-    /// Neighbouring workers are in different zones, and each round of replicas is one zone further than its masters.
+    /// Worker n is in zone n % 3, so a step of 1 or 4 workers puts each server of a shard in the next zone.
     private func worker(of pod: Int) -> Int {
         let shard = pod % masters
-        let round = pod / masters
-        return (shard + round * (masters < workers ? 4 : 1)) % workers
+        let positionInShard = pod / masters
+        let step = masters < workers ? 4 : 1
+        return (shard + positionInShard * step) % workers
     }
 
     private func address(_ pod: Int) -> String { "10.0.\(pod / 200).\(pod % 200 + 1)" }
     private func id(_ pod: Int) -> String { String(format: "%040x", pod + 1) }
 
-    private func line(_ pod: Int) -> String {
+    private func clusterNodesLine(_ pod: Int) -> String {
         let shard = pod % masters
         let slots = "\(16384 * shard / masters)-\(16384 * (shard + 1) / masters - 1)"
         let role =

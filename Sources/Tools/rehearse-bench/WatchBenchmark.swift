@@ -1,15 +1,16 @@
 import Foundation
 import OperatingSystem
 
-/// Measures `rehearse watch` on 60 idle real servers.
+/// Starts a cluster of 60 real servers, and measures the CPU and memory that `rehearse watch` uses while it is idle.
 struct WatchBenchmark {
+    /// The path of the `rehearse` executable.
     let program: String
 
     private static let servers = 60
-    /// Seconds. The recorder's buffer is full by the end of the warm-up.
-    private static let warmUp = 130.0
-    private static let longestWait = 900.0
-    private static let measured = 120.0
+    /// By the end of the warm-up, the recording buffer of `watch` is full.
+    private static let warmUpSeconds: Double = 130
+    private static let forecastTimeoutSeconds: Double = 900
+    private static let measurementSeconds: Double = 120
 
     private struct Failure: Error, CustomStringConvertible { let description: String }
 
@@ -21,6 +22,7 @@ struct WatchBenchmark {
             for child in children.reversed() { child.wait(timeout: .zero) }
             try? FileManager.default.removeItem(atPath: folder)
         }
+        // Each server gets its own address in a random loopback subnet, so all can use the default port.
         let network = "127.\(Int.random(in: 1...254)).\(Int.random(in: 1...254))"
         let hosts = (1...Self.servers).map { "\(network).\($0)" }
         try createCluster(on: hosts, in: folder, &children)
@@ -38,15 +40,16 @@ struct WatchBenchmark {
     private func measure(_ watch: ChildProcess, in folder: String, _ targets: inout Targets) throws {
         let start = wallSeconds()
         func hasForecast() -> Bool { Self.text(folder + "/watch.prom").contains("\nrehearse_forecast_timestamp") }
-        while !watch.reap(), !hasForecast(), wallSeconds() - start < Self.longestWait { sleep(1) }
+        // `reap()` is true once the process has exited.
+        while !watch.reap(), !hasForecast(), wallSeconds() - start < Self.forecastTimeoutSeconds { sleep(1) }
         guard !watch.reap() else { throw Failure(description: "watch ended:\n" + Self.text(folder + "/watch.log")) }
         let forecast = hasForecast() ? "after \(Int(wallSeconds() - start)) s" : "none"
         print("  first forecast: \(forecast) " + targets.judge("watch, forecast", hasForecast(), "15 minutes"))
-        Thread.sleep(forTimeInterval: max(0, start + Self.warmUp - wallSeconds()))
-        let before = try Self.cpuSeconds(of: watch)
-        let since = wallSeconds()
-        Thread.sleep(forTimeInterval: Self.measured)
-        let percent = 100 * (try Self.cpuSeconds(of: watch) - before) / (wallSeconds() - since)
+        Thread.sleep(forTimeInterval: max(0, start + Self.warmUpSeconds - wallSeconds()))
+        let cpuBefore = try Self.cpuSeconds(of: watch)
+        let measurementStart = wallSeconds()
+        Thread.sleep(forTimeInterval: Self.measurementSeconds)
+        let percent = 100 * (try Self.cpuSeconds(of: watch) - cpuBefore) / (wallSeconds() - measurementStart)
         let megabytes = try Self.peakMegabytes(of: watch)
         let incidents = Self.text(folder + "/watch.log").components(separatedBy: "incident started").count - 1
         print(String(format: "  CPU: %.1f %% of a core ", percent) + targets.judge("watch, CPU", percent < 5, "5 %"))
@@ -64,8 +67,9 @@ struct WatchBenchmark {
             let log = "\(folder)/\(host).log"
             let server = try Self.start(arguments, log: log)
             children.append(server)
+            // The text omits the first letter of "Ready", so that it matches in either case.
             while !server.reap(), !Self.text(log).contains("eady to accept") { usleep(20_000) }
-            // Another program may have this address, and must not be asked to join.
+            // If the server could not bind, another program has this address, and must not be joined to the cluster.
             guard !server.reap() else { throw Failure(description: "redis-server ended:\n" + Self.text(log)) }
         }
         let create = try Self.start(
@@ -88,7 +92,9 @@ struct WatchBenchmark {
     /// The CPU time of the process and its exited children: fields 14 to 17 of its stat file.
     private static func cpuSeconds(of process: ChildProcess) throws -> Double {
         let stat = text("/proc/\(process.pid)/stat")
-        let ticks = (stat.split(separator: ")").last ?? "").split(separator: " ").dropFirst(11).prefix(4)
+        // Field 2 is the command's name in parentheses, which may contain spaces.
+        let fieldsFromThird = (stat.split(separator: ")").last ?? "").split(separator: " ")
+        let ticks = fieldsFromThird.dropFirst(11).prefix(4)
         guard ticks.count == 4 else { throw Failure(description: "watch has ended") }
         return ticks.compactMap { Double($0) }.reduce(0, +) / Double(sysconf(Int32(_SC_CLK_TCK)))
     }

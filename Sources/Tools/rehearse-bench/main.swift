@@ -22,6 +22,8 @@ let usage = """
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
 
+/// Prints an error and exits. The statuses are those of sysexits.h: 64 for usage, 69 for a missing tool, and 70 for an
+/// internal error.
 func stop(_ message: String, status: Int32) -> Never {
     FileHandle.standardError.write(Data((message + "\n").utf8))
     exit(status)
@@ -33,6 +35,7 @@ var modelOnly = false
 var checksTargets = false
 var onlyCase: String?
 var nodes: Int?
+// The paths given with --overview, --against, --watch and --chart.
 var program: String?
 var baseline: String?
 var watcher: String?
@@ -104,6 +107,8 @@ if program != nil || watcher != nil {
         stop("\(error)", status: 70)
     }
 }
+
+// The default mode. PHOLD is the standard benchmark for event lists, and its size is the number of pending events.
 var referenceEngines: ReferenceEngines?
 if wantsReferenceEngines {
     do {
@@ -123,7 +128,8 @@ do {
     let cases = try ModelCases(directory: root.appending(path: "models/six-processes").path, named: onlyCase)
     try cases.run(rounds: rounds, pholdRate: phold.rates[64] ?? 0, targets: &targets)
     if !targets.missed.isEmpty { print("Missed: \(targets.missed.joined(separator: "; "))") }
-    exit(!phold.agreed || (checksTargets && !targets.missed.isEmpty) ? 1 : 0)
+    let hasFailed = !phold.agreed || (checksTargets && !targets.missed.isEmpty)
+    exit(hasFailed ? 1 : 0)
 } catch {
     stop("\(error)", status: 70)
 }

@@ -1,13 +1,16 @@
 import Wording
 
-/// The headline and the gate of `rehearse.diff/v1`.
+/// Summarizes a `rehearse.diff/v1` result as a headline, and as the conditions that `--fail-on worse` checks.
+///
+/// An event is a simulated incident, such as the loss of a worker. A change or harm whose `accepted` is set does not
+/// count as a regression.
 extension DiffResult.Cluster {
     /// The regressions, the undecided points and the improvements, in one line.
     package var summary: String {
         let regressions = regressionsBesidesEvents + eventPhrases(.worse, "WORSE")
         let doubts = undecidedPhrases
         var gains = eventPhrases(.better, "better")
-        gains += Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
+        gains += Self.findingPhrases(resolvedFindings, of: [.problem, .warning], "resolved")
         gains += yearPhrases(.better, "falls")
         if regressions.isEmpty, gains.isEmpty {
             let verdict = isUnchanged ? "nothing changes" : "nothing gets worse or better"
@@ -20,13 +23,13 @@ extension DiffResult.Cluster {
 
     private var regressionsBesidesEvents: [String] {
         var phrases: [String] = []
-        if let damage = damages.first {
+        if let damage = unacceptedHarms.first {
             let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
             let withoutDetails = damage.words.prefix { $0 != "(" }.trimming { $0 == " " }
             phrases.append("\(subject) \(withoutDetails)")
         }
         if !exceededLimits.isEmpty { phrases.append("\(Phrase.count(exceededLimits.count, "limit")) exceeded") }
-        phrases += Self.counts(newFindings, of: [.problem, .warning], "new")
+        phrases += Self.findingPhrases(newFindings, of: [.problem, .warning], "new")
         return phrases + yearPhrases(.worse, "rises")
     }
 
@@ -43,11 +46,12 @@ extension DiffResult.Cluster {
         return (newFindings ?? []).isEmpty && (resolvedFindings ?? []).isEmpty && (fields ?? []).isEmpty
     }
 
-    private var damages: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
+    private var unacceptedHarms: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
 
     private var exceededLimits: [DiffResult.Size] { sizes?.filter { $0.verdict == .worse } ?? [] }
 
-    private static func counts(
+    /// One phrase for each severity that occurs, such as "2 new warnings".
+    private static func findingPhrases(
         _ findings: [CheckResult.Finding]?, of severities: [CheckResult.Finding.Severity], _ word: String
     ) -> [String] {
         severities.compactMap { severity in
@@ -56,6 +60,7 @@ extension DiffResult.Cluster {
         }
     }
 
+    /// A phrase such as "2 events get better"; empty if no event changes in that direction.
     private func eventPhrases(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
         let count = changes.count { $0.verdict == direction && $0.accepted == nil && $0.becomesUndecided != true }
         return count == 0 ? [] : ["\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"]
@@ -75,29 +80,30 @@ extension DiffResult.Cluster {
                 id: id, cluster: subject, verdict: verdict, found: found, allowed: "no regression")
         }
         if let obstacle = alternative?.obstacle { return [condition("cannotRun", .failed, obstacle)] }
-        var all = damages.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
-        all += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
-        all += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
+        var unmetConditions = unacceptedHarms.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
+        unmetConditions += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
+        unmetConditions += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
             condition("finding", .failed, "new \(finding.severity.rawValue): \(finding.object): \(finding.finding)")
         }
         for change in changes where change.verdict == .worse && change.accepted == nil {
             let found = "\(change.words): \(change.before) before, \(change.after) after"
-            all.append(condition(change.id, change.becomesUndecided == true ? .undecided : .failed, found))
+            unmetConditions.append(condition(change.id, change.becomesUndecided == true ? .undecided : .failed, found))
         }
         for figure in year ?? [] where figure.verdict == .worse {
             let found = "\(figure.shortName) rises from \(figure.text(figure.before)) to \(figure.text(figure.after))"
-            all.append(condition(figure.id.rawValue, .failed, found))
+            unmetConditions.append(condition(figure.id.rawValue, .failed, found))
         }
         for change in alternative?.otherRegressions ?? [] {
-            all.append(
+            unmetConditions.append(
                 condition(change.id, .undecided, "in a few runs, \(change.before) before and \(change.after) after"))
         }
-        all += (unknown ?? []).map { condition("unknown", .undecided, $0) }
-        return all.isEmpty ? [condition("worse", .passed, "nothing gets worse")] : all
+        unmetConditions += (unknown ?? []).map { condition("unknown", .undecided, $0) }
+        return unmetConditions.isEmpty ? [condition("worse", .passed, "nothing gets worse")] : unmetConditions
     }
 }
 
 extension DiffResult {
+    /// Whether the result compares alternatives for a cluster, rather than old and new files.
     package var isWhatIf: Bool { clusters.first?.alternative != nil }
 
     /// The conditions of `--fail-on worse`.
@@ -143,8 +149,8 @@ extension [DiffResult.Cluster] {
             let labels = filter { Self.effect(of: $0) == effect }.compactMap(\.alternative?.label)
             return "\(effect) with \(Phrase.list(labels, "or"))"
         }
-        let shared = self[0].alternative?.shared ?? []
-        let condition = shared.isEmpty ? "" : "given \(shared.joined(separator: " ")), "
+        let sharedSettings = self[0].alternative?.shared ?? []
+        let condition = sharedSettings.isEmpty ? "" : "given \(sharedSettings.joined(separator: " ")), "
         return "\(self[0].name): \(condition)\(clauses.joined(separator: "; "))."
     }
 

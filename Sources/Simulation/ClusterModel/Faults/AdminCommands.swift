@@ -22,6 +22,7 @@ struct AdminCommands {
         given.removeAll(keepingCapacity: true)
     }
 
+    /// Returns the command's index in `given`.
     fileprivate mutating func add(_ order: AdminCommand) -> Int32 {
         given.append(order)
         return Int32(given.count - 1)
@@ -45,7 +46,7 @@ extension ClusterSimulation {
             send(targets.map { .command(.reset(isHard: isHard, hasKeys: hasKeys($0)), to: $0) })
         case .meet:
             guard let member = partners.first else { return note(noProcess, "there is no server to meet") }
-            send(targets.flatMap { claims(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
+            send(targets.flatMap { slotClaimCommands(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
             for p in targets { join(p) }
         case .moveSlots(_, _, _, let duration):
             guard let target = partners.first, isCovered(for: target) else {
@@ -66,6 +67,7 @@ extension ClusterSimulation {
         }
     }
 
+    /// Runs the command with this index in `AdminCommands.given`.
     func execute(_ number: Int) {
         switch faults.orders.given[number] {
         case .moveSlots(let step): moveSlots(step)
@@ -90,20 +92,22 @@ extension ClusterSimulation {
     /// Sends CLUSTER FORGET to the other servers. If that removes the server for good, the cluster counts as healthy
     /// without it from now on.
     private func forget(_ forgotten: Int, by others: [Int]) {
-        let knownIDs = others.map { entry(of: forgotten, at: $0) }
+        let knownIDs = others.map { knownID(of: forgotten, at: $0) }
         send(zip(knownIDs, others).map { id, other in .command(.forget(id), to: other) })
         let forgetsCurrentID = knownIDs.contains(processes[forgotten].nodeID)
         let reachesAll = (0..<count).allSatisfy { $0 == forgotten || !processes[$0].isAlive || others.contains($0) }
         // A dead master may still claim slots that now belong to its successor.
-        let ownsSlots = zip(knownIDs, others).contains { entry, other in
-            nodes[other].table.peers.contains { $0.inUse && $0.id == entry && $0.ownsSlots }
+        let ownsSlots = zip(knownIDs, others).contains { knownID, other in
+            nodes[other].table.peers.contains { $0.inUse && $0.id == knownID && $0.ownsSlots }
         }
-        guard forgetsCurrentID, reachesAll || nodes[forgotten].rules.gossipsForgottenNodes, !ownsSlots else { return }
+        let allWillForget = reachesAll || nodes[forgotten].rules.gossipsForgottenNodes
+        guard forgetsCurrentID, allWillForget, !ownsSlots else { return }
         leave(forgotten)
     }
 
     /// The ID under which `other` knows a server. A former ID is preferred, since that is the one to forget.
-    private func entry(of forgotten: Int, at other: Int) -> NodeID {
+    private func knownID(of forgotten: Int, at other: Int) -> NodeID {
+        // The table's first entry is the server itself.
         for index in nodes[other].table.peers.indices.dropFirst() {
             let peer = nodes[other].table.peers[index]
             let isFormer = peer.inUse && !peer.flags.has(.handshake) && peer.id != processes[forgotten].nodeID
@@ -114,7 +118,7 @@ extension ClusterSimulation {
 
     /// A server that lost only its nodes.conf claimed the slots of its keys at startup (verifyClusterConfigWithData).
     /// These are its shard's initial slots. Other nodes don't learn of this until it meets one of them.
-    private func claims(of p: Int) -> [AdminCommands.AdminCommand] {
+    private func slotClaimCommands(of p: Int) -> [AdminCommands.AdminCommand] {
         guard processes[p].isRenamed, hasKeys(p), let part = model.initialState.part(ofMaster: shape.master(of: p) ?? p)
         else { return [] }
         return [.command(.addSlots(bus.slots.single(part)), to: p)]

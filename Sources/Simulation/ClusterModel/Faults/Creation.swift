@@ -12,6 +12,7 @@ struct Creation {
     fileprivate var process = 0
     fileprivate var rng = RandomStream(key: 0)
 
+    /// ADDSLOTS, SET-CONFIG-EPOCH, MEET, the wait for all nodes to agree, and REPLICATE.
     enum Phase { case slots, epochs, meetings, agreement, replicas, done }
 
     /// redis-cli sleeps for a second between the MEETs and its first check, and between checks.
@@ -22,13 +23,14 @@ extension ClusterSimulation {
     /// The scenario starts with servers that have no peers.
     var startsUnclustered: Bool { scenario?.timeline.first?.action == .create || neverForms }
 
-    /// No MEET ever arrives.
+    /// Whether a misconfiguration keeps the servers from reaching each other, so that no MEET ever arrives.
     var neverForms: Bool { model.defect?.separatesServers ?? false }
 
     /// Sets up a server that has never been in a cluster.
     func setUpUnjoined(_ p: Int) {
         nodes[p].conf = traits[p].conf
         nodes[p].startFresh(id: processes[p].nodeID, &rng[p].node, &bus)
+        // clusterCron pings a random node on every tenth run. Start at a random point of that cycle.
         nodes[p].ticksUntilRandomPing = 1 + rng[p].node.gossip.below(10)
         nodes[p].save(into: &storage.nodesConf[p], &bus)
         beginAlone(p)
@@ -74,7 +76,8 @@ extension ClusterSimulation {
     /// Advances to the next command; returns how long redis-cli sleeps before it, if at all.
     private func advance() -> Int64? {
         faults.creation.process += 1
-        let isPhaseOver = faults.creation.process >= (faults.creation.phase == .slots ? shape.masters : count)
+        let processesInPhase = faults.creation.phase == .slots ? shape.masters : count
+        let isPhaseOver = faults.creation.process >= processesInPhase
         guard isPhaseOver else { return nil }
         switch faults.creation.phase {
         case .slots:

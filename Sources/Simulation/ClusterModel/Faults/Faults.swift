@@ -121,6 +121,7 @@ extension ClusterSimulation {
         inject(scenario.timeline[index].action, as: index)
     }
 
+    /// Resolves an action's targets, records them as those of timeline step `index`, and applies the action.
     func inject(_ action: Action, as index: Int) {
         let groups = targetGroups(of: action)
         let targets = ClusterSimulation.distinct(groups)
@@ -129,30 +130,31 @@ extension ClusterSimulation {
         apply(index, action, to: targets, groups)
     }
 
+    /// `groups` has the same processes as `targets`, split into the sides of a partition or a link.
     private func apply(_ step: Int, _ action: Action, to targets: [Int], _ groups: [[Int]]) {
         switch action {
         case .kill(_, let restart, let newAddress):
             for p in targets {
-                hit(p) {
+                withVictim(p) {
                     die(p, closesSockets: true)
                     restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress: newAddress)
                 }
             }
         case .terminate(_, let restart, let newAddress):
             for p in targets {
-                hit(p) { terminate(p) }
+                withVictim(p) { terminate(p) }
                 guard let delay = restart ?? model.restartPolicy.delayAfterShutdown else { continue }
                 scheduleReturn(p, after: delay, newAddress: newAddress)
             }
         case .outOfMemory(_, let need, let duration, let restart):
             for p in targets { runOutOfMemory(p, need, for: duration, restartAfter: restart) }
         case .freeze(_, let duration):
-            for p in targets { hit(p) { freeze(p, for: duration) } }
+            for p in targets { withVictim(p) { freeze(p, for: duration) } }
         case .fillDisk(_, let duration):
-            for p in targets { hit(p) { fillDisk(of: p, for: duration) } }
+            for p in targets { withVictim(p) { fillDisk(of: p, for: duration) } }
         case .loseVolume(_, let restart):
             for p in targets {
-                hit(p) {
+                withVictim(p) {
                     storage.lose(.all, of: p)
                     die(p, closesSockets: true)
                     // In a pod, the kubelet restarts the server.
@@ -174,7 +176,7 @@ extension ClusterSimulation {
         case .replicate, .forget, .reset, .meet, .moveSlots: order(step, action, targets, faults.partners[step])
         case .crashNode(let target, let duration): crash(target, targets, duration)
         case .deletePod(_, let grace):
-            for p in targets { hit(p) { pods?.delete(self, p, grace) } }
+            for p in targets { withVictim(p) { pods?.delete(self, p, grace) } }
         case .rollingRestart(let inTurn): pods?.rollOut(self, inTurn: inTurn)
         case .restartServers: beginRestarts(step)
         case .drain(let target): pods?.drain(self, nodes: target.workers)
@@ -191,7 +193,7 @@ extension ClusterSimulation {
     /// Power loss: no connection is closed, and the addresses stop answering.
     private func crash(_ target: Target, _ targets: [Int], _ duration: Int64?) {
         for p in targets {
-            hit(p) { die(p, closesSockets: false) }
+            withVictim(p) { die(p, closesSockets: false) }
             network.addresses.vanish(p)
         }
         pods?.crash(self, nodes: workers(of: target, targets), duration)
@@ -199,7 +201,7 @@ extension ClusterSimulation {
     }
 
     /// Marks a process as a victim, with the role that it has before the fault is applied.
-    private func hit(_ p: Int, _ fault: () -> Void) {
+    private func withVictim(_ p: Int, _ fault: () -> Void) {
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
         fault()
     }
@@ -228,11 +230,13 @@ extension ClusterSimulation {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         var fault = Reachability.Fault(
             from: events.now, until: end, left: mask(a), right: mask(b), delay: delay, isHostWide: isHostWide)
-        if delay == nil, areOnOneLink {
+        let dropsPackets = delay == nil
+        if dropsPackets, areOnOneLink {
+            // The time at which the hosts' ARP entries for each other expire.
             fault.forgottenAt = events.now + model.environment.network.staleNeighbour.sample(&faults.rng)
         }
         network.add(fault)
-        if delay == nil {
+        if dropsPackets {
             stallBusyStreams(at: events.now)
             // The partition expires by itself, but availability has to be re-evaluated at that time.
             if let duration { events.schedule(.cutEnds, at: events.now + duration) }
@@ -240,14 +244,15 @@ extension ClusterSimulation {
         }
         note(
             noProcess,
-            delay == nil ? "packets are dropped between two groups" : "packets are delayed between two groups")
+            dropsPackets ? "packets are dropped between two groups" : "packets are delayed between two groups")
     }
 
-    /// Whether servers without Kubernetes run on several hosts of one link. Pods reach each other over routes instead.
+    /// Whether servers without Kubernetes run on several hosts of one subnet. Traffic between pods is routed instead.
     private var areOnOneLink: Bool {
         if case .processes(let deployment) = model.deployment { deployment.hosts.count > 1 } else { false }
     }
 
+    /// For each process, whether it is among the targets.
     func mask(_ targets: [Int]) -> [Bool] {
         var mask = [Bool](repeating: false, count: count)
         for p in targets { mask[p] = true }
@@ -257,7 +262,8 @@ extension ClusterSimulation {
     private func storageFault(_ fault: NFSFault, _ targets: [Int], _ duration: Int64?) {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         beginOutage(fault, of: targets, until: end)
-        // If all servers are hit, none is left to observe: a failure report is then a false positive and is reported.
+        // If all servers are hit, none is marked as a victim. They remain observers, so that the outcome still shows
+        // any FAIL that the storage fault causes.
         if targets.count < count { for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) } }
     }
 

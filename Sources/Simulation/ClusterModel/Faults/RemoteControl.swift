@@ -5,15 +5,19 @@ package import SystemModel
 
 /// One run that a program steers from outside, as kubectl and redis-cli would, in place of a scenario.
 ///
-/// At first the workloads have the templates of the model's outdated pods, so nothing is rolled out.
+/// The workloads start with their old pod templates, so nothing is rolled out until `rollOut` or `useTemplates` is
+/// called. Time passes in `advance(seconds:)`. `p` is the index of a server and of its pod.
 package final class RemoteControl {
     package struct Server {
         /// Its own line of CLUSTER NODES.
         package let line: ClusterView.Node
         package let isClusterOK: Bool
         package let isInSync: Bool
+        /// The replica still connects to its master's previous address.
         package let followsOldAddress: Bool
+        /// The `myself` line still shows the server's previous address.
         package let hasOldOwnAddress: Bool
+        /// The replication offset.
         package let offset: Int64
         /// It changes with each restart.
         package let generation: UInt32
@@ -33,6 +37,7 @@ package final class RemoteControl {
         horizon: .seconds(30 * 24 * 3600))
 
     package let simulation: ClusterSimulation
+    /// The simulated time reached so far, in ns.
     private var time: Int64
     /// Set it before any time passes.
     package var observer: (any WorldObserver)?
@@ -75,7 +80,8 @@ package final class RemoteControl {
     /// Some shard has no running replica in sync.
     package var isExposed: Bool {
         let running = (0..<simulation.count).filter { simulation.processes[$0].state == .running }
-        return slotCount(of: Set(running.compactMap(simulation.source))) < SlotLayout.slotCount
+        let mastersWithReplica = Set(running.compactMap(simulation.source))
+        return slotCount(of: mastersWithReplica) < SlotLayout.slotCount
     }
 
     package func finish() -> Outcome {
@@ -85,7 +91,7 @@ package final class RemoteControl {
         return simulation.outcome
     }
 
-    /// Brings the simulation's clock to the moment of a call, and wakes the bus.
+    /// Advances the clock to the moment of a call, and resumes gossip if it was being skipped as idle.
     private func beginCall() {
         time += 1
         simulation.events.schedule(.remoteCall, at: time)
@@ -155,10 +161,10 @@ package final class RemoteControl {
             isOutdated: isOutdated)
     }
 
-    /// By set.
+    /// The controller of each StatefulSet.
     package var controllers: [StatefulSetController] { simulation.pods?.controllers ?? [] }
 
-    /// In the order of the model's nodes.
+    /// The state of each worker, in the order of the model's Kubernetes nodes.
     package var workers: [(isCordoned: Bool, isReady: Bool)] {
         (simulation.pods?.workers ?? []).map { ($0.isCordoned, !$0.unknown) }
     }

@@ -19,25 +19,26 @@ extension ClusterSimulation {
         guard let target, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
         else { return note(noProcess, "no slots move: the source and target masters must be running") }
-        let key = shardKey(of: target)
+        let targetShardKey = shardKey(of: target)
         let id = processes[target].nodeID
         var commands: [AdminCommands.AdminCommand] = []
-        let sizes = sources.map { bus.slots.slotCount(of: ownEntry(of: $0).slots) }
-        let total = sizes.reduce(0, +)
+        let slotCounts = sources.map { bus.slots.slotCount(of: ownEntry(of: $0).slots) }
+        let total = slotCounts.reduce(0, +)
         if let wanted, wanted > total { note(noProcess, "only \(total) slots move: their masters have no more") }
-        for (index, amount) in ReshardTable.amounts(wanted, of: sizes) where amount > 0 {
+        for (index, amount) in ReshardTable.amounts(wanted, of: slotCounts) where amount > 0 {
             let source = sources[index]
-            if amount == sizes[index], holdsShard(source) { retireShard(of: source) }
+            if amount == slotCounts[index], holdsShard(source) { retireShard(of: source) }
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
             // A master that loses all its slots in one update becomes a replica of their new owner
             // (clusterUpdateSlotsConfigWith). With cluster-allow-replica-migration no, a real one stays a master.
             // Moving the last slot on its own gives the same result here.
-            let movesLastSlotAlone = amount > 1 && amount == sizes[index] && !nodes[source].conf.allowReplicaMigration
-            var taken = SlotSets.empty
+            let movesLastSlotAlone =
+                amount > 1 && amount == slotCounts[index] && !nodes[source].conf.allowReplicaMigration
+            var previousBatch = SlotSets.empty
             let batchSizes = movesLastSlotAlone ? [amount - 1, 1] : [amount]
             for batchSize in batchSizes {
-                let slots = take(batchSize, from: source, key, after: taken)
-                taken = slots
+                let slots = take(batchSize, from: source, targetShardKey, after: previousBatch)
+                previousBatch = slots
                 // The recipient is updated first, so that the slots always have an owner.
                 commands += ([target, source] + others).flatMap { command(.assignSlots(slots, to: id), to: $0) }
             }
@@ -67,14 +68,16 @@ extension ClusterSimulation {
         return recipients.map { .command(input, to: $0) }
     }
 
-    /// Takes a master's first remaining slots, splitting a part if necessary.
-    private func take(_ amount: Int, from source: Int, _ key: UInt64, after earlier: SlotSetID) -> SlotSetID {
+    /// Selects the source's lowest `amount` slots that are not in `earlier`, splitting a part if necessary. It labels
+    /// them with the target's shard, but does not change their owner yet.
+    private func take(_ amount: Int, from source: Int, _ targetShardKey: UInt64, after earlier: SlotSetID) -> SlotSetID
+    {
         var remaining = amount
         var set = SlotSets.empty
         for part in bus.slots.layout.order where remaining > 0 && isStillOwned(part, at: source, earlier) {
             let size = bus.slots.layout.parts[part].count
             let taken = size > remaining ? cutSlots(part, first: remaining) : part
-            bus.nameShard(ofPart: taken, key)
+            bus.nameShard(ofPart: taken, targetShardKey)
             set = bus.slots.changing(set, part: taken, to: true)
             remaining -= min(size, remaining)
         }
@@ -90,11 +93,12 @@ extension ClusterSimulation {
         bus.cutSlots(part, first: amount)
         for p in 0..<count { nodes[p].cutSlots(part) }
         availability.cut(part, at: events.now)
-        faults.cut(part, into: bus.slots.layout.parts.count - 1)
-        return bus.slots.layout.parts.count - 1
+        let newPart = bus.slots.layout.parts.count - 1
+        faults.cut(part, into: newPart)
+        return newPart
     }
 
-    /// The number that stands for a master's shard ID: that of its slots, or else the one from its first start.
+    /// The model's shard ID of a master: that of its slots, or else the one from its first start.
     private func shardKey(of p: Int) -> UInt64 {
         if let part = nodes[p].owners.firstIndex(where: { $0 == ClusterNode.myself }) {
             return bus.shardKey(ofPart: part)

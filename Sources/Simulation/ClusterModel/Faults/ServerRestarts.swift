@@ -4,6 +4,7 @@ import SystemModel
 
 /// The progress of a rolling restart without Kubernetes.
 struct ServerRestarts {
+    /// The stage of one server's restart.
     enum Turn: UInt8 {
         case waiting
         /// CLUSTER FAILOVER was sent to one of its replicas.
@@ -49,7 +50,7 @@ struct ServerRestarts {
         for p in turns.indices { turns[p] = .waiting }
     }
 
-    /// Its restart has begun or is complete.
+    /// Whether the server's restart has begun or is complete.
     func hasHit(_ p: Int) -> Bool { turns[p] != .waiting }
 
     fileprivate func isUnderWay(_ p: Int) -> Bool { turns[p] == .handingOver || turns[p] == .restarting }
@@ -77,6 +78,7 @@ extension ClusterSimulation {
         continueRestarts()
     }
 
+    /// One poll: advances the restarts in progress, begins new ones, and schedules the next poll.
     func continueRestarts() {
         guard let step = faults.restarts.step,
             case .restartServers(let atOnce, let downtime, let handsOver) = scenario?.timeline[step].action
@@ -110,10 +112,11 @@ extension ClusterSimulation {
     }
 
     private func advanceRestart(_ p: Int, _ downtime: Int64) {
+        let longestExpectedAbsence = downtime + 2 * ServerRestarts.pollInterval
         if processes[p].isAlive {
             faults.restarts.lastSeenAlive[p] = events.now
         } else if faults.restarts.turns[p] == .handingOver
-            || events.now - faults.restarts.lastSeenAlive[p] > downtime + 2 * ServerRestarts.pollInterval
+            || events.now - faults.restarts.lastSeenAlive[p] > longestExpectedAbsence
         {
             // Something else has stopped the server permanently.
             faults.restarts.turns[p] = .done
@@ -126,7 +129,8 @@ extension ClusterSimulation {
         case .restarting:
             let isEmptyAndRunning = faults.restarts.wereEmpty[p] && processes[p].state == .running
             let serves = servesAgain(p) || isEmptyAndRunning
-            guard processes[p].generation != faults.restarts.stoppedGenerations[p], serves else { return }
+            let isNewProcess = processes[p].generation != faults.restarts.stoppedGenerations[p]
+            guard isNewProcess, serves else { return }
             faults.restarts.turns[p] = .done
             faults.setVictim(p, false)
         case .waiting, .done: break

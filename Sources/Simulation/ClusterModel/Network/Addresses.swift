@@ -55,13 +55,13 @@ struct Addresses: ~Copyable {
         silentAddresses.removeAll { $0 == address }
     }
 
-    /// Frees the process's address.
+    /// Takes the process's address away, and frees it unconditionally.
     mutating func vacate(_ p: Int) {
         processAtAddress[Int(addressOfProcess[p])] = -1
         addressOfProcess[p] = noAddress
     }
 
-    /// The process has no address from now on; its old one may already be reassigned.
+    /// Like `vacate`, but leaves the address occupied if another process has taken it meanwhile.
     mutating func leave(_ p: Int) {
         releaseAddress(p)
         addressOfProcess[p] = noAddress
@@ -73,6 +73,7 @@ struct Addresses: ~Copyable {
         silentAddresses.append(addressOfProcess[p])
     }
 
+    /// Marks the process's address as free, unless another process has taken it.
     private mutating func releaseAddress(_ p: Int) {
         let address = Int(addressOfProcess[p])
         if processAtAddress[address] == Int16(p) { processAtAddress[address] = -1 }

@@ -56,13 +56,13 @@ struct BusTraffic: ~Copyable {
         busiest = 0
     }
 
-    /// Takes the figures of a shared warm-up in place of this run's.
+    /// Uses the steady-state traffic measured in a warm-up that several runs share, and stops measuring it here.
     mutating func adopt(_ shared: AtRest) {
         rest = shared
         restBegins = .max
     }
 
-    /// A message leaves.
+    /// Counts a message that process `p` sends.
     @inline(__always)
     mutating func add(_ message: ClusterBus.MessageSize, from p: Int, at now: Int64) {
         if now >= secondEnd { beginSecond(at: now) }
@@ -96,6 +96,7 @@ struct BusTraffic: ~Copyable {
 }
 
 extension ClusterSimulation {
+    /// Writes the traffic figures to the run's outcome, in bytes per second.
     func tallyTraffic() {
         outcome[.busAtRest] = network.traffic.rest.mean
         outcome[.busHighestAtRest] = Double(network.traffic.rest.highest)

@@ -7,14 +7,16 @@ struct Connection: BitwiseCopyable {
     /// The acceptor of a connect that fails.
     static let noAcceptor: Int16 = -1
 
+    /// The index of the connecting process.
     var opener: Int16 = -1
-    /// -1 until accepted, which means that the connect is in progress or blackholed.
+    /// The index of the accepting process; -1 if no process answers the connect.
     var acceptor: Int16 = -1
     /// The acceptor in the opener's table.
     var openerPeer: PeerIndex = noPeer
     /// The opener in the acceptor's table, once it has identified itself.
     var acceptorPeer: PeerIndex = noPeer
     var state = State.free
+    /// Whether each end still has its socket open.
     var openerOpen = false
     var acceptorOpen = false
     /// Over loopback, where a message fits one segment and its acknowledgement may be delayed.
@@ -61,8 +63,9 @@ struct ConnectionPool: ~Copyable {
     /// By connection: since when a partition has dropped its packets. It grows on demand.
     private var stalls = FlatArray<Stall>()
     private var capacity: Int
+    /// The number of slots ever allocated in this run, including those that are free again.
     private(set) var used = 0
-    private var free = FlatArray<ConnectionID>()
+    private var freeIDs = FlatArray<ConnectionID>()
 
     init() {
         capacity = 64
@@ -73,7 +76,7 @@ struct ConnectionPool: ~Copyable {
 
     mutating func removeAll() {
         used = 0
-        free.removeAll()
+        freeIDs.removeAll()
         stalls.removeAll()
     }
 
@@ -82,7 +85,7 @@ struct ConnectionPool: ~Copyable {
         @inline(__always) nonmutating _modify { yield &slots[Int(id)] }
     }
 
-    /// Notes that an item is put into an inbox, or taken from it.
+    /// Records whether the receiver's inbox holds unread data from the item's connection.
     @inline(__always)
     func setWaits(_ item: InboxItem, _ waits: Bool) {
         let slot = slots + Int(item.connection)
@@ -102,7 +105,7 @@ struct ConnectionPool: ~Copyable {
     }
 
     mutating func allocate() -> ConnectionID {
-        if let id = free.popLast() {
+        if let id = freeIDs.popLast() {
             let former = slots[Int(id)]
             slots[Int(id)] = Connection()
             slots[Int(id)].generation = former.generation
@@ -124,6 +127,7 @@ struct ConnectionPool: ~Copyable {
         return ConnectionID(used - 1)
     }
 
+    /// Since when a partition has dropped the connection's packets.
     func stall(of id: ConnectionID) -> Stall { Int(id) < stalls.count ? stalls[Int(id)] : Stall() }
 
     mutating func setStall(of id: ConnectionID, _ stall: Stall) {
@@ -131,9 +135,10 @@ struct ConnectionPool: ~Copyable {
         stalls[Int(id)] = stall
     }
 
+    /// Frees the slot. Its new generation invalidates the events still scheduled for the connection.
     mutating func release(_ id: ConnectionID) {
         slots[Int(id)].generation &+= 1
         slots[Int(id)].state = .free
-        free.append(id)
+        freeIDs.append(id)
     }
 }

@@ -48,13 +48,13 @@ struct Connections: ~Copyable {
     }
 
     private mutating func widen(for peer: Int) {
-        let wider = peer * 2
-        let moved = LargePages.allocate(count * wider, of: ConnectionID.self)
-        moved.initialize(repeating: -1, count: count * wider)
-        for p in 0..<count { (moved + p * wider).update(from: outbound + p * stride, count: stride) }
+        let newStride = peer * 2
+        let newTable = LargePages.allocate(count * newStride, of: ConnectionID.self)
+        newTable.initialize(repeating: -1, count: count * newStride)
+        for p in 0..<count { (newTable + p * newStride).update(from: outbound + p * stride, count: stride) }
         outbound.deallocate()
-        outbound = moved
-        stride = wider
+        outbound = newTable
+        stride = newStride
     }
 
     func stall(of id: ConnectionID) -> Stall { pool.stall(of: id) }
@@ -132,9 +132,9 @@ extension Network {
             connections.hold(message.message, on: message.connection)
             return
         }
-        if connection.pointee.unacknowledgedUntil > time,
-            connections.writesEachMessage || connection.pointee.writtenAt != UInt32(truncatingIfNeeded: time)
-        {
+        let awaitsAck = connection.pointee.unacknowledgedUntil > time
+        let isLaterIteration = connection.pointee.writtenAt != UInt32(truncatingIfNeeded: time)
+        if awaitsAck, connections.writesEachMessage || isLaterIteration {
             if connection.pointee.held.isEmpty {
                 events.schedule(
                     .acknowledged(message.connection, generation: message.generation),
@@ -171,11 +171,11 @@ extension Network {
             connection.pointee.delaysAcks = false
         }
         connection.pointee.acknowledgementOwed = true
-        var acknowledged = arrival
+        var ackSentAt = arrival
         if connection.pointee.delaysAcks {
-            acknowledged = KernelTimer.end(of: Network.delayedAcknowledgement, setAt: arrival)
+            ackSentAt = KernelTimer.end(of: Network.delayedAcknowledgement, setAt: arrival)
         }
-        connection.pointee.unacknowledgedUntil = acknowledged + (arrival - time)
+        connection.pointee.unacknowledgedUntil = ackSentAt + (arrival - time)
     }
 
     /// Sends the acceptor's bytes, which carry the ACK. That side sets TCP_NODELAY, so nothing is held back.
@@ -267,7 +267,7 @@ extension Network {
     /// A connect that is refused before it is observed needs no connection record.
     mutating func skipConnection(_ p: Int, _ peer: PeerIndex) { connections.setOutbound(p, peer, -1) }
 
-    /// The acceptor's kernel has the connection; a process that died meanwhile will not take it.
+    /// Completes the TCP handshake. `isTaken` is false if the acceptor has died and will never call accept().
     mutating func establish(_ id: ConnectionID, isTaken: Bool) {
         connections.pool[id].state = .established
         connections.pool[id].acceptorOpen = isTaken
@@ -311,10 +311,10 @@ extension Network {
             guard end < ClusterSimulation.never else { return }
             sent = sendTime(from: from, to: to, at: time)
         }
-        let last = toAcceptor ? connection.pointee.lastToAcceptor : connection.pointee.lastToOpener
+        let lastDataArrival = toAcceptor ? connection.pointee.lastToAcceptor : connection.pointee.lastToOpener
         events.schedule(
             .closed(id, generation: connection.pointee.generation, atAcceptor: toAcceptor),
-            at: max(sent + delay(from, to), last, events.now))
+            at: max(sent + delay(from, to), lastDataArrival, events.now))
     }
 
     /// Bytes for a socket that `p` has closed are answered with RST, if the opener still waits at that address.

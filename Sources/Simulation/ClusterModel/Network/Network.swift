@@ -8,6 +8,8 @@ import SystemModel
 /// The end of a partition or delay is known when it begins, so a packet's fate is decided when it is sent: either it
 /// arrives, or its retransmission does.
 ///
+/// `p`, `q`, `from` and `to` are process indices, and times are simulated ns. A cut is a partition that drops packets.
+///
 /// Hot functions are `mutating` or inlined only for speed: otherwise they would copy the whole value.
 struct Network: ~Copyable {
     var addresses: Addresses
@@ -17,12 +19,14 @@ struct Network: ~Copyable {
     private let count: Int
     /// By process: the index of its host or worker, -1 if it has none.
     private let hosts: UnsafeMutablePointer<Int16>
-    /// By sender.
+    /// The random stream for packet delays, by sending process.
     private let rng: UnsafeMutablePointer<RandomStream>
     /// How long the first host had been up at time 0, ns, which determines the phase of its kernel timers.
     private var bootAge: Int64 = 0
+    /// One-way packet delays.
     private let withinHost: Distribution
     private let betweenHosts: Distribution
+    /// The time from the first unanswered ARP request to EHOSTUNREACH.
     private let unreachableAfter: Distribution
     private let synRetransmission: Retransmission
     private let delaysAcknowledgements: Bool
@@ -73,14 +77,14 @@ struct Network: ~Copyable {
     @inline(__always)
     func areOnOneHost(_ p: Int, _ q: Int) -> Bool { hosts[p] == hosts[q] }
 
-    /// Over loopback, where acknowledgements may be delayed.
+    /// Whether delayed acknowledgements are simulated between the two processes, which requires a loopback connection.
     func isLocal(_ p: Int, _ q: Int) -> Bool { delaysAcknowledgements && areOnOneHost(p, q) }
 
     // MARK: Cuts and delays
 
     mutating func add(_ fault: Reachability.Fault) { reachability.add(fault) }
 
-    /// The process's next incarnation runs on a host that can be reached.
+    /// Exempts the process from partitions of its old host, because it restarts on another one.
     mutating func leaveCutsOfHost(_ p: Int) { reachability.leaveCutsOfHost(p) }
 
     /// No packet is lost or late.
@@ -116,20 +120,20 @@ struct Network: ~Copyable {
     /// - Parameter stalledSince: when a partition first dropped a packet of this stream, or 0 if the stream flows.
     ///   TCP's retransmissions count from then.
     mutating func departure(_ stalledSince: inout Int64, _ from: Int, _ to: Int, at time: Int64) -> Int64? {
-        guard let end = cutUntil(from, to, at: time) else {
+        guard let partitionEnd = cutUntil(from, to, at: time) else {
             stalledSince = 0
             return time
         }
-        guard end < ClusterSimulation.never else { return nil }
+        guard partitionEnd < ClusterSimulation.never else { return nil }
         if stalledSince == 0 { stalledSince = time }
-        return nextAttempt(.forData, of: from, after: end, since: stalledSince)
+        return nextAttempt(.forData, of: from, after: partitionEnd, since: stalledSince)
     }
 
     /// When bytes that are ready at `time` are sent successfully; `never` if a partition is permanent.
     mutating func sendTime(from: Int, to: Int, at time: Int64) -> Int64 {
-        guard let end = cutUntil(from, to, at: time) else { return time }
-        return end < ClusterSimulation.never
-            ? nextAttempt(.forData, of: from, after: end, since: time) : ClusterSimulation.never
+        guard let partitionEnd = cutUntil(from, to, at: time) else { return time }
+        return partitionEnd < ClusterSimulation.never
+            ? nextAttempt(.forData, of: from, after: partitionEnd, since: time) : ClusterSimulation.never
     }
 
     /// Whether bytes of an established stream get through at `time`. The first lost bytes start a series of
@@ -137,9 +141,9 @@ struct Network: ~Copyable {
     /// A partition of 20 s stalls it for up to 27 s.
     mutating func passes(_ heldUntil: inout Int64, from: Int, to: Int, at time: Int64) -> Bool {
         guard time >= heldUntil else { return false }
-        let passed = sendTime(from: from, to: to, at: time)
-        if passed > time { heldUntil = passed }
-        return passed == time
+        let sentAt = sendTime(from: from, to: to, at: time)
+        if sentAt > time { heldUntil = sentAt }
+        return sentAt == time
     }
 
     /// The first attempt of `p`'s kernel at or after `end`, in a series that began at `start`. Each host has its own
@@ -162,18 +166,22 @@ struct Network: ~Copyable {
     /// between two bridged namespaces on Linux 6.18: entries expired 28 and 35 s into the partition, and from then on
     /// connects failed every 3.07 s.)
     mutating func synOutcome(from p: Int, to q: Int, at time: Int64) -> SynOutcome {
-        guard let end = cutUntil(p, q, at: time) else { return .arrives(time) }
-        let isEndless = end >= ClusterSimulation.never
-        let nextSyn = isEndless ? end : nextAttempt(synRetransmission, of: p, after: end, since: time)
+        guard let partitionEnd = cutUntil(p, q, at: time) else { return .arrives(time) }
+        let isPermanent = partitionEnd >= ClusterSimulation.never
+        let nextSyn =
+            isPermanent ? partitionEnd : nextAttempt(synRetransmission, of: p, after: partitionEnd, since: time)
         let arpExpiry = areOnOneHost(p, q) ? ClusterSimulation.never : reachability.forgottenAt(p, q, at: time)
         // The first SYN that finds no ARP entry.
         let firstARPRequest = nextAttempt(synRetransmission, of: p, after: arpExpiry, since: time)
-        guard firstARPRequest < nextSyn else { return isEndless ? .lost : .arrives(nextSyn) }
+        guard firstARPRequest < nextSyn else { return isPermanent ? .lost : .arrives(nextSyn) }
         let failsAt = firstARPRequest + unreachableAfter.sample(&rng[p])
         let interval = Network.arpInterval
-        // The first ARP request at or after the end of the partition.
-        let arpAnswer =
-            isEndless ? end : firstARPRequest + (max(0, end - firstARPRequest) + interval - 1) / interval * interval
+        // The first ARP request at or after the end of the partition is answered.
+        var arpAnswer = partitionEnd
+        if !isPermanent {
+            let unansweredRequests = (max(0, partitionEnd - firstARPRequest) + interval - 1) / interval
+            arpAnswer = firstARPRequest + unansweredRequests * interval
+        }
         return arpAnswer < failsAt ? .arrives(arpAnswer) : .unreachable(failsAt)
     }
 
@@ -187,5 +195,6 @@ enum SynOutcome {
     case arrives(Int64)
     /// The connect fails at this time.
     case unreachable(Int64)
+    /// The connect never gets an answer.
     case lost
 }

@@ -2,7 +2,10 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// How processes open connections and handle connection events.
+/// How processes open cluster bus connections and handle connection events.
+///
+/// `p` is the acting process, and `peer` an index into its node table. An `inout` time is the clock of its current
+/// event loop iteration, in ns, which advances with the work done.
 extension ClusterSimulation {
     /// A non-blocking connect. It fails at once if there is no address to connect to.
     func beginConnect(_ p: Int, _ peer: PeerIndex, _ time: inout Int64) {
@@ -22,26 +25,30 @@ extension ClusterSimulation {
     /// The process that accepts a SYN to an address, or `noAcceptor` if the connect fails, and when `p` learns of that.
     /// Nil if there is no answer.
     func connectAnswer(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
-        let q = network.addresses.resident(at: address)
-        guard q >= 0 else { return answerOfUnusedAddress(p, address, at: time) }
-        if pods?.isAddressCurrent(of: q, at: time) == false {
+        let target = network.addresses.resident(at: address)
+        guard target >= 0 else { return answerOfUnusedAddress(p, address, at: time) }
+        // The peer announces a DNS name that does not resolve to its new IP yet.
+        if pods?.isAddressCurrent(of: target, at: time) == false {
             return (acceptor: Connection.noAcceptor, at: time + Int64(model.environment.network.unreachableAfter.mean))
         }
-        var sent = time
+        var synSentAt = time
         if !network.isFaultFree {
-            switch network.synOutcome(from: p, to: q, at: time) {
-            case .arrives(let arrival): sent = arrival
+            switch network.synOutcome(from: p, to: target, at: time) {
+            case .arrives(let arrival): synSentAt = arrival
             case .unreachable(let end): return (acceptor: Connection.noAcceptor, at: end)
             case .lost: return nil
             }
         }
-        let listens = processes[q].isAlive || processes[q].portOpenUntil > sent
+        let isListening = processes[target].isAlive || processes[target].portOpenUntil > synSentAt
         // On one host, the connecting process's own kernel refuses at once.
-        if !listens, network.areOnOneHost(p, q) {
-            return (acceptor: Connection.noAcceptor, at: sent + 2 * network.reachability.extraDelay(p, q, at: sent))
+        if !isListening, network.areOnOneHost(p, target) {
+            return (
+                acceptor: Connection.noAcceptor,
+                at: synSentAt + 2 * network.reachability.extraDelay(p, target, at: synSentAt)
+            )
         }
-        let roundTrip = network.latency(p, q, at: sent) + network.latency(p, q, at: sent)
-        return (acceptor: listens ? Int16(q) : Connection.noAcceptor, at: sent + roundTrip)
+        let roundTrip = network.latency(p, target, at: synSentAt) + network.latency(p, target, at: synSentAt)
+        return (acceptor: isListening ? Int16(target) : Connection.noAcceptor, at: synSentAt + roundTrip)
     }
 
     /// The result of a connect to an address without a process; nil if there is no answer.
@@ -52,6 +59,7 @@ extension ClusterSimulation {
             ? nil : (acceptor: Connection.noAcceptor, at: time + .microseconds(100))
     }
 
+    /// Handles the result of a connect, unless the connection has been closed meanwhile.
     func connectDone(_ id: ConnectionID, _ generation: UInt32, succeeded: Bool) {
         guard network.isCurrentConnection(id, generation) else { return }
         let p = Int(network.connections[id].opener)
@@ -81,7 +89,7 @@ extension ClusterSimulation {
         finishSideIteration(p, time)
     }
 
-    /// Connects that succeeded while the process could not poll its sockets.
+    /// Handles the connects that succeeded while the process could not poll its sockets.
     func completeConnects(_ p: Int) {
         for id in network.connections.ids {
             let connection = network.connections[id]
@@ -92,7 +100,7 @@ extension ClusterSimulation {
         }
     }
 
-    // MARK: Ends
+    // MARK: Closing
 
     /// A process reads the end of a stream (handleLinkIOError).
     func endOfStream(_ p: Int, _ item: InboxItem) {

@@ -28,10 +28,11 @@ extension ClusterSimulation {
         let time = events.now
         let process = processes + p
         passQuietTicks(p, until: time)
-        guard process.pointee.state == .running, process.pointee.busyUntil <= time, process.pointee.inboxCount == 0
-        else {
+        let isIdle = process.pointee.state == .running && process.pointee.busyUntil <= time
+        guard isIdle, process.pointee.inboxCount == 0 else {
             queues.inboxes.append(item, to: &process.pointee.inbox)
             process.pointee.inboxCount += 1
+            // `inboxRepeats` tells `readInbox` that some socket has more than one item waiting.
             if network.connections.pool.waits(item) { process.pointee.inboxRepeats = true }
             network.connections.pool.setWaits(item, true)
             scheduleWake(p)
@@ -60,6 +61,7 @@ extension ClusterSimulation {
             .wake(Int16(p), generation: processes[p].generation), at: max(processes[p].busyUntil, events.now))
     }
 
+    /// Runs an iteration for the input or the AOF write that waited while the process was busy.
     func wake(_ p: Int) {
         processes[p].wakePending = false
         // A tick may have read, or written, everything at this very instant.
@@ -114,15 +116,20 @@ extension ClusterSimulation {
         if isTickDue || process.pointee.tickAt < plannedTick || !isAlarmValid(p) { ensureTick(p) }
     }
 
-    /// When the timer ends a wait that begins at `time`: every round of the loop recomputes its timeout.
+    /// Sets the time of the next tick, for an epoll_wait that begins at `time`.
     ///
-    /// - Parameter before: when the round's work before the wait began, which is when versions up to 7.0 compute it.
+    /// - Parameter beforeSleepStart: when beforeSleep began. Versions up to 7.0 compute epoll's timeout at that time.
     @inline(__always)
-    func setTick(_ process: UnsafeMutablePointer<RedisProcess>, computedAt before: Int64, _ time: Int64) {
+    func setTick(_ process: UnsafeMutablePointer<RedisProcess>, computedAt beforeSleepStart: Int64, _ time: Int64) {
         let due = process.pointee.timerDue
-        let timeoutComputedAt = nodes[process - processes].rules.computesTimeoutLast ? time : before
-        process.pointee.tickAt =
-            due <= timeoutComputedAt ? time : roundedUp(due - timeoutComputedAt) + time + process.pointee.wakeUp
+        let p = process - processes
+        let timeoutComputedAt = nodes[p].rules.computesTimeoutLast ? time : beforeSleepStart
+        if due <= timeoutComputedAt {
+            process.pointee.tickAt = time
+        } else {
+            let epollTimeout = roundedUp(due - timeoutComputedAt)
+            process.pointee.tickAt = epollTimeout + time + process.pointee.wakeUp
+        }
     }
 
     /// epoll_wait takes whole milliseconds, rounded up.
@@ -137,21 +144,24 @@ extension ClusterSimulation {
     /// other link. It then treats the peer as a replica until the next ping, about a second later. Real servers do the
     /// same, more often when they wait for a CPU, which makes their ticks coincide.
     private func readInbox(_ p: Int, _ time: inout Int64) {
-        let last = processes[p].lastRead
-        if processes[p].inboxCount > 1, processes[p].readUntil == time,
-            processes[p].inboxRepeats || network.connections.pool.waits(last)
+        let lastSocket = processes[p].lastRead
+        let followsReadDirectly = processes[p].readUntil == time
+        if processes[p].inboxCount > 1, followsReadDirectly,
+            processes[p].inboxRepeats || network.connections.pool.waits(lastSocket)
         {
-            readSocket(p, last, among: processes[p].inboxCount, &time)
+            readSocket(p, lastSocket, among: processes[p].inboxCount, &time)
         }
         while let next = queues.inboxes.first(of: processes[p].inbox) {
             // In a large cluster hundreds of items wait, each from a different socket: scan for more only if a socket
             // repeats.
-            readSocket(p, next.connection, among: processes[p].inboxRepeats ? processes[p].inboxCount : 1, &time)
+            let itemsToScan = processes[p].inboxRepeats ? processes[p].inboxCount : 1
+            readSocket(p, next.connection, among: itemsToScan, &time)
         }
         processes[p].inboxRepeats = false
     }
 
-    /// A socket is read until it is empty (clusterReadHandler): its data are among the first `waiting` items.
+    /// Reads a socket until it is empty (clusterReadHandler). It scans the first `waiting` items of the inbox, and
+    /// moves those of other sockets to the back.
     private func readSocket(_ p: Int, _ connection: ConnectionID, among waiting: Int32, _ time: inout Int64) {
         for _ in 0..<waiting {
             guard let item = queues.inboxes.popFirst(&processes[p].inbox) else { return }
@@ -220,9 +230,10 @@ extension ClusterSimulation {
             processes[p].secondsRun += 1
         }
         processes[p].untilReplicationCron -= 1
+        // While the cluster is idle, gossip is not simulated; see `BusSleep`.
         if sleep.isAsleep { return skipToReplicationCron(p, at: time) }
         // Whether a tick is quiet is decided at its start, as in `catchUpTicks`.
-        let isClusterTick = isClusterTick(p)
+        let isClusterTick = advanceClusterCronCounter(p)
         let isQuiet = isClusterTick && nodes[p].passQuietTick(at: wall(time))
         let tick = servers.ticks.next(p).pointee
         servers.ticks.pass(p, 1)
@@ -234,7 +245,7 @@ extension ClusterSimulation {
 
     /// Whether this tick runs clusterCron. Advances the counter.
     @inline(__always)
-    private func isClusterTick(_ p: Int) -> Bool {
+    private func advanceClusterCronCounter(_ p: Int) -> Bool {
         if cronPeriods.cluster == 1 { return true }
         let isDue = processes[p].untilClusterCron == 0
         processes[p].untilClusterCron = isDue ? cronPeriods.cluster - 1 : processes[p].untilClusterCron - 1
@@ -295,7 +306,7 @@ extension ClusterSimulation {
 
     private func performEffects(_ p: Int, _ time: inout Int64) {
         var position = 0
-        var mayServe = false
+        var mayBeginServing = false
         while position < queues.effects.count {
             let effect = queues.effects[position]
             position += 1
@@ -312,21 +323,23 @@ extension ClusterSimulation {
             case .forgetOffset: forgetOffset(p, at: time)
             case .stopFollowing: stopFollowing(p, at: time)
             case .pauseWrites(let until):
+                // Convert the node's wall-clock ms to simulated ns.
                 pauseWrites(p, until: until * 1_000_000 - clock.offset, at: time)
             case .resumeWrites:
                 processes[p].writesPausedUntil = 0
                 servingChanged(at: time)
             case .observed(let observation):
                 if !observation.kind.isReport { noteChangeOfView() }
-                mayServe = mayServe || observation.kind.mayBeginService
+                mayBeginServing = mayBeginServing || observation.kind.mayBeginService
                 observe(observation, by: p, at: time)
             }
         }
         queues.effects.removeAll()
         // A new master saves its role before it answers clients. A longer wait ends with a `thaw` event.
-        if mayServe, processes[p].stalledUntil <= events.now { servingChanged(at: time) }
+        if mayBeginServing, processes[p].stalledUntil <= events.now { servingChanged(at: time) }
     }
 
+    /// Queues a message for the next `flush`. It is dropped if there is no connection (a negative ID).
     @inline(__always)
     private func queue(_ message: MessageRef, _ connection: ConnectionID, toAcceptor: Bool) {
         guard connection >= 0 else {
@@ -339,6 +352,7 @@ extension ClusterSimulation {
                 toAcceptor: toAcceptor))
     }
 
+    /// Sends the queued messages at `time`. If storage blocks the process for long, they are kept until it resumes.
     @inline(__always)
     func flush(_ p: Int, at time: Int64) {
         if time - events.now > ClusterSimulation.longWait {

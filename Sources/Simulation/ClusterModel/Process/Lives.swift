@@ -3,7 +3,10 @@ import Randomness
 import RedisCluster
 import SystemModel
 
-/// The process lifecycle: death, exit, start, freeze.
+/// The lifecycle of a server process: crash, freeze, start and graceful shutdown.
+///
+/// A process goes from `absent` through `loading` (`startProcess`) to `running` (`beginLoop`), and back in `die`. Each
+/// start and death increments its generation, which cancels its scheduled events. `p` is its index; times are ns.
 extension ClusterSimulation {
     /// Ends the process now. With `closesSockets` its kernel closes its sockets; otherwise its host is gone too. With
     /// `isCleanShutdown` it has completed its shutdown saves.
@@ -30,7 +33,8 @@ extension ClusterSimulation {
         let closesPromptly = closesSockets && socketsCloseAt - time < ClusterSimulation.longWait
         replicationLost(p, closesSockets: closesPromptly, at: socketsCloseAt)
         if closesSockets {
-            if !lingerOnStorage(p, at: socketsCloseAt) { pods?.processEnded(self, p) }
+            let isExitDelayed = lingerOnStorage(p, at: socketsCloseAt)
+            if !isExitDelayed { pods?.processEnded(self, p) }
         } else {
             storage.abandonVolume(p, stillRuns: false, at: events.now)
         }
@@ -39,14 +43,14 @@ extension ClusterSimulation {
         servingChanged(at: time)
     }
 
-    /// SIGSTOP: the kernel goes on accepting and buffering, the process does nothing.
-    func freeze(_ p: Int, for duration: Int64?, _ phrase: String = "process frozen") {
+    /// SIGSTOP: the kernel goes on accepting and buffering, and the process does nothing. A nil duration is permanent.
+    func freeze(_ p: Int, for duration: Int64?, _ traceText: String = "process frozen") {
         guard processes[p].state == .running else { return }
         noteChange()
         passQuietTicks(p, until: events.now)
         updateOffset(p, at: events.now)
         processes[p].state = .frozen
-        note(p, phrase)
+        note(p, traceText)
         watch.note(.silent, p, events.now - faultTime)
         servingChanged(at: events.now)
         if let duration {
@@ -81,7 +85,9 @@ extension ClusterSimulation {
 
     /// exec: nodes.conf is locked and read, the ports open, the dataset loads.
     func startProcess(_ p: Int) {
-        guard processes[p].state == .absent, pods?.mayRun(p) ?? !traits[p].isDown else { return }
+        guard processes[p].state == .absent else { return }
+        let mayStart = pods?.mayRun(p) ?? !traits[p].isDown
+        guard mayStart else { return }
         pods?.dropLostFiles(self, p)
         guard adoptRevision(p), openVolume(p) else { return }
         processes[p].generation &+= 1
@@ -101,9 +107,10 @@ extension ClusterSimulation {
         let datasetLoading =
             storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&rng[p].dataset)
         loadConfig(p)
-        let opened = storage.openEnd(p, at: events.now, now: events.now)
-        let loading = model.environment.process.startUp.sample(&rng[p].loop) + clockCalibration(p) + datasetLoading
-        events.schedule(.loaded(Int16(p), generation: processes[p].generation), at: opened + loading)
+        let filesOpenAt = storage.openEnd(p, at: events.now, now: events.now)
+        let startupDuration =
+            model.environment.process.startUp.sample(&rng[p].loop) + clockCalibration(p) + datasetLoading
+        events.schedule(.loaded(Int16(p), generation: processes[p].generation), at: filesOpenAt + startupDuration)
     }
 
     /// The time that some versions spend calibrating their clock at startup: sleeps of 10 ms, each of which ends late.
@@ -115,9 +122,9 @@ extension ClusterSimulation {
 
     /// Starts the node from its nodes.conf, or with a new ID if that file is lost.
     private func loadConfig(_ p: Int) {
-        let lost = storage.beginFiles(of: p)
+        let lostFiles = storage.beginFiles(of: p)
         pods?.keepFiles(p)
-        if lost.contains(.identity) {
+        if lostFiles.contains(.identity) {
             // It claims the slots of the keys that it finds (verifyClusterConfigWithData), but its peers ignore it.
             processes[p].isRenamed = !processes[p].isNonMember
             let name = NodeName(
@@ -129,13 +136,14 @@ extension ClusterSimulation {
             nodes[p].save(into: &storage.nodesConf[p], &bus)
         } else {
             if let pods, pods.deployment.refreshesPeers {
-                let known = pods.refreshedPeers(self, of: p)
-                storage.nodesConf[p].take(known.map { (processes[$0].nodeID, network.addresses[$0]) }, &bus)
+                // The start script writes the peers' current addresses into nodes.conf.
+                let resolvedPeers = pods.refreshedPeers(self, of: p)
+                storage.nodesConf[p].take(resolvedPeers.map { (processes[$0].nodeID, network.addresses[$0]) }, &bus)
             }
             nodes[p].start(from: storage.nodesConf[p], at: wall(events.now), &rng[p].node, &bus)
         }
-        restartReplication(p, isDatasetLost: lost.contains(.dataset))
-        if processes[p].isRenamed, lost.contains(.identity) {
+        restartReplication(p, isDatasetLost: lostFiles.contains(.dataset))
+        if processes[p].isRenamed, lostFiles.contains(.identity) {
             note(p, "finds no nodes.conf: it has a new node ID that no other server knows")
         }
     }
@@ -158,6 +166,7 @@ extension ClusterSimulation {
 
     // MARK: SIGTERM
 
+    /// Delivers SIGTERM. A running server acts on it in its next serverCron; see `shutdownStep`.
     func terminate(_ p: Int) {
         guard processes[p].isAlive else { return }
         noteChange()
@@ -173,7 +182,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// A process that was asked to end comes back after its exit, whenever that is.
+    /// Arranges for a terminating process to restart `delay` after its exit, whose time is not known yet.
     func scheduleReturn(_ p: Int, after delay: Int64, newAddress: Bool) {
         guard processes[p].isAlive else { return }
         processes[p].returnDelay = delay
@@ -182,6 +191,7 @@ extension ClusterSimulation {
 
     /// The end of a shutdown; the process comes back if the scenario says so.
     func exit(_ p: Int) {
+        // -1 means that no restart was requested.
         let delay = processes[p].returnDelay
         processes[p].returnDelay = -1
         die(p, closesSockets: true, isCleanShutdown: true)
@@ -193,16 +203,17 @@ extension ClusterSimulation {
 
     /// prepareForShutdown, at a serverCron: wait for replicas that lag, then save and exit. True if the tick ends here.
     func shutdownStep(_ p: Int, _ time: inout Int64) -> Bool {
-        let limit = Int64.seconds(nodes[p].conf.shutdownTimeoutSeconds)
-        if nodes[p].rules.waitsForReplicas, limit > 0, replicaLags(p, at: time) {
-            if processes[p].shutdownWaitSince == 0 {
+        let shutdownTimeout = Int64.seconds(nodes[p].conf.shutdownTimeoutSeconds)
+        if nodes[p].rules.waitsForReplicas, shutdownTimeout > 0, replicaLags(p, at: time) {
+            let isFirstCheck = processes[p].shutdownWaitSince == 0
+            if isFirstCheck {
                 processes[p].shutdownWaitSince = time
                 // REPLCONF GETACK itself moves the offset, so only the replica's next periodic ACK ends the wait.
                 advanceOffset(p, by: Self.getAckBytes, at: time)
                 processes[p].writesPausedUntil = ClusterSimulation.never
                 servingChanged(at: time)
             }
-            if time - processes[p].shutdownWaitSince < limit { return false }
+            if time - processes[p].shutdownWaitSince < shutdownTimeout { return false }
         }
         // The AOF is fsynced and an RDB written on the main thread, then every descriptor is closed.
         if nodes[p].conf.savePoints, shardLoad.saveSeconds > 0 {

@@ -4,18 +4,20 @@ import RedisCluster
 import SystemModel
 
 /// The servers: each one's view of the cluster, process state and random streams.
+///
+/// Each pointer is an array by process index. Raw memory avoids bounds and uniqueness checks in the hot loop.
 struct Servers: ~Copyable {
     let nodes: UnsafeMutablePointer<ClusterNode>
     let processes: UnsafeMutablePointer<RedisProcess>
     let rng: UnsafeMutablePointer<ProcessRNGs>
-    /// The durations of each process's next ticks.
+    /// The durations of each process's next ticks (runs of serverCron), drawn in advance.
     let ticks: TickDurations
     private let count: Int
-    /// The servers' node tables.
+    /// One block of memory that holds all servers' node tables.
     private let tables: UnsafeMutableRawPointer
     /// Table bytes per server, and how many of them a ping reads.
-    private let tableSize: Int
-    private let pingSize: Int
+    private let bytesPerTable: Int
+    private let bytesReadByPing: Int
 
     /// Up to this size everything fits in the CPU cache, and prefetching would cost more than it saves.
     private static let cpuCacheBytes = 6 << 20
@@ -28,12 +30,12 @@ struct Servers: ~Copyable {
         }
         // Leave room for new nodes; a table that outgrows it is reallocated.
         let tableCapacity = count + 16
-        tableSize = NodeTable.byteCount(tableCapacity)
-        pingSize = NodeTable.pingByteCount(tableCapacity)
-        let size = count * tableSize
-        tables = LargePages.allocateIfWorthwhile(size)
-        exceedsCache = size >= Self.cpuCacheBytes
-        var slab = Slab(tables, byteCount: size)
+        bytesPerTable = NodeTable.byteCount(tableCapacity)
+        bytesReadByPing = NodeTable.pingByteCount(tableCapacity)
+        let totalBytes = count * bytesPerTable
+        tables = LargePages.allocateIfWorthwhile(totalBytes)
+        exceedsCache = totalBytes >= Self.cpuCacheBytes
+        var slab = Slab(tables, byteCount: totalBytes)
         for p in 0..<count { nodes[p].table.reserve(tableCapacity, in: &slab) }
         processes = .allocate(capacity: count)
         processes.initialize(repeating: RedisProcess(), count: count)
@@ -49,7 +51,7 @@ struct Servers: ~Copyable {
     func prefetchTable(of p: Int) {
         prefetch(nodes + p, byteCount: MemoryLayout<ClusterNode>.stride)
         prefetch(processes + p, byteCount: MemoryLayout<RedisProcess>.stride)
-        prefetch(tables + p * tableSize, byteCount: pingSize)
+        prefetch(tables + p * bytesPerTable, byteCount: bytesReadByPing)
     }
 
     deinit {
@@ -61,7 +63,7 @@ struct Servers: ~Copyable {
     }
 }
 
-/// The streams of one server.
+/// The random streams of one server, one for each purpose.
 struct ProcessRNGs {
     var node = NodeRNGs(gossip: RandomStream(key: 0), election: RandomStream(key: 0), table: RandomStream(key: 0))
     var loop = RandomStream(key: 0)
@@ -101,9 +103,11 @@ struct DeferredSend: BitwiseCopyable {
 
 /// The environment's durations that every event needs, stored together.
 struct Costs {
+    /// The CPU time to handle a packet, to start a connect, and to run serverCron.
     let packet: Distribution
     let connect: Distribution
     let tick: Distribution
+    /// The delay with which the process wakes up after its timer expires.
     let wakeUp: Distribution
     /// Another host refuses a connect before the next tick, except once in a million times.
     let refusesBeforeNextTick: Bool
@@ -119,9 +123,12 @@ struct Costs {
         tick = environment.process.tickCost
         wakeUp = environment.process.wakeUp
         refusesBeforeNextTick = environment.network.betweenHosts.quantile(1 - 1e-6) * 2 < Double(tickPeriod)
-        let links = [environment.network.withinHost, environment.network.betweenHosts]
-        let slowestPong = ([packet, tick, wakeUp] + links + links).reduce(0) { $0 + $1.quantile(1 - 1e-6) }
-        isPrompt = slowestPong < Double(min(ClusterNode.longestPong, nodeTimeout / 4)) * 1e6
+        let oneWayDelays = [environment.network.withinHost, environment.network.betweenHosts]
+        // An upper bound for a ping's round trip, whichever path it takes.
+        let roundTripParts = [packet, tick, wakeUp] + oneWayDelays + oneWayDelays
+        let slowestPong = roundTripParts.reduce(0) { $0 + $1.quantile(1 - 1e-6) }
+        let pongLimitMilliseconds = min(ClusterNode.longestPong, nodeTimeout / 4)
+        isPrompt = slowestPong < Double(pongLimitMilliseconds) * 1e6
         meanTickInterval = tickPeriod + (isPrompt ? Int64(tick.mean + wakeUp.mean) : 0)
     }
 }
@@ -140,10 +147,10 @@ extension ClusterSimulation {
                     gossip: stream(.gossip, p), election: stream(.election, p), table: stream(.nodeTable, p)),
                 loop: stream(.loop, p), replication: stream(.replication, p), dataset: stream(.workload, count + p))
             servers.ticks.begin(p, stream(.ticks, p))
-            var names = stream(.identity, p)
-            let drawn = NodeName(
-                high: names.next(), middle: names.next(), low: UInt32(truncatingIfNeeded: names.next()))
-            processes[p].nodeID = bus.register(model.initialState.nodeIDs?[p] ?? drawn)
+            var nameRNG = stream(.identity, p)
+            let randomName = NodeName(
+                high: nameRNG.next(), middle: nameRNG.next(), low: UInt32(truncatingIfNeeded: nameRNG.next()))
+            processes[p].nodeID = bus.register(model.initialState.nodeIDs?[p] ?? randomName)
         }
     }
 
@@ -160,28 +167,28 @@ extension ClusterSimulation {
         processes[p].tickAt = processes[p].timerDue
         // replicationCron and the random ping both count from the process's first tick, so their phases are linked. The
         // random ping happens in every tenth clusterCron.
-        let untilNextRound =
+        let ticksUntilPing =
             Int(cronPeriods.cluster) * nodes[p].ticksUntilRandomPing + Int(processes[p].untilClusterCron)
-        processes[p].untilReplicationCron = Int32(untilNextRound % Int(cronPeriods.replication))
+        processes[p].untilReplicationCron = Int32(ticksUntilPing % Int(cronPeriods.replication))
         // A random uptime gives its replication pings a random phase.
         processes[p].secondsRun = Int64(rng[p].loop.below(1000))
     }
 
     /// The time of the server's first serverCron: random, or in a replay continued from the last recorded clusterCron.
     private func firstTick(_ p: Int) -> Int64 {
-        guard let age = beginning?.tickAges[p] else {
+        guard let timeSinceClusterCron = beginning?.tickAges[p] else {
             if cronPeriods.cluster > 1 {
                 processes[p].untilClusterCron = Int32(rng[p].loop.below(Int(cronPeriods.cluster)))
             }
             return Int64(rng[p].loop.uniform() * Double(cronPeriods.period))
         }
-        var tick = -age
-        var passed = Int32(0)
-        while tick < 0 {
-            tick += costs.tick.sample(&rng[p].loop) + cronPeriods.period + costs.wakeUp.sample(&rng[p].loop)
-            passed += 1
+        var tickTime = -timeSinceClusterCron
+        var ticksPassed = Int32(0)
+        while tickTime < 0 {
+            tickTime += costs.tick.sample(&rng[p].loop) + cronPeriods.period + costs.wakeUp.sample(&rng[p].loop)
+            ticksPassed += 1
         }
-        processes[p].untilClusterCron = (cronPeriods.cluster - passed % cronPeriods.cluster) % cronPeriods.cluster
-        return tick
+        processes[p].untilClusterCron = (cronPeriods.cluster - ticksPassed % cronPeriods.cluster) % cronPeriods.cluster
+        return tickTime
     }
 }

@@ -4,7 +4,7 @@ import RedisCluster
 /// The schedule of serverCron. It runs `hz` times a second, with a period in whole milliseconds, and tasks with their
 /// own period run in every n-th tick (run_with_period).
 struct CronPeriods {
-    /// Restarted when the handler returns (fixed delay, not fixed rate); ns.
+    /// The time from the end of one serverCron to the start of the next, in ns.
     let period: Int64
     /// Ticks from one clusterCron to the next, and from one replicationCron to the next: at least 1.
     let cluster: Int32
@@ -50,6 +50,7 @@ extension ClusterSimulation {
     func passQuietTicks(_ p: Int, until time: Int64) {
         let process = processes + p
         passRefusals(p, until: time)
+        // Stop before the tick that runs replicationCron or sends the random ping.
         while max(process.pointee.tickAt, process.pointee.busyUntil) <= time,
             process.pointee.untilReplicationCron > 0, nodes[p].ticksUntilRandomPing > 1, mayTickQuietly(p, process),
             catchUpTicks(p, process, until: time)
@@ -69,42 +70,43 @@ extension ClusterSimulation {
     /// the first tick is not quiet.
     private func catchUpTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>, until time: Int64) -> Bool {
         let node = nodes + p
-        let maxTicks = node.pointee.lacksLinks ? 1 : quietTicks(p, process)
+        let maxTicks = node.pointee.lacksLinks ? 1 : ticksBeforePeriodicWork(p, process)
         let upcoming = servers.ticks.next(p)
-        let start = max(process.pointee.tickAt, process.pointee.busyUntil) &- upcoming.pointee.since
+        // A tick begins at `baseTime` plus its `since`, which is a running total.
+        let baseTime = max(process.pointee.tickAt, process.pointee.busyUntil) &- upcoming.pointee.since
         var quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
-        var passed = 0
-        while passed < maxTicks {
-            let tick = start &+ upcoming[passed].since
-            if tick > time { break }
-            if tick >= quietEnd {
-                guard node.pointee.findsNothingDue(at: wall(tick &+ upcoming[passed].cost)) else { break }
+        var ticksPassed = 0
+        while ticksPassed < maxTicks {
+            let tickStart = baseTime &+ upcoming[ticksPassed].since
+            if tickStart > time { break }
+            if tickStart >= quietEnd {
+                guard node.pointee.findsNothingDue(at: wall(tickStart &+ upcoming[ticksPassed].cost)) else { break }
                 quietEnd = simulatedTime(endOf: node.pointee.quietUntil)
             }
-            passed &+= 1
+            ticksPassed &+= 1
         }
-        guard passed > 0 else { return false }
-        let last = upcoming[passed &- 1]
-        var end = start &+ last.since &+ last.cost
+        guard ticksPassed > 0 else { return false }
+        let lastTick = upcoming[ticksPassed &- 1]
+        var end = baseTime &+ lastTick.since &+ lastTick.cost
         connectWhereMissing(p, &end)
-        eventCount &+= passed
-        node.pointee.ticksUntilRandomPing &-= passed
-        process.pointee.untilReplicationCron &-= Int32(truncatingIfNeeded: passed)
+        eventCount &+= ticksPassed
+        node.pointee.ticksUntilRandomPing &-= ticksPassed
+        process.pointee.untilReplicationCron &-= Int32(truncatingIfNeeded: ticksPassed)
         process.pointee.busyUntil = end
         process.pointee.timerDue = end &+ cronPeriods.period
-        process.pointee.wakeUp = last.wakeUp
-        process.pointee.tickAt = end &+ cronPeriods.period &+ last.wakeUp
-        servers.ticks.pass(p, passed)
+        process.pointee.wakeUp = lastTick.wakeUp
+        process.pointee.tickAt = end &+ cronPeriods.period &+ lastTick.wakeUp
+        servers.ticks.pass(p, ticksPassed)
         return true
     }
 
     /// How many of the next ticks run neither the random ping nor replicationCron.
     @inline(__always)
-    private func quietTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int {
+    private func ticksBeforePeriodicWork(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int {
         min(Int(process.pointee.untilReplicationCron), nodes[p].ticksUntilRandomPing &- 1)
     }
 
-    /// The simulated time at which the wall clock passes a millisecond. All times beyond every horizon are equivalent.
+    /// The simulated time at which a wall-clock millisecond ends. The input is capped, so that it can't overflow.
     @inline(__always)
     private func simulatedTime(endOf millisecond: Milliseconds) -> Int64 {
         (min(millisecond, ClusterSimulation.never / 1_000_000) + 1) &* 1_000_000 &- clock.offset
@@ -116,9 +118,12 @@ extension ClusterSimulation {
     func isAlarmValid(_ p: Int) -> Bool {
         let process = processes + p
         let alarm = alarms[p]
-        return alarm > events.now && alarm < .max && nodes[p].quietUntil >= process.pointee.alarmQuietUntil
-            && process.pointee.inboxCount == 0 && nodes[p].todo.rawValue == 0 && !process.pointee.awaitsConnect
-            && nodes[p].linksLost == process.pointee.alarmLinksLost
+        let isAlarmPending = alarm > events.now && alarm < .max
+        guard isAlarmPending else { return false }
+        let hasEarlierTimeout = nodes[p].quietUntil < process.pointee.alarmQuietUntil
+        guard !hasEarlierTimeout else { return false }
+        let hasWork = process.pointee.inboxCount != 0 || nodes[p].todo.rawValue != 0 || process.pointee.awaitsConnect
+        return !hasWork && nodes[p].linksLost == process.pointee.alarmLinksLost
     }
 
     /// Ensures that the alarm is not later than the next tick that may have something to do.
@@ -126,7 +131,7 @@ extension ClusterSimulation {
         let process = processes + p
         // An alarm that fires now does not cover future ticks.
         let currentAlarm = alarms[p] > events.now ? alarms[p] : .max
-        // Nothing is needed before the next tick.
+        // An alarm at or before the next tick is always early enough.
         guard process.pointee.tickAt < currentAlarm else { return }
         let neededAlarm = max(firstBusyTick(p, process), process.pointee.busyUntil, events.now)
         process.pointee.alarmQuietUntil = nodes[p].quietUntil
@@ -146,15 +151,17 @@ extension ClusterSimulation {
     /// exactly. For a timeout, the bound is the timeout itself, because packets may still shift the ticks around it.
     @inline(__always)
     private func firstBusyTick(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Int64 {
-        let tick = process.pointee.tickAt
-        guard mayTickQuietly(p, process), !process.pointee.awaitsConnect, tick < ClusterSimulation.never
-        else { return tick }
+        let nextTick = process.pointee.tickAt
+        guard mayTickQuietly(p, process), !process.pointee.awaitsConnect, nextTick < ClusterSimulation.never
+        else { return nextTick }
         let hasAllLinks = !nodes[p].lacksLinks && process.pointee.refusedAt == .max
-        guard hasAllLinks || retriesAreFutile(p) else { return tick }
-        let quiet = quietTicks(p, process)
-        guard quiet > 0 else { return tick }
+        guard hasAllLinks || retriesAreFutile(p) else { return nextTick }
+        let quietTickCount = ticksBeforePeriodicWork(p, process)
+        guard quietTickCount > 0 else { return nextTick }
         let upcoming = servers.ticks.next(p)
-        let start = max(tick, process.pointee.busyUntil) &- upcoming.pointee.since
-        return max(tick, min(start &+ upcoming[quiet].since, simulatedTime(endOf: nodes[p].quietUntil)))
+        let baseTime = max(nextTick, process.pointee.busyUntil) &- upcoming.pointee.since
+        let periodicWorkAt = baseTime &+ upcoming[quietTickCount].since
+        let firstTimeoutAt = simulatedTime(endOf: nodes[p].quietUntil)
+        return max(nextTick, min(periodicWorkAt, firstTimeoutAt))
     }
 }

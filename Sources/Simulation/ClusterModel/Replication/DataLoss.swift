@@ -17,26 +17,31 @@ struct Losses: BitwiseCopyable {
 
 /// Lost acknowledged writes: those that a deposed master's successor never received, and those that were not yet on
 /// disk when a master died and came back as master.
+///
+/// A possible loss is recorded when it arises (`supersede`, `leaveUnwritten`), and added to the outcome once it is
+/// certain (`countLoss`, `countUnwritten`). `links[p]` is the replication state of server `p`. Its `dataset` identifies
+/// the shard whose keys the server holds, by the index of that shard's initial master.
 extension ClusterSimulation {
     func hasData(_ p: Int) -> Bool { !links[p].isEmpty }
 
-    /// It has the keys that some shard had before the fault.
+    /// Whether the server has the keys that some shard had before the fault.
     func holdsShard(_ p: Int) -> Bool { links[p].dataset >= 0 }
 
-    /// Drops its keys, and with them any replication history that it shares with others.
+    /// Drops the server's keys, and with them any replication history that it shares with others.
     func dropData(of p: Int) {
         links[p].isEmpty = true
         links[p].dataset = ReplicaLink.noDataset
         links[p].history.begin(newReplicationID())
     }
 
-    /// It had a shard's keys when the run began, and no resharding has moved them all away.
+    /// Whether the server had a shard's keys when the run began, and no resharding has moved them all away.
     func hadDataset(_ p: Int) -> Bool { links[p].hadDataset }
 
-    /// All keys of its shard move to other shards, so their absence here is no loss.
+    /// Records that resharding moves all keys out of the server's shard, so that their absence is not counted as a
+    /// loss.
     func retireShard(of p: Int) { links[Int(links[p].dataset)].hadDataset = false }
 
-    /// A sync that it could not load has left it without its keys.
+    /// Whether the replica deleted its keys for a full resync whose RDB it then could not load.
     func wasEmptied(_ r: Int) -> Bool { links[r].wasEmptied }
 
     /// readSyncBulkPayload with an RDB of an unknown version. The replica tries again, and fails each time.
@@ -59,21 +64,21 @@ extension ClusterSimulation {
         links[deposed].losses.successorOffset = successorOffset
         // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
         // lost.
-        let confirmed = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? successorOffset
-        outcome.confirmedWritesLost += wholeWrites(in: confirmed - successorOffset, of: deposed)
+        let highestReplicaOffset = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? successorOffset
+        outcome.confirmedWritesLost += wholeWrites(in: highestReplicaOffset - successorOffset, of: deposed)
         links[deposed].losses.unwritten = 0
     }
 
-    /// Writes that process `p` acknowledged as a master and its successor never got.
+    /// Adds to the outcome the writes that `p` acknowledged as a master and its successor never got.
     func countLoss(of p: Int) {
         guard links[p].losses.successorOffset >= 0 else { return }
-        let missing = links[p].offset - links[p].losses.successorOffset
+        let lostBytes = links[p].offset - links[p].losses.successorOffset
         links[p].losses.successorOffset = -1
-        outcome[.writesLost] += wholeWrites(in: missing, of: p)
+        outcome[.writesLost] += wholeWrites(in: lostBytes, of: p)
     }
 
-    /// The number of writes that end within a range of process `p`'s stream. Offsets grow evenly, so a range begins
-    /// anywhere within a write. The count is its length in writes, rounded up or down so that the mean is exact.
+    /// Converts bytes of the replication stream to a whole number of writes. It rounds up or down at random, so that
+    /// the mean over runs is exact.
     private func wholeWrites(in bytes: Int64, of p: Int) -> Double {
         guard bytes > 0 else { return 0 }
         var rng = stream(.workload, p)
@@ -88,10 +93,8 @@ extension ClusterSimulation {
     ///   - workerIsLost: data that the kernel had not flushed is lost too.
     ///   - isCleanShutdown: the server has completed its shutdown saves.
     func leaveUnwritten(_ p: Int, workerIsLost: Bool, isCleanShutdown: Bool, at time: Int64) {
-        guard underLoad, isMasterWithSlots(p), links[p].losses.successorOffset < 0
-        else {
-            return
-        }
+        let isDeposed = links[p].losses.successorOffset >= 0
+        guard underLoad, isMasterWithSlots(p), !isDeposed else { return }
         // A second crash before the master accepts writes again loses nothing more.
         let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, workerIsLost, isCleanShutdown, at: time))
         links[p].losses.hasOnlySnapshot = !nodes[p].conf.appendOnly && keepsDatasetInFiles(p)
@@ -106,8 +109,8 @@ extension ClusterSimulation {
         if storage.lost(of: p).contains(.dataset) { return bytesWrittenInRun(of: p) }
         if isCleanShutdown, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
         guard nodes[p].conf.appendOnly else { return bytesSinceSnapshot(of: p) }
-        let since = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
-        return Int64(Double(max(0, time - since)) * writeBytesPerNanosecond)
+        let persistedUntil = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
+        return Int64(Double(max(0, time - persistedUntil)) * writeBytesPerNanosecond)
     }
 
     /// The crash falls anywhere between two save points. Without save points, all writes of the run are lost.
@@ -115,8 +118,9 @@ extension ClusterSimulation {
         let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: model.environment.load) }
         guard let period = periods.min() else { return bytesWrittenInRun(of: p) }
         var rng = stream(.workload, count + p)
-        let age = shardLoad.saveSeconds + rng.uniform() * (period + shardLoad.saveSeconds)
-        return Int64(min(age, 86_400) * 1e9 * writeBytesPerNanosecond)
+        let snapshotAgeSeconds = shardLoad.saveSeconds + rng.uniform() * (period + shardLoad.saveSeconds)
+        let secondsPerDay: Double = 86_400
+        return Int64(min(snapshotAgeSeconds, secondsPerDay) * 1e9 * writeBytesPerNanosecond)
     }
 
     /// Counts the writes that a restarted master's files lack as lost. Call it when the master accepts writes again,
@@ -131,15 +135,16 @@ extension ClusterSimulation {
         links[p].losses.unwritten = 0
     }
 
-    /// At the end of a run, those writes are lost if it is the master again, or if no other server has them.
+    /// At the end of a run, counts a crashed master's unsaved writes as lost if it is the master again, or if no other
+    /// server has them.
     func countUnwrittenAtHorizon(_ p: Int) {
         guard links[p].losses.unwritten > 0 else { return }
-        let isBack = processes[p].isAlive && isMasterWithSlots(p)
+        let isMasterAgain = processes[p].isAlive && isMasterWithSlots(p)
         let history = links[p].losses.history
-        let isKept = (0..<count).contains { r in
+        let hasOtherCopy = (0..<count).contains { r in
             r != p && processes[r].isAlive && links[r].history.shares(history)
         }
-        if isBack || !isKept { countUnwritten(p) }
+        if isMasterAgain || !hasOtherCopy { countUnwritten(p) }
     }
 
     // MARK: Whole shards

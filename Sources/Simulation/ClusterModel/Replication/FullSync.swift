@@ -7,7 +7,7 @@ struct FullSyncState: BitwiseCopyable {
     /// As a source: until when it has a child process for full resyncs, and whether replicas wait for one.
     var childEnds: Int64 = 0
     fileprivate var isAwaited = false
-    /// The offset at which that child began.
+    /// The replication offset at which that child was forked.
     fileprivate var childOffset: Int64 = 0
     /// As a replica: when it requested a full resync.
     fileprivate(set) var askedAt: Int64 = 0
@@ -19,6 +19,9 @@ struct FullSyncState: BitwiseCopyable {
 /// Full resynchronisation (syncCommand, replicationCron, startBgsaveForReplication): a child process streams the
 /// dataset to the replicas' sockets, or writes a file that its parent sends.
 ///
+/// The replica's link goes through `waiting`, `saving` (only with a file), `transfer` and `loading` to `connected`.
+/// Times are simulated ns.
+///
 /// `r` is the replica and `q` its source, the server that it replicates. `links[p].copies` is a `FullSyncState`.
 extension ClusterSimulation {
     /// Begins a full resync, because PSYNC can't continue the stream.
@@ -28,7 +31,8 @@ extension ClusterSimulation {
         links[r].since = time
         links[r].copies.askedAt = time
         links[q].copies.isAwaited = true
-        if links[q].copies.childEnds > time {
+        let hasRunningChild = links[q].copies.childEnds > time
+        if hasRunningChild {
             if !nodes[q].conf.disklessSync { joinChild(r, of: q) }
             return
         }
@@ -46,7 +50,8 @@ extension ClusterSimulation {
         return duration
     }
 
-    /// A replica can share a file being written for another replica, but must wait for a diskless stream to end.
+    /// Lets a replica share the RDB file that the source's child is writing for another replica. If no other replica is
+    /// waiting for that file, the transfer starts when the child ends.
     private func joinChild(_ r: Int, of q: Int) {
         if (0..<count).contains(where: { links[$0].state == .saving && Int(links[$0].source) == q }) {
             links[r].state = .saving
@@ -61,20 +66,20 @@ extension ClusterSimulation {
     /// differences of whole seconds.
     func serveWaitingReplicas(of q: Int, at time: Int64) {
         guard links[q].copies.isAwaited else { return }
-        links[q].copies.isAwaited = isAwaited(q)
-        var waiting = 0
+        links[q].copies.isAwaited = hasWaitingReplicas(q)
+        var waitingCount = 0
         var longestWaitSeconds: Int64 = 0
         for r in 0..<count where isWaiting(r, for: q) && links[r].copies.askedAt <= time {
-            waiting += 1
+            waitingCount += 1
             longestWaitSeconds = max(
                 longestWaitSeconds, clock.second(at: time) - clock.second(at: links[r].copies.askedAt))
             if network.cutUntil(q, r, at: time) == nil { links[r].since = time }
         }
-        guard waiting > 0, links[q].copies.childEnds <= time else { return }
+        guard waitingCount > 0, links[q].copies.childEnds <= time else { return }
         let maxReplicas = nodes[q].conf.disklessSyncMaxReplicas
-        let isDelayOver =
-            longestWaitSeconds >= nodes[q].conf.disklessSyncDelaySeconds || (maxReplicas > 0 && waiting >= maxReplicas)
-        if isDelayOver || !nodes[q].conf.disklessSync { startChild(of: q, at: time) }
+        let isDelayOver = longestWaitSeconds >= nodes[q].conf.disklessSyncDelaySeconds
+        let hasEnoughReplicas = maxReplicas > 0 && waitingCount >= maxReplicas
+        if isDelayOver || hasEnoughReplicas || !nodes[q].conf.disklessSync { startChild(of: q, at: time) }
     }
 
     private func isWaiting(_ r: Int, for q: Int) -> Bool {
@@ -82,11 +87,12 @@ extension ClusterSimulation {
             && links[r].sourceGeneration == processes[q].generation
     }
 
-    private func isAwaited(_ q: Int) -> Bool {
+    private func hasWaitingReplicas(_ q: Int) -> Bool {
         for r in 0..<count where isWaiting(r, for: q) { return true }
         return false
     }
 
+    /// Forks the child that produces one RDB for all replicas that are waiting.
     private func startChild(of q: Int, at time: Int64) {
         links[q].copies.childEnds = time
         links[q].copies.childOffset = offset(of: q, at: time)
@@ -101,7 +107,7 @@ extension ClusterSimulation {
                 scheduleStep(r, at: links[q].copies.childEnds)
             }
         }
-        links[q].copies.isAwaited = isAwaited(q)
+        links[q].copies.isAwaited = hasWaitingReplicas(q)
         shareBandwidth(at: time)
         checkForkMemory(q, copyingUntil: links[q].copies.childEnds)
     }
@@ -121,11 +127,12 @@ extension ClusterSimulation {
         links[r].state = .transfer
         links[r].since = time
         links[r].copies.datasetOffset = links[Int(links[r].source)].copies.childOffset
+        // `resyncTime` covers both transfer and loading. The loading part is split off and simulated afterwards.
         let resyncTime = model.environment.process.fullCopy.sample(&rng[r].dataset)
-        let loading = Int64(
+        let estimatedLoadingTime = Int64(
             shardLoad.loadingFraction.map { $0 * Double(resyncTime) } ?? model.environment.process.loading.quantile(0.5)
         )
-        links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(resyncTime, loading)
+        links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(resyncTime, estimatedLoadingTime)
         let end =
             time + model.environment.process.startUp.sample(&rng[r].replication) + resyncTime
             - links[r].copies.loadingTime
@@ -193,8 +200,8 @@ extension ClusterSimulation {
 
     // MARK: State after a full resync
 
-    /// The files from the first synchronisation, at cluster creation. Under load no backlog reaches that far back, so
-    /// they are of no use.
+    /// Sets up the RDB files left by the first sync, at cluster creation. Under load they are omitted, because no
+    /// backlog reaches that far back.
     func keepFirstDataset(_ p: Int, isReplica: Bool) {
         guard !underLoad else { return }
         if isReplica {

@@ -2,13 +2,16 @@ import DiscreteEvent
 import RedisCluster
 
 /// A server's replication IDs and offsets, from which a source determines what a replica lacks.
+///
+/// A history is the sequence of writes that one replication ID (replid) names. A source is the server that a replica
+/// replicates. Names such as `loadDataFromDisk` are the Redis functions being modelled.
 struct History: BitwiseCopyable {
     /// Replication IDs are numbered from 1.
     static let noID: UInt32 = 0
 
     /// The replication id.
     private(set) var id: UInt32 = 0
-    /// The id before a promotion, valid up to `previousEnd`.
+    /// The ID before a promotion, and the offset up to which it is valid: replid2 and second_replid_offset.
     private var previousID: UInt32 = 0
     private var previousEnd: Int64 = 0
     /// As a source: the first offset in the backlog.
@@ -19,13 +22,15 @@ struct History: BitwiseCopyable {
 
     init(id: UInt32 = 0) { self.id = id }
 
-    /// Whether the histories have a common prefix.
+    /// Whether `other` is the current or the previous replication ID.
     func shares(_ other: UInt32) -> Bool { id == other || previousID == other }
 
-    /// masterTryPartialResynchronization: a known history, and an offset inside the backlog.
+    /// Whether a replica with this history and offset can resync partially (masterTryPartialResynchronization).
     func canContinue(from source: History, at offset: Int64) -> Bool {
         guard offset >= source.backlogStart else { return false }
-        return id == source.id || (id == source.previousID && offset + 1 <= source.previousEnd)
+        if id == source.id { return true }
+        // PSYNC asks for the byte after the replica's offset.
+        return id == source.previousID && offset + 1 <= source.previousEnd
     }
 
     // MARK: Transitions
@@ -51,12 +56,12 @@ struct History: BitwiseCopyable {
         id = new
     }
 
-    /// The backlog begins with a copy that ends at this offset.
+    /// Restarts the backlog after a full resync whose RDB ends at this offset.
     mutating func beginBacklog(at offset: Int64) { backlogStart = offset }
 
     // MARK: Files
 
-    /// Records a new dump.rdb; one without a history counts as no file.
+    /// Records the replication ID and offset of a new dump.rdb. Pass `noID` if there is no file any more.
     mutating func save(as id: UInt32, at offset: Int64) {
         savedID = id
         savedOffset = offset
@@ -116,7 +121,7 @@ extension ClusterSimulation {
     /// may have followed. Loading an AOF starts a new history.
     private func loadHistory(_ p: Int) {
         let restoresHistory = nodes[p].isMaster || nodes[p].rules.restoresReplicasHistory
-        guard !nodes[p].conf.appendOnly, restoresHistory, let end = links[p].history.savedEnd else {
+        guard !nodes[p].conf.appendOnly, restoresHistory, let savedOffset = links[p].history.savedEnd else {
             links[p].history.restart(as: newReplicationID())
             links[p].isEmpty = !nodes[p].conf.appendOnly
             // A master keeps its offset in this model, since only differences matter. A replica has none until it is in
@@ -130,8 +135,8 @@ extension ClusterSimulation {
             return
         }
         links[p].history.restore()
-        links[p].offset = end
+        links[p].offset = savedOffset
         links[p].offsetTime = events.now
-        nodes[p].replication.offset = end
+        nodes[p].replication.offset = savedOffset
     }
 }

@@ -5,6 +5,8 @@ import SystemModel
 ///
 /// Single writes are not simulated. A master's offset grows at a constant rate from the last stored value. A replica's
 /// source is the process that it replicates, or -1.
+///
+/// `p` is any process and `r` a replica. `links[p]` is its replication state. Offsets are bytes, and times are ns.
 extension ClusterSimulation {
     /// A master's produced or a replica's processed offset.
     func offset(of p: Int, at time: Int64) -> Int64 {
@@ -12,8 +14,8 @@ extension ClusterSimulation {
             return processes[p].state == .running ? received(p, at: time) : links[p].offset
         }
         guard availability.acceptsWrites(p) else { return links[p].offset }
-        return links[p].offset
-            + Int64(Double(max(0, time - links[p].offsetTime)) * writeBytesPerNanosecond)
+        let elapsed = max(0, time - links[p].offsetTime)
+        return links[p].offset + Int64(Double(elapsed) * writeBytesPerNanosecond)
     }
 
     /// The offset up to which the replication stream has reached a replica's kernel.
@@ -24,10 +26,11 @@ extension ClusterSimulation {
         else {
             return links[r].offset
         }
-        return max(links[r].offset, offset(of: source, at: time - replicationLag) - links[source].unsent)
+        let sentOffset = offset(of: source, at: time - replicationLag) - links[source].unsent
+        return max(links[r].offset, sentOffset)
     }
 
-    /// Whether the process at the other end of its connection is still the same incarnation.
+    /// Whether the replica's source has neither died nor restarted since they connected. Requires `source >= 0`.
     func hasSource(_ r: Int) -> Bool { processes[Int(links[r].source)].generation == links[r].sourceGeneration }
 
     /// How far a replica lags: the stream's time through two kernels and an event loop.
@@ -44,8 +47,8 @@ extension ClusterSimulation {
                 leaveUnread(r, upTo: received(r, at: time))
             }
         }
-        // The stream reaches a loading replica's kernel right after a file, or in parallel with a dataset on its own
-        // connection. Otherwise it starts only once the dataset is loaded (replicaStartCommandStream).
+        // A replica that is loading already receives the stream if the sync used a file or a separate RDB channel.
+        // After a plain diskless sync, the stream starts only once the dataset is loaded (replicaStartCommandStream).
         guard !model.conf.disklessSync || model.conf.usesRDBChannel else { return }
         for r in 0..<count where links[r].state == .loading && Int(links[r].source) == p {
             links[r].offset = received(r, at: time)
@@ -68,15 +71,12 @@ extension ClusterSimulation {
     /// Whether a replica of `p` lags in its acknowledgements. Replicas that are not in sync yet, or whose worker died
     /// silently, also count until repl-timeout (isReadyToShutdown: all of server.slaves).
     func replicaLags(_ p: Int, at time: Int64) -> Bool {
-        let produced = offset(of: p, at: time)
+        let masterOffset = offset(of: p, at: time)
         let timeout = Int64.seconds(model.conf.replicationTimeoutSeconds)
         for r in 0..<count where r != p {
             if links[r].state.awaitsDataset, Int(links[r].source) == p { return true }
-            if Int(links[r].acknowledgedTo) == p, links[r].acknowledgedOffset < produced,
-                time - links[r].acknowledgedAt <= timeout
-            {
-                return true
-            }
+            let isBehind = Int(links[r].acknowledgedTo) == p && links[r].acknowledgedOffset < masterOffset
+            if isBehind, time - links[r].acknowledgedAt <= timeout { return true }
         }
         return false
     }
@@ -96,6 +96,7 @@ extension ClusterSimulation {
 
     func sendUnsentWrite(_ p: Int) { links[p].unsent = 0 }
 
+    /// Whether the replica is in sync with this source over an established link.
     func follows(_ replica: Int, _ source: Int) -> Bool {
         links[replica].state == .connected && Int(links[replica].source) == source && hasSource(replica)
     }
@@ -109,9 +110,9 @@ extension ClusterSimulation {
     /// The replica that may succeed `p` at once: one that has acknowledged everything; if several have, the last that
     /// connected.
     func successor(of p: Int, at time: Int64) -> Int? {
-        let produced = offset(of: p, at: time)
-        let ready = (0..<count).filter { follows($0, p) && links[$0].acknowledgedOffset == produced }
-        return ready.max { links[$0].connectedAt < links[$1].connectedAt }
+        let masterOffset = offset(of: p, at: time)
+        let caughtUpReplicas = (0..<count).filter { follows($0, p) && links[$0].acknowledgedOffset == masterOffset }
+        return caughtUpReplicas.max { links[$0].connectedAt < links[$1].connectedAt }
     }
 }
 

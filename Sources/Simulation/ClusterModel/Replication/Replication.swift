@@ -6,6 +6,9 @@ import SystemModel
 /// replication.c as far as failover needs it: link state, offsets, partial and full resynchronisation.
 ///
 /// A replica's source is the server that it replicates. In pairs, `r` is the replica and `q` its source.
+///
+/// `links[p]` is a server's actual replication state, and `nodes[p].replication` is the part that its cluster logic
+/// sees. Incrementing `links[p].step` cancels the link's scheduled step. Times are simulated ns.
 extension ClusterSimulation {
     /// A replication PING is `*1\r\n$4\r\nPING\r\n`: 14 bytes.
     static let replicationPing: Int64 = 14
@@ -23,7 +26,7 @@ extension ClusterSimulation {
     /// A server that has never been in a cluster has a history of its own.
     func beginAlone(_ p: Int) { links[p].history.begin(newReplicationID()) }
 
-    /// The state of a long-established pair.
+    /// Sets up a server as if it had long been in sync with its shard. `master` is nil for a master.
     func beginReplication(_ p: Int, following master: Int?) {
         links[p].offset = ClusterSimulation.initialOffset
         links[p].acknowledgedOffset = links[p].offset
@@ -60,7 +63,7 @@ extension ClusterSimulation {
             if time - links[p].since > Int64.seconds(nodes[p].conf.replicationTimeoutSeconds) {
                 loseSource(p, at: time)
             }
-        case .ended: loseSilentSource(p, at: time)
+        case .ended: checkSourceTimeout(p, at: time)
         case .off, .loading: break
         }
         let pingPeriod = nodes[p].conf.replicationPingPeriodSeconds
@@ -69,7 +72,7 @@ extension ClusterSimulation {
         serveWaitingReplicas(of: p, at: time)
     }
 
-    /// - Parameter time: the time of the last of these pings.
+    /// Sends a master's replication PING to its replicas `times` times, the last one at `time`.
     func pingReplicas(_ p: Int, times: Int64, at time: Int64) {
         guard nodes[p].isMaster, processes[p].writesPausedUntil <= time, hasReplicas(p) else { return }
         advanceOffset(p, by: times * ClusterSimulation.replicationPing, at: time)
@@ -93,12 +96,13 @@ extension ClusterSimulation {
     private func acknowledge(_ p: Int, at time: Int64) {
         let source = Int(links[p].source)
         if !hasSource(p) {
-            // The host came back, and its kernel knows nothing of the connection: it answers with a reset.
+            // If the source's host has rebooted, its kernel does not know the connection, and answers with a reset.
             let isReset =
                 network.addresses.resident(at: nodes[p].replication.following) == source && processes[source].isAlive
                 && network.passes(&links[p].acknowledgementsHeldUntil, from: p, to: source, at: time)
             if isReset { return loseSource(p, at: time) }
         } else if processes[source].state == .running, processes[source].stalledUntil <= time {
+            // Under load, the master's writes keep the link from timing out.
             if underLoad, !links[p].hasUnread,
                 network.passes(&links[p].streamHeldUntil, from: source, to: p, at: time)
             {
@@ -110,12 +114,12 @@ extension ClusterSimulation {
                 links[p].acknowledgedAt = time
             }
         }
-        loseSilentSource(p, at: time)
+        checkSourceTimeout(p, at: time)
     }
 
-    private func loseSilentSource(_ p: Int, at time: Int64) {
-        let silence = clock.second(at: time) - nodes[p].replication.lastInteraction
-        if silence > nodes[p].conf.replicationTimeoutSeconds { loseSource(p, at: time) }
+    private func checkSourceTimeout(_ p: Int, at time: Int64) {
+        let silentSeconds = clock.second(at: time) - nodes[p].replication.lastInteraction
+        if silentSeconds > nodes[p].conf.replicationTimeoutSeconds { loseSource(p, at: time) }
     }
 
     /// Data of the master arrives at a replica.
@@ -128,8 +132,8 @@ extension ClusterSimulation {
         nodes[r].replication.lastInteraction = clock.second(at: time)
         // A replica forwards its source's stream unchanged. The depth limit stops cycles.
         guard depth < 3 else { return }
-        for next in 0..<count where next != p && follows(next, r) {
-            receiveStream(next, from: r, at: time, depth: depth + 1)
+        for subReplica in 0..<count where subReplica != p && follows(subReplica, r) {
+            receiveStream(subReplica, from: r, at: time, depth: depth + 1)
         }
     }
 
@@ -154,7 +158,7 @@ extension ClusterSimulation {
         servingChanged(at: time)
     }
 
-    /// Its data are from another shard: it reports offset 0 on the bus until it is in sync.
+    /// Makes a replica whose data is of no use to its master report offset 0 on the bus until it is in sync.
     func forgetOffset(_ p: Int, at time: Int64) {
         links[p].offset = 0
         links[p].offsetTime = time
@@ -220,10 +224,10 @@ extension ClusterSimulation {
         links[r].source = Int16(q)
         links[r].sourceGeneration = processes[q].generation
         // PING, AUTH or not, REPLCONF twice, PSYNC: five round trips through two event loops.
-        var duration: Int64 = 0
-        for _ in 0..<10 { duration += network.delay(r, q, &rng[r].replication) }
+        var handshakeDuration: Int64 = 0
+        for _ in 0..<10 { handshakeDuration += network.delay(r, q, &rng[r].replication) }
         switch network.synOutcome(from: r, to: q, at: time) {
-        case .arrives(let sent): scheduleStep(r, at: sent + duration)
+        case .arrives(let synSentAt): scheduleStep(r, at: synSentAt + handshakeDuration)
         case .unreachable(let end):
             links[r].state = .failing
             scheduleStep(r, at: end)
@@ -231,7 +235,7 @@ extension ClusterSimulation {
         }
     }
 
-    /// Nothing is scheduled at or after `never`.
+    /// Schedules `replicationStep` for the replica, unless the time is `never`.
     func scheduleStep(_ r: Int, at time: Int64) {
         guard time < ClusterSimulation.never else { return }
         events.schedule(
@@ -243,7 +247,7 @@ extension ClusterSimulation {
         guard links[r].step == step else { return }
         if links[r].state == .loading { return endLoading(r) }
         if links[r].state == .ended {
-            // A process that was stopped meanwhile reads it when it resumes.
+            // The source has closed the connection. A frozen replica notices that only when it resumes.
             if processes[r].state == .running { endStream(to: r, at: events.now) }
             return
         }
@@ -297,21 +301,22 @@ extension ClusterSimulation {
         beginFullSync(r, from: q)
     }
 
-    /// A known history, and an offset that the source's backlog still reaches back to.
+    /// Whether a partial resync is possible: the source knows the replica's history, and its backlog has the offset.
     private func canContinue(_ r: Int, from q: Int) -> Bool {
-        let requested = links[r].offset
-        let produced = offset(of: q, at: events.now)
-        return requested <= produced + 1 && produced - requested <= nodes[q].conf.replicationBacklogBytes
-            && links[r].history.canContinue(from: links[q].history, at: requested)
+        let replicaOffset = links[r].offset
+        let sourceOffset = offset(of: q, at: events.now)
+        return replicaOffset <= sourceOffset + 1
+            && sourceOffset - replicaOffset <= nodes[q].conf.replicationBacklogBytes
+            && links[r].history.canContinue(from: links[q].history, at: replicaOffset)
     }
 
-    /// If the history changes, its own replicas lose their link and reconnect.
+    /// Takes the source's replication ID in a full resync. If that changes the ID, the replicas of `r` must reconnect.
     func adoptHistory(_ r: Int, of q: Int) {
         if links[r].history.id != links[q].history.id { dropReplicas(of: r, at: events.now) }
         links[r].history.adopt(links[q].history)
     }
 
-    /// In sync with its source, which may have gone while the replica loaded.
+    /// Completes a resync. The source is -1 if it disappeared while the replica was loading.
     func connected(_ r: Int, partial: Bool) {
         let source = links[r].source
         links[r].state = .connected
@@ -336,7 +341,8 @@ extension ClusterSimulation {
             servingChanged(at: events.now)
         }
         linkChanged(at: events.now)
-        if faultTime > 0, events.now >= faultTime, links[r].flow.failures == 0, faults.isReturning(r) {
+        let isAfterFault = faultTime > 0 && events.now >= faultTime
+        if isAfterFault, links[r].flow.failures == 0, faults.isReturning(r) {
             outcome[.resynchronised] = events.now - faultTime
         }
     }

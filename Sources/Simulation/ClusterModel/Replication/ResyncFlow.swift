@@ -12,7 +12,7 @@ struct ResyncFlow: BitwiseCopyable {
     /// The bytes of the snapshot that were left at `time`.
     fileprivate var remaining = 0.0
     fileprivate var time: Int64 = 0
-    /// Bytes per second: now, and if it shared nothing.
+    /// The current transfer rate, and the rate without competing transfers, in bytes per second.
     fileprivate var rate = 0.0
     fileprivate var fullRate = 0.0
 }
@@ -24,6 +24,7 @@ extension ClusterSimulation {
     /// The load does not change, so a resync that has failed this often in a row keeps failing.
     private static let failuresInLoop: Int32 = 3
 
+    /// Starts an RDB transfer at the rate that finishes it at `end`. `shareBandwidth` may slow it down later.
     func beginFlow(to r: Int, from time: Int64, until end: Int64) {
         guard shardLoad.snapshotBytes > 0 else { return }
         let rate = shardLoad.snapshotBytes / Double(max(1, end - time)) * 1e9
@@ -37,24 +38,25 @@ extension ClusterSimulation {
     /// Divides each worker's link, in each direction, and the NFS server's link evenly among their transfers.
     func shareBandwidth(at time: Int64) {
         guard shardLoad.snapshotBytes > 0 else { return }
+        // Each transfer is identified by the replica that receives it.
         let transfers = (0..<count).filter { links[$0].state == .transfer && hasSource($0) }
-        let active = transfers.filter { isRunningFreely($0, at: time) && isReceivingRDB($0, at: time) }
+        let active = transfers.filter { isRunningUnblocked($0, at: time) && isReceivingRDB($0, at: time) }
         let betweenHosts = active.filter { !network.areOnOneHost($0, Int(links[$0].source)) }
-        let writingToDisk = active.count { !loadsFromSocket($0) }
+        let diskWriterCount = active.count { !loadsFromSocket($0) }
         for r in transfers {
             var rate = active.contains(r) ? links[r].flow.fullRate : 0
             let incoming = betweenHosts.count { network.areOnOneHost($0, r) }
             let outgoing = betweenHosts.count { network.areOnOneHost(Int(links[$0].source), Int(links[r].source)) }
             let transfersOnLink = betweenHosts.contains(r) ? max(incoming, outgoing) : 1
             if transfersOnLink > 1 { rate = min(rate, shardLoad.workerBandwidth / Double(transfersOnLink)) }
-            if writingToDisk > 1, !loadsFromSocket(r) {
-                rate = min(rate, shardLoad.storageBandwidth / Double(writingToDisk))
+            if diskWriterCount > 1, !loadsFromSocket(r) {
+                rate = min(rate, shardLoad.storageBandwidth / Double(diskWriterCount))
             }
             if rate != links[r].flow.rate { setRate(rate, of: r, at: max(time, links[r].flow.time)) }
         }
     }
 
-    private func isRunningFreely(_ p: Int, at time: Int64) -> Bool {
+    private func isRunningUnblocked(_ p: Int, at time: Int64) -> Bool {
         processes[p].state == .running && processes[p].stalledUntil <= time
     }
 
@@ -65,6 +67,7 @@ extension ClusterSimulation {
         links[r].flow.remaining = remaining
         links[r].flow.time = time
         links[r].flow.rate = rate
+        // Cancel the end that was scheduled for the old rate.
         links[r].step &+= 1
         guard rate > 0 else { return }
         let q = Int(links[r].source)
@@ -75,8 +78,8 @@ extension ClusterSimulation {
 
     /// Once a second, a source checks the replicas that it serves.
     func checkResyncs(from q: Int, at time: Int64) {
-        var isServing = false
-        var isSending = false
+        var hasResyncingReplica = false
+        var isSendingRDB = false
         for r in 0..<count where Int(links[r].source) == q && hasSource(r) {
             guard links[r].state == .transfer || links[r].state == .loading else { continue }
             let isStalled = links[r].state == .transfer && links[r].flow.rate == 0
@@ -84,13 +87,15 @@ extension ClusterSimulation {
                 note(q, at: time, "disconnects a replica that has read nothing for repl-timeout")
                 endStream(to: r, at: time)
             } else if survivesLimits(r, from: q, at: time) {
-                isServing = true
-                if links[r].state == .transfer { isSending = true }
+                hasResyncingReplica = true
+                if links[r].state == .transfer { isSendingRDB = true }
             }
         }
-        links[q].flow.isSource = isServing
+        links[q].flow.isSource = hasResyncingReplica
         // A child without replicas is killed.
-        if !isSending, nodes[q].conf.disklessSync { links[q].copies.childEnds = min(links[q].copies.childEnds, time) }
+        if !isSendingRDB, nodes[q].conf.disklessSync {
+            links[q].copies.childEnds = min(links[q].copies.childEnds, time)
+        }
         shareBandwidth(at: time)
     }
 
@@ -99,16 +104,17 @@ extension ClusterSimulation {
         Double(max(0, offset(of: q, at: time) - links[r].copies.datasetOffset))
     }
 
-    /// False if the source has reached a limit, which ends the resync.
+    /// Checks the writes buffered for a replica against the source's memory and client-output-buffer-limit. If either
+    /// is exceeded, it aborts the resync and returns false.
     func survivesLimits(_ r: Int, from q: Int, at time: Int64) -> Bool {
-        let pending = pendingStream(of: r, from: q, at: time)
+        let bufferedBytes = pendingStream(of: r, from: q, at: time)
         let limits = shardLoad.limits
         let memoryHeadroom = links[r].state == .transfer ? limits.masterWithChild : limits.master
-        if min(pending, limits.outputBuffer) > memoryHeadroom {
-            fail(r, .masterMemory)
+        if min(bufferedBytes, limits.outputBuffer) > memoryHeadroom {
+            recordFailure(r, .masterMemory)
             events.schedule(.starved(Int16(q), generation: processes[q].generation), at: max(time, events.now))
-        } else if pending > limits.outputBuffer {
-            fail(r, .outputBuffer)
+        } else if bufferedBytes > limits.outputBuffer {
+            recordFailure(r, .outputBuffer)
             note(q, at: time, "disconnects a replica during its full resync: client-output-buffer-limit is reached")
         } else {
             return true
@@ -117,18 +123,19 @@ extension ClusterSimulation {
         return false
     }
 
-    /// False if the replica is OOM-killed as it catches up. Its source may disconnect it instead.
+    /// Checks whether the writes buffered during the resync fit in the replica's memory. If not, it OOM-kills the
+    /// replica and returns false. A replica that its source disconnects first survives.
     func survivesLoading(_ r: Int) -> Bool {
         let q = Int(links[r].source)
         guard q >= 0, hasSource(r), survivesLimits(r, from: q, at: events.now),
             pendingStream(of: r, from: q, at: events.now) > shardLoad.limits.replica
         else { return true }
-        fail(r, .replicaMemory)
+        recordFailure(r, .replicaMemory)
         killForMemory(r)
         return false
     }
 
-    private func fail(_ r: Int, _ failure: ResyncFailure) {
+    private func recordFailure(_ r: Int, _ failure: ResyncFailure) {
         links[r].flow.failures += 1
         links[r].flow.failure = failure
     }

@@ -2,7 +2,8 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// The state of the cluster bus: awake, or asleep because no server can learn anything from it.
+/// An optimisation that stops simulating gossip while it can't change any server's view. The cluster bus is then said
+/// to be "at rest", and is put to sleep. `checkForRest` does that, and `noteChange` wakes it.
 ///
 /// Most of a long run is spent waiting for Kubernetes or for a resync, while the servers exchange pings that change
 /// nothing. While the bus sleeps, a server runs at most replicationCron. Anything that a server could notice wakes the
@@ -12,12 +13,12 @@ struct BusSleep {
     fileprivate(set) var since: Int64?
     /// The last time that something happened which a server could notice.
     fileprivate var lastChange: Int64 = 0
-    /// A check for rest is among the events.
+    /// A `restCheck` event is pending.
     fileprivate var isCheckScheduled = false
 
     /// Servers stop their timers after their next replicationCron; see `ParkedServers`.
     var parksServers: Bool = false
-    /// Without `skipsIdleGossip`: the bus would be asleep.
+    /// The bus would be asleep now, but sleeping is disabled (`skipsIdleGossip` is false).
     fileprivate var wouldSleep = false
     /// Without `skipsIdleGossip`: how often a server learned something while the bus would have slept. Tests require 0.
     fileprivate(set) var missedChanges = 0
@@ -30,7 +31,8 @@ struct BusSleep {
 }
 
 extension ClusterSimulation {
-    /// Pings could fail by themselves if servers are slow, and an AOF on slow storage is flushed in every tick.
+    /// Whether the model allows the bus to sleep at all. Servers must be fast enough that pings never time out by
+    /// themselves, every serverCron must run clusterCron, and the AOF must not need a flush in every serverCron.
     var canSleep: Bool { costs.isPrompt && cronPeriods.cluster == 1 && !storage.appendsSlowly }
 
     /// Call before anything that a server could notice: it wakes the bus, and keeps it awake for a while.
@@ -46,8 +48,8 @@ extension ClusterSimulation {
         noteChange()
     }
 
-    /// The bus stays awake from the first step of the scenario to the last, so that each fault meets pongs whose ages
-    /// have been free to spread out.
+    /// Schedules the first check for after the scenario's last step. Until then gossip is simulated, so that the pong
+    /// ages are realistic at each fault.
     func beginRestChecks() {
         let lastStep = scenario?.timeline.last?.at ?? 0
         if canSleep { scheduleRestCheck(at: faultTime + lastStep + BusSleep.quietTime) }
@@ -59,6 +61,8 @@ extension ClusterSimulation {
         events.schedule(.restCheck, at: time)
     }
 
+    /// Puts the bus to sleep if nothing has changed for a while and nothing is about to. Otherwise it checks again
+    /// later.
     func checkForRest() {
         sleep.isCheckScheduled = false
         let quietAt = sleep.lastChange + BusSleep.quietTime
@@ -72,23 +76,24 @@ extension ClusterSimulation {
     /// No server has anything to learn or to decide.
     var isBusAtRest: Bool {
         guard network.isFaultFree else { return false }
-        var running = 0
+        var runningCount = 0
         for p in 0..<count where processes[p].state == .running {
             passQuietTicks(p, until: now)
             guard nodes[p].isAtRest, isIdle(p) else { return false }
-            running += 1
+            runningCount += 1
         }
-        let time = wall(now)
+        let wallTime = wall(now)
         for p in 0..<count where processes[p].state == .running {
-            guard nodes[p].table.count == running + nodes[p].failedPeersWithoutSlots else { return false }
+            // The node table must list only running servers, and failed ones that own no slots.
+            guard nodes[p].table.count == runningCount + nodes[p].failedPeersWithoutSlots else { return false }
             for q in 0..<count where q != p && processes[q].state == .running {
-                guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: time) else { return false }
+                guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: wallTime) else { return false }
             }
         }
         return !awaitsMigration
     }
 
-    /// A server that loads an RDB leaves its pending work until it has finished.
+    /// Whether a server has no pending work, shutdown or long wait. Work that waits for an RDB to load does not count.
     func isIdle(_ p: Int) -> Bool {
         (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
             && max(processes[p].busyUntil, processes[p].stalledUntil) <= now + Self.longWait
@@ -112,9 +117,10 @@ extension ClusterSimulation {
         guard let since = sleep.since else { return }
         sleep.since = nil
         unparkServers()
-        let pause = (now - since + 500_000_000) / 1_000_000_000 * 1000
+        let sleptSeconds = (now - since + 500_000_000) / 1_000_000_000
+        let sleptMilliseconds = sleptSeconds * 1000
         for p in 0..<count where processes[p].state == .running {
-            nodes[p].resume(after: pause, at: wall(now)) { node in
+            nodes[p].resume(after: sleptMilliseconds, at: wall(now)) { node in
                 let q = recorder.process(of: node, count: count)
                 return q < 0 ? nil : offset(of: q, at: now)
             }
@@ -125,7 +131,7 @@ extension ClusterSimulation {
 }
 
 extension Event {
-    /// Whether a server could notice it. Those that only may lead to a change call `noteChange` when they do.
+    /// Whether the event always wakes the bus. The handlers of the others call `noteChange` if they change something.
     var isChange: Bool {
         switch self {
         case .arrive, .wake, .connectDone, .closed, .acknowledged, .restCheck: false

@@ -5,7 +5,8 @@ import RedisCluster
 import Synchronization
 import SystemModel
 
-/// The pong ages of long-running idle clusters, from which runs begin.
+/// A cache of warmed-up gossip states, which saves each run from simulating its own warm-up. A state consists of the
+/// pong ages: the time since each server last got a pong from each other one.
 ///
 /// A healthy cluster needs about a minute of gossip to reach its steady state, and only the ages of its pongs show
 /// that. They don't depend on the fault, the roles or the platform. So one idle cluster is simulated for eight runs,
@@ -57,23 +58,27 @@ package final class SharedWarmUps: Sendable {
 
     private struct Stopped: Error {}
 
-    /// Nil if `shouldStop` became true.
+    /// The state from which a run starts, simulating its idle cluster if necessary; nil if `shouldStop` became true.
     func state(ofRun run: Int, _ model: SystemModel, seed: UInt64, shouldStop: @escaping @Sendable () -> Bool) -> State?
     {
         // Runs 0 to 15 take the first state of idle clusters 0 to 15, runs 16 to 31 their second state, and so on. Run
         // 128 begins with cluster 16.
-        let turn = run / Self.interleavedClusters
+        let round = run / Self.interleavedClusters
+        let (clusterGroup, stateIndex) = round.quotientAndRemainder(dividingBy: Self.statesPerCluster)
+        let clusterNumber = clusterGroup * Self.interleavedClusters + run % Self.interleavedClusters
         let conf = model.conf
         let key = Key(
             servers: model.shape.nodes, engine: model.engine, nodeTimeout: conf.nodeTimeout,
             pingInterval: conf.pingInterval, gossipPercentage: conf.gossipPercentage, hz: conf.hz, seed: seed,
-            number: turn / Self.statesPerCluster * Self.interleavedClusters + run % Self.interleavedClusters)
-        return try? entry(for: key).value { try simulate(key, shouldStop) }[turn % Self.statesPerCluster]
+            number: clusterNumber)
+        let states = try? entry(for: key).value { try simulate(key, shouldStop) }
+        return states?[stateIndex]
     }
 
+    /// Finds or creates the cache entry, evicting the oldest if the cache is full.
     private func entry(for key: Key) -> Once<[State]> {
-        let bytes = Self.statesPerCluster * key.servers * key.servers * MemoryLayout<Int32>.size
-        let capacity = min(1024, Self.maxCachedBytes / bytes)
+        let bytesPerEntry = Self.statesPerCluster * key.servers * key.servers * MemoryLayout<Int32>.size
+        let capacity = min(1024, Self.maxCachedBytes / bytesPerEntry)
         return cache.withLock { cache in
             if let known = cache.states[key] { return known }
             while cache.keys.count >= capacity { cache.states[cache.keys.removeFirst()] = nil }
@@ -87,18 +92,18 @@ package final class SharedWarmUps: Sendable {
     /// Warms up one idle cluster, and takes its states 2 to 4 s apart.
     private func simulate(_ key: Key, _ shouldStop: @escaping @Sendable () -> Bool) throws -> [State] {
         var random = RandomStream(seed: key.seed, runNumber: UInt64(key.number), purpose: .warmUp, entity: 0)
-        let idle = ClusterSimulation(model: key.idleModel, scenario: nil, seed: random.next())
-        idle.skipsIdleGossip = false
-        idle.shouldStop = shouldStop
-        idle.prepare(0)
-        var second = idle.clock.second(at: idle.faultTime) + 1
+        let idleCluster = ClusterSimulation(model: key.idleModel, scenario: nil, seed: random.next())
+        idleCluster.skipsIdleGossip = false
+        idleCluster.shouldStop = shouldStop
+        idleCluster.prepare(0)
+        var sampleSecond = idleCluster.clock.second(at: idleCluster.faultTime) + 1
         let states = (0..<Self.statesPerCluster).map { _ in
-            idle.runUnlessStopped(until: idle.clock.start(ofSecond: second))
-            second += 2 + Int64(random.below(3))
-            return State(pongAges: idle.pongAges, traffic: idle.network.traffic.rest)
+            idleCluster.runUnlessStopped(until: idleCluster.clock.start(ofSecond: sampleSecond))
+            sampleSecond += 2 + Int64(random.below(3))
+            return State(pongAges: idleCluster.pongAges, traffic: idleCluster.network.traffic.rest)
         }
-        if idle.isAbandoned { throw Stopped() }
-        cache.withLock { [events = idle.eventsDispatched] in $0.eventCounts[key] = events }
+        if idleCluster.isAbandoned { throw Stopped() }
+        cache.withLock { [events = idleCluster.eventsDispatched] in $0.eventCounts[key] = events }
         return states
     }
 }
@@ -120,7 +125,7 @@ extension SharedWarmUps.Key {
 }
 
 extension ClusterSimulation {
-    /// A ping that is on its way counts as answered.
+    /// The current pong ages, laid out as in `State.pongAges`. A ping in flight counts as just answered.
     fileprivate var pongAges: [Int32] {
         let time = wall(now)
         return (0..<count * count).map { position in
@@ -134,24 +139,26 @@ extension ClusterSimulation {
     /// Lets the bus of a healthy cluster sleep through the warm-up, with the pong ages of a shared one. Replication,
     /// probes and operators run as usual.
     ///
-    /// The servers take the places of the idle cluster's in random order, and keep their own tick phases. Those decide
-    /// whether elections collide, so runs that share a warm-up are not slow together.
+    /// The servers are mapped to those of the idle cluster at random, and keep their own serverCron phases. The phases
+    /// decide whether elections collide, so runs that share a warm-up do not have correlated failover times.
     func adoptSharedWarmUp() {
-        guard canSleep, beginning == nil, count <= SharedWarmUps.maxServers,
-            (0..<count).allSatisfy({ processes[$0].state == .running && traits[$0].conf.pings(like: model.conf) }),
-            traits.allSatisfy({ $0.engine == model.engine }), isBusAtRest
-        else { return }
+        let isReplay = beginning != nil
+        guard canSleep, !isReplay, count <= SharedWarmUps.maxServers else { return }
+        let matchesIdleCluster = (0..<count).allSatisfy { p in
+            processes[p].state == .running && traits[p].conf.pings(like: model.conf) && traits[p].engine == model.engine
+        }
+        guard matchesIdleCluster, isBusAtRest else { return }
         guard skipsIdleGossip else { return pretendToSleep() }
         guard let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed, shouldStop: shouldStop) else {
             isAbandoned = true
             return
         }
         var random = stream(.warmUp, 1)
-        let positions = random.shuffled(Array(0..<count))
+        let idleIndices = random.shuffled(Array(0..<count))
         let start = clock.start(ofSecond: clock.second(at: 0))
         for p in 0..<count {
             for q in 0..<count where q != p {
-                let age = Milliseconds(state.pongAges[positions[p] * count + positions[q]])
+                let age = Milliseconds(state.pongAges[idleIndices[p] * count + idleIndices[q]])
                 nodes[p].table.record(pongOf: nodes[p].table.index(of: processes[q].nodeID), at: wall(start) - age)
             }
         }

@@ -10,8 +10,10 @@ import SystemModel
 /// process until the fsync is done. With `always`, the main thread runs an fsync after each write. With `no`, there is
 /// no fsync.
 ///
-/// Seconds are those of the wall clock, and so the same for all servers. Since Redis 7.4 and Valkey 8.0 each server
-/// counts its own, from its last fsync on.
+/// Older versions count wall-clock seconds, which are the same for all servers. Since Redis 7.4 and Valkey 8.0 each
+/// server counts seconds from its own last fsync (`countsFromLastFsync`).
+///
+/// Fields that end in `Second` hold the number of such a second. The others are simulated times in ns.
 struct AppendOnlyFile: BitwiseCopyable {
     /// The instant from which this server counts its own seconds.
     fileprivate var fsyncOrigin: Int64 = 0
@@ -76,18 +78,18 @@ extension Storage {
     /// under way then, so the main thread does not wait.
     mutating func resumeFsyncs(_ p: Int, at time: Int64) {
         guard appendFsync == .everysec, logs[p].fsyncEnds <= time else { return }
-        let shift = max(0, (time - logs[p].fsyncBegan) / Self.second - 1) * Self.second
-        logs[p].previousFsyncBegan += shift
-        logs[p].fsyncBegan += shift
-        logs[p].dirtySince += shift
+        let skippedTime = max(0, (time - logs[p].fsyncBegan) / Self.second - 1) * Self.second
+        logs[p].previousFsyncBegan += skippedTime
+        logs[p].fsyncBegan += skippedTime
+        logs[p].dirtySince += skippedTime
         _ = flushEverySecond(p, isWritten: true, at: time, now: time)
     }
 
     /// An outage or its backlog may hold up the next flush.
     func mayDelayAppend(_ p: Int, at time: Int64) -> Bool {
-        appends
-            && (logs[p].fsyncEnds > time + Self.second / 2
-                || server.outages.contains { $0.hits[p] && time < $0.resumes })
+        guard appends else { return false }
+        let hasSlowFsync = logs[p].fsyncEnds > time + Self.second / 2
+        return hasSlowFsync || server.outages.contains { $0.hits[p] && time < $0.resumes }
     }
 
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
@@ -123,16 +125,18 @@ extension Storage {
         -> AppendOnlyFile.Flush
     {
         let second = second(p, at: time)
-        let busyUntil = logs[p].fsyncEnds
-        if busyUntil > time {
-            if logs[p].postponedUntil == 0 { return isWritten ? postpone(p, second, at: time, now: now) : .done }
+        let fsyncEnd = logs[p].fsyncEnds
+        if fsyncEnd > time {
+            if !isWritePostponed(p) { return isWritten ? postpone(p, second, at: time, now: now) : .done }
             guard time >= logs[p].postponedUntil else { return .done }
+            // The write can't be postponed any longer, so it blocks until the fsync ends.
             logs[p].postponedUntil = 0
-            logs[p].appendDue = busyUntil
-            beginSync(p, self.second(p, at: busyUntil), at: busyUntil, now: now)
-            return .blocks(until: busyUntil)
+            logs[p].appendDue = fsyncEnd
+            beginSync(p, self.second(p, at: fsyncEnd), at: fsyncEnd, now: now)
+            return .blocks(until: fsyncEnd)
         }
-        if logs[p].postponedUntil != 0 { logs[p].appendDue = time }
+        // No fsync is running, so a postponed write is made now.
+        if isWritePostponed(p) { logs[p].appendDue = time }
         logs[p].postponedUntil = 0
         if second > logs[p].appendSecond, isWritten {
             // The first write of a new second, or at least the first since the process was last accessed.
@@ -143,11 +147,13 @@ extension Storage {
         return .done
     }
 
-    /// Postpones a write during an fsync: until the second after next, or for two seconds if the server counts its own.
+    /// Postpones a write during an fsync by up to two seconds. Returns `.done` if the process needs no wake-up for it,
+    /// as when the fsync ends first.
     private mutating func postpone(_ p: Int, _ second: Int64, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
         logs[p].postponedUntil = countsFromLastFsync ? time + 2 * Self.second : clock.start(ofSecond: second + 2)
-        let limit = logs[p].postponedUntil + untilNextWrite(p)
-        return logs[p].fsyncEnds > limit && limit > now ? .postponed(until: limit) : .done
+        let forcedWriteAt = logs[p].postponedUntil + untilNextWrite(p)
+        let needsWakeUp = logs[p].fsyncEnds > forcedWriteAt && forcedWriteAt > now
+        return needsWakeUp ? .postponed(until: forcedWriteAt) : .done
     }
 
     /// The first write of a second hands its fsync to the background thread. The fsync starts at that write, which may
@@ -184,7 +190,8 @@ extension Storage {
     /// The dirty bytes in the kernel: everything written since the last fsync.
     func dirtyBytes(_ p: Int, at time: Int64) -> Int {
         guard appends, appendFsync != .always else { return 0 }
-        return Int(Double(min(max(time - logs[p].dirtySince, 0), Self.maxDirtyTime)) * bytesPerNanosecond)
+        let dirtyTime = min(max(time - logs[p].dirtySince, 0), Self.maxDirtyTime)
+        return Int(Double(dirtyTime) * bytesPerNanosecond)
     }
 
     /// The time up to which all writes have reached the kernel, which keeps what a killed process has written; only a
@@ -201,18 +208,18 @@ extension Storage {
         case .no:
             // The kernel writes back pages that have been dirty for 30 s, and checks every 5 s (the defaults of
             // vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs).
-            let cycle = 30e9 + 5e9 * rng[p].uniform()
-            return time - Int64(rng[p].uniform() * cycle)
+            let writebackPeriod = 30e9 + 5e9 * rng[p].uniform()
+            return time - Int64(rng[p].uniform() * writebackPeriod)
         case .everysec where appends:
             return logs[p].fsyncEnds > time ? logs[p].previousFsyncBegan : logs[p].fsyncBegan
         case .everysec:
             // A local disk's background fsync: it begins with the first write of each second.
-            let second =
+            let secondStart =
                 countsFromLastFsync
                 ? time - Int64(rng[p].uniform() * Double(Self.second)) : clock.start(ofSecond: clock.second(at: time))
-            let first = second + Distribution.exponential(mean: 1e9 / load).sample(&rng[p])
-            let end = syncEnd(p, bytes: 1, at: first, now: time)
-            return time >= end ? min(first, time) : second - Self.second
+            let firstWrite = secondStart + Distribution.exponential(mean: 1e9 / load).sample(&rng[p])
+            let fsyncEnd = syncEnd(p, bytes: 1, at: firstWrite, now: time)
+            return time >= fsyncEnd ? min(firstWrite, time) : secondStart - Self.second
         }
     }
 }

@@ -9,6 +9,7 @@ import SystemModel
 /// fsync is stuck. The end of an outage is known when it begins, so the end of a wait is computed at its start.
 ///
 /// Times are simulated ns. `now` is the simulation's time, and `time` the calling process's, which may be ahead.
+/// `p` is that process's index. Functions named `...End` simulate an operation and return the time at which it ends.
 struct Storage {
     /// A flush of up to a page goes out as one stable WRITE; more goes as unstable WRITEs and a COMMIT.
     static let pageBytes = 4096
@@ -25,9 +26,11 @@ struct Storage {
     let load: Double
     /// The time from any instant to a process's next write.
     let nextWrite: Distribution
+    /// The rate at which the AOF grows.
     let bytesPerNanosecond: Double
     /// nodes.conf is replaced by a new file instead of being rewritten in place.
     let replacesNodesConf: Bool
+    /// The main thread does not wait for saves of nodes.conf.
     let savesInBackground: Bool
     /// `everysec` counts from each server's last fsync on.
     let countsFromLastFsync: Bool
@@ -72,7 +75,7 @@ struct Storage {
         rng = Array(repeating: RandomStream(key: 0), count: count)
     }
 
-    /// For the next run.
+    /// Resets all volumes and outages for the next run.
     ///
     /// - Parameters:
     ///   - serverRNG: the NFS server's random stream.
@@ -89,20 +92,21 @@ struct Storage {
         }
     }
 
-    /// Begins the outage that the caller describes, and determines its recovery.
+    /// Starts an outage, and draws the delays after its end with which requests and opens are answered again.
     mutating func add(_ outage: Outage) {
         var outage = outage
-        let thaw = server.settings.thaw.sample(&outageRNG)
-        let grace = server.settings.grace.sample(&outageRNG)
+        let delayAfterStall = server.settings.thaw.sample(&outageRNG)
+        let gracePeriod = server.settings.grace.sample(&outageRNG)
         if outage.until < ClusterSimulation.never {
             switch outage.kind {
             case .slow, .drop: break
-            case .stall: outage.resumes += thaw
-            case .restart: outage.resumes += grace
+            case .stall: outage.resumes += delayAfterStall
+            case .restart: outage.resumes += gracePeriod
             }
         }
         outage.opensResume = outage.resumes
-        // A client that is gone does not reclaim: the grace period, in which opens are blocked, takes its full time.
+        // A restarted NFS server blocks opens until all clients have reclaimed their locks. A client that is gone never
+        // does, so the grace period then takes its full time.
         if case .restart = outage.kind, outage.until < ClusterSimulation.never,
             volumes.contains(where: { $0.awaitsClient(at: outage.until) })
         {
@@ -114,7 +118,7 @@ struct Storage {
     /// Since when the volume of `p` has been unavailable; `time` if it is available.
     func awaySince(_ p: Int, at time: Int64) -> Int64 { server.awaySince(p, at: time) }
 
-    /// The process of `p` now runs on a host that can be reached.
+    /// Exempts `p` from the outages of its old host, because it restarts on another one.
     mutating func leaveOutagesOfHost(_ p: Int) { server.leaveOutagesOfHost(p) }
 
     /// True if a request of `p` at `time` would get no answer for now.
@@ -148,9 +152,9 @@ struct Storage {
             end = renameEnd(p, at: end, now: now)
             return fsync ? end + disk.sync.sample(&rng[p]) : end
         }
-        let opened = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
-        let closed = closeEnd(p, dirty: bytes, at: opened, now: now)
-        return renameEnd(p, at: closed, now: now)
+        let openedAt = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
+        let closedAt = closeEnd(p, dirty: bytes, at: openedAt, now: now)
+        return renameEnd(p, at: closedAt, now: now)
     }
 
     /// When an fsync of `bytes` dirty bytes of the AOF is done.
@@ -161,8 +165,8 @@ struct Storage {
     /// When the close of a file's last descriptor is done: dirty pages are flushed first (close-to-open).
     mutating func closeEnd(_ p: Int, dirty: Int, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else { return time }
-        let flushed = flushEnd(p, bytes: dirty, at: time, now: now)
-        return server.reply(to: .close, of: p, at: flushed, now: now, &rng[p])
+        let flushedAt = flushEnd(p, bytes: dirty, at: time, now: now)
+        return server.reply(to: .close, of: p, at: flushedAt, now: now, &rng[p])
     }
 
     /// When dirty pages are on stable storage.
@@ -171,8 +175,8 @@ struct Storage {
         if bytes <= Storage.pageBytes {
             return server.reply(to: .stableWrite(bytes), of: p, at: time, now: now, &rng[p])
         }
-        let written = server.reply(to: .unstableWrite(bytes), of: p, at: time, now: now, &rng[p])
-        return server.reply(to: .commit, of: p, at: written, now: now, &rng[p])
+        let writtenAt = server.reply(to: .unstableWrite(bytes), of: p, at: time, now: now, &rng[p])
+        return server.reply(to: .commit, of: p, at: writtenAt, now: now, &rng[p])
     }
 
     /// When a starting process has opened, locked and read nodes.conf.
@@ -192,11 +196,11 @@ struct Storage {
             : time + disk.save.sample(&rng[p])
     }
 
-    /// When a whole small file is written and safe: an RDB without data.
+    /// When a small file, such as an RDB without data, has been written, synced and renamed into place.
     mutating func fileEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else { return time + disk.save.sample(&rng[p]) + disk.sync.sample(&rng[p]) }
-        let opened = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
-        let closed = closeEnd(p, dirty: bytes, at: opened, now: now)
-        return renameEnd(p, at: closed, now: now)
+        let openedAt = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
+        let closedAt = closeEnd(p, dirty: bytes, at: openedAt, now: now)
+        return renameEnd(p, at: closedAt, now: now)
     }
 }

@@ -2,7 +2,8 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// The storage requests for which processes wait.
+/// Connects the server processes to `Storage`, which computes when each file operation ends. These functions make
+/// process `p` wait until then. Times are simulated ns.
 extension ClusterSimulation {
     /// Writes nodes.conf on the main thread; returns when the thread is free again.
     func save(_ p: Int, fsync: Bool, at time: Int64) -> Int64 {
@@ -21,8 +22,8 @@ extension ClusterSimulation {
     func flushAppendOnly(_ p: Int, _ time: inout Int64) {
         switch storage.flushAOF(p, isWritten: writesReach(p), at: time, now: events.now) {
         case .done: break
-        case .postponed(let limit):
-            events.schedule(.wake(Int16(p), generation: processes[p].generation), at: limit)
+        case .postponed(let forcedWriteAt):
+            events.schedule(.wake(Int16(p), generation: processes[p].generation), at: forcedWriteAt)
         case .blocks(let end):
             stall(p, from: time, until: end)
             time = end
@@ -30,6 +31,7 @@ extension ClusterSimulation {
     }
 
     /// SIGTERM's last writes: the AOF is fsynced, and an RDB saved if save points exist; Valkey saves nodes.conf too.
+    /// Returns the time at which they are done.
     func shutdownWrites(_ p: Int, at time: Int64) -> Int64 {
         var end = time
         if nodes[p].conf.appendOnly {
@@ -69,18 +71,18 @@ extension ClusterSimulation {
     /// step: either all do (recovery after 7.1 s) or none does (8.5 s).
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
-        let closed = storage.closeFiles(p, at: time, now: events.now)
+        let filesClosedAt = storage.closeFiles(p, at: time, now: events.now)
         if !storage.hasShutDown(p, at: events.now) {
-            keepPortOpen(p, until: closed)
-        } else if closed < ClusterSimulation.never {
+            keepPortOpen(p, until: filesClosedAt)
+        } else if filesClosedAt < ClusterSimulation.never {
             // The process ends once its files are closed.
-            events.schedule(.portClosed(Int16(p), generation: processes[p].generation), at: closed)
+            events.schedule(.portClosed(Int16(p), generation: processes[p].generation), at: filesClosedAt)
         }
         return true
     }
 
-    /// The process may restart on another host, whatever happened to this one. Behind a partition the old server keeps
-    /// running but is no longer simulated; its only effect on its successor is that it writes to the same files.
+    /// Detaches a server from its lost host, so that it can restart on another. Behind a partition the old process
+    /// keeps running, but is no longer simulated, except that it writes to the same files as its successor.
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
             note(p, "its server keeps running behind the partition")

@@ -1,12 +1,14 @@
-/// A process's files, wherever they are kept.
+/// The state of one server's data directory: the lock on nodes.conf, and which files are lost or damaged.
+///
+/// On NFS, a server behind a partition may keep running while its replacement starts on the same files. The old server
+/// is then "unfenced": once it reaches the NFS server again, both write to one AOF.
 struct Volume {
     fileprivate var lock = NodesConfLock()
     /// Length of nodes.conf in bytes.
     fileprivate var configLength = 0
-    /// An earlier server on these files still runs on another host, which becomes reachable again at that instant;
-    /// nothing fences it. -1 if there is none.
+    /// When the host of an unfenced server reaches the NFS server again, in ns; -1 if there is no such server.
     fileprivate var unfencedReturnsAt: Int64 = -1
-    /// The present server has appended while a stray one was running.
+    /// The current server has appended to the AOF while an unfenced one was running.
     fileprivate var appendedWhileUnfenced = false
     /// The files that will be missing at the server's next start.
     fileprivate var lost: LostFiles = []
@@ -57,8 +59,8 @@ extension Storage {
     /// A starting server opens and locks nodes.conf.
     mutating func open(_ p: Int, by host: Int, at now: Int64) -> Opening {
         guard onNFS else { return .opened }
-        let usable = usableAfter(p, now)
-        guard usable == now else { return .away(until: usable) }
+        let usableAt = usableAfter(p, now)
+        guard usableAt == now else { return .away(until: usableAt) }
         guard !volumes[p].isDamaged(at: now) else { return .damaged }
         let hasUnfencedWriter = volumes[p].lock.holderStillRuns
         switch volumes[p].lock.request(by: Int16(host), at: now, server.settings, &rng[p]) {
@@ -87,11 +89,11 @@ extension Storage {
         return replaceEnd(p, bytes: bytes, fsync: fsync, at: time, now: now)
     }
 
-    /// When the AOF of a dying process is closed; its lock on nodes.conf goes after that.
+    /// Closes a dying process's AOF, and then releases its lock on nodes.conf. Returns when the AOF is closed.
     mutating func closeFiles(_ p: Int, at time: Int64, now: Int64) -> Int64 {
-        let closed = closeEnd(p, dirty: 0, at: time, now: now)
-        volumes[p].lock.release(at: closeEnd(p, dirty: 0, at: closed, now: now))
-        return closed
+        let aofClosedAt = closeEnd(p, dirty: 0, at: time, now: now)
+        volumes[p].lock.release(at: closeEnd(p, dirty: 0, at: aofClosedAt, now: now))
+        return aofClosedAt
     }
 
     /// Records that a server finished its shutdown writes at `time`.
@@ -121,7 +123,7 @@ extension Storage {
 
     mutating func lose(_ files: LostFiles, of p: Int) { volumes[p].lost.formUnion(files) }
 
-    /// Starts a new incarnation with the existing files. Returns the files that were missing.
+    /// Returns the files that a starting server finds missing, and clears that record, since the server creates them.
     mutating func beginFiles(of p: Int) -> LostFiles {
         defer { volumes[p].lost = [] }
         return volumes[p].lost

@@ -9,13 +9,15 @@ import SystemModel
 struct Availability {
     /// By slot range: the time in which no master accepts its writes.
     private(set) var parts: [Downtime] = []
-    /// The server of each part; -1 if there is none.
+    /// The process that accepts each part's writes; -1 if none does.
     private(set) var servers: [Int] = []
     /// The current or last server of each part; -1 if it never had one.
     private(set) var holders: [Int] = []
-    /// The downtime of any part: for writes, for reads from masters, and for reads from any server.
+    /// The time in which at least one part accepts no writes.
     private(set) var any = Downtime()
+    /// The time in which at least one part can't be read from its master.
     private(set) var reads = Downtime()
+    /// The time in which at least one part can't be read from its master or any replica.
     private(set) var readsWithReplicas = Downtime()
     /// Processes that accept writes: their offsets grow under load.
     private var isAcceptingWrites: [Bool] = []
@@ -24,6 +26,7 @@ struct Availability {
     /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
     var shardHistory = ShardHistory()
+    /// Never read. It makes the compiler pass this struct by address instead of copying it for each call.
     private let passedByAddress = PassedByAddress()
 
     private enum Readers: UInt8 { case none, replicas, master }
@@ -150,19 +153,19 @@ extension ClusterSimulation {
     func isWithMajority(_ p: Int, at time: Int64) -> Bool {
         if network.isFaultFree { return true }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
-        var reached = 0
-        for q in 0..<count where q == p || network.cutUntil(p, q, at: time) == nil { reached += 1 }
+        var reachableCount = 0
+        for q in 0..<count where q == p || network.cutUntil(p, q, at: time) == nil { reachableCount += 1 }
         // In an even split the first node's side counts, so that one side always has clients.
-        if reached * 2 == count { return p == 0 || network.cutUntil(p, 0, at: time) == nil }
-        return reached * 2 > count
+        if reachableCount * 2 == count { return p == 0 || network.cutUntil(p, 0, at: time) == nil }
+        return reachableCount * 2 > count
     }
 
     /// A running master whose cluster_state is ok, whose writes are not paused and which has enough good replicas.
     private func acceptsWrites(_ p: Int, at time: Int64) -> Bool {
-        processes[p].state == .running && nodes[p].isMaster && nodes[p].stateIsOk
-            && processes[p].writesPausedUntil <= time && processes[p].stalledUntil <= time
-            && !faults.hasFullDisk(p, at: time)
-            && hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
+        guard processes[p].state == .running, nodes[p].isMaster, nodes[p].stateIsOk else { return false }
+        let isBlocked = processes[p].writesPausedUntil > time || processes[p].stalledUntil > time
+        guard !isBlocked, !faults.hasFullDisk(p, at: time) else { return false }
+        return hasGoodReplicas(p) && !traits[p].refusesWrites && !isStuckImporting(p)
     }
 
     /// A master ignores new claims on a slot that it is importing (clusterUpdateSlotsConfigWith). After a failover of
@@ -183,7 +186,7 @@ extension ClusterSimulation {
         return nodes[p].isMaster || nodes[p].replication.linkUp || nodes[p].conf.servesStaleData
     }
 
-    /// A replica that serves no stale data has lost its link, or has one again.
+    /// Call when a replication link goes up or down. That affects reads only with `replica-serve-stale-data no`.
     func linkChanged(at time: Int64) { if !model.conf.servesStaleData { servingChanged(at: time) } }
 
     /// Computes the downtime totals at the horizon.

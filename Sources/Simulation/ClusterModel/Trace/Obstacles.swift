@@ -2,7 +2,10 @@ import DiscreteEvent
 import RedisCluster
 import SystemModel
 
-/// Diagnoses why a run did not recover. A part is a range of slots with one owner.
+/// Diagnoses why a run did not recover, from the state at its end.
+///
+/// A part is a range of slots with one owner. `p` and `q` are process indices. A process `isRenamed` if it lost its
+/// nodes.conf and restarted with a new node ID.
 extension ClusterSimulation {
     /// The most fundamental cause: first those of the whole cluster, then those of one part that refuses writes.
     func obstacle() -> Outcome.Obstacle {
@@ -14,15 +17,15 @@ extension ClusterSimulation {
                 hanging.contains { processes[$0].stalledUntil > inOneSecond } || storage.isAway(p, at: events.now)
             return waitsForStorage ? .storageAway : .busy
         }
-        if !isCutPermanently, !isConnectedByAddresses { return .addressesLost }
+        if !hasPermanentPartition, !isConnectedByAddresses { return .addressesLost }
         let unserved = availability.unservedParts
         if unserved.contains(where: isOOMKilledOnLoad) { return .outOfMemory }
         if unserved.contains(where: awaitsNames) { return .awaitsNames }
         if unserved.contains(where: isProbeLooping) { return .stoppedByProbe }
-        // With full coverage required, one part without a master stops all of them. That part is the cause, not the
+        // With cluster-require-full-coverage, one part without a master stops all others, so look for such a part
         // first.
         guard let part = unserved.first(where: { owner(of: $0) == nil }) ?? unserved.first else {
-            if isCutPermanently { return .cutOff }
+            if hasPermanentPartition { return .cutOff }
             return (0..<count).contains { processes[$0].isRenamed } ? .filesLost : .notYet
         }
         guard maxReachableVoters >= shape.quorum else {
@@ -32,7 +35,7 @@ extension ClusterSimulation {
         if traits[master].refusesWrites { return .refusesWrites }
         if isStuckImporting(master) { return .stuckImport }
         if faults.hasFullDisk(master, at: events.now) { return .diskFull }
-        if isCutPermanently { return .cutOff }
+        if hasPermanentPartition { return .cutOff }
         return hasGoodReplicas(master) ? .notYet : .tooFewReplicas
     }
 
@@ -42,7 +45,8 @@ extension ClusterSimulation {
         if candidates.isEmpty { return whyNoReplica(of: part) }
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
             if model.defect == .refusedReplicas { return .replicasRefused }
-            // The simulation gives stale data to every replica that the input shows as unable to take over.
+            // Replicas that the input shows as unable to take over are all simulated as having stale data. Report stale
+            // data only if that is the real reason for at least one.
             let impaired = model.impairedReplicas
             return candidates.allSatisfy { impaired[$0]?.isOnlyStaleData == false } ? .noReplicaLeft : .dataTooOld
         }
@@ -99,30 +103,34 @@ extension ClusterSimulation {
         network.cutUntil(a, b, at: events.now) == ClusterSimulation.never
     }
 
-    private var isCutPermanently: Bool {
-        (0..<count).contains { a in isRunning(a) && (0..<count).contains { isRunning($0) && isCutPermanently(a, $0) } }
+    private var hasPermanentPartition: Bool {
+        (0..<count).contains { p in
+            isRunning(p) && (0..<count).contains { q in isRunning(q) && isCutPermanently(p, q) }
+        }
     }
 
     /// Every running node can find every other, possibly through third nodes: a node that knows another's current
     /// address pings it and so becomes known to it. A node that starts without peers doesn't count.
     private var isConnectedByAddresses: Bool {
         let running = (0..<count).filter { isRunning($0) && nodes[$0].table.count > 1 }
-        var isFound = [Bool](repeating: false, count: count)
-        var found: [Int] = []
-        func find(_ p: Int) {
-            isFound[p] = true
-            found.append(p)
+        // A breadth-first search from the first running node.
+        var isVisited = [Bool](repeating: false, count: count)
+        var visited: [Int] = []
+        func visit(_ p: Int) {
+            isVisited[p] = true
+            visited.append(p)
         }
-        if let first = running.first { find(first) }
-        var next = 0
-        while next < found.count, found.count < running.count {
-            let p = found[next]
-            next += 1
-            for q in running where !isFound[q] && (knowsAddress(q, of: p) || knowsAddress(p, of: q)) { find(q) }
+        if let first = running.first { visit(first) }
+        var queueHead = 0
+        while queueHead < visited.count, visited.count < running.count {
+            let p = visited[queueHead]
+            queueHead += 1
+            for q in running where !isVisited[q] && (knowsAddress(q, of: p) || knowsAddress(p, of: q)) { visit(q) }
         }
-        return found.count == running.count
+        return visited.count == running.count
     }
 
+    /// Whether the node table of `p` has the current address of `q`.
     private func knowsAddress(_ p: Int, of q: Int) -> Bool {
         let index = nodes[p].table.index(of: processes[q].nodeID)
         return index != noPeer && nodes[p].table.peers[Int(index)].address == network.addresses[q]
@@ -136,9 +144,9 @@ extension ClusterSimulation {
 
     /// Half of the masters or more were on one worker that is gone.
     private var majorityWasTogether: Bool {
-        let gone = (0..<count).filter { !isRunning($0) && isMasterWithSlots($0) && workerIsLost(of: $0) }
-        return gone.contains { p in
-            !Quorum(of: shape.masters).isKept(losing: gone.count { network.areOnOneHost($0, p) })
+        let lostMasters = (0..<count).filter { !isRunning($0) && isMasterWithSlots($0) && workerIsLost(of: $0) }
+        return lostMasters.contains { p in
+            !Quorum(of: shape.masters).isKept(losing: lostMasters.count { network.areOnOneHost($0, p) })
         }
     }
 
@@ -152,17 +160,17 @@ extension ClusterSimulation {
         }
     }
 
-    /// Its replicas may all have been lost with its worker, or with the workers around it.
+    /// Why a part has neither a running master nor a running replica.
     private func whyNoReplica(of part: Int) -> Outcome.Obstacle {
         if let master = believedOwners(of: part).first {
-            let gone = replicas(of: master)
-            if !gone.isEmpty, workerIsLost(of: master), gone.allSatisfy(workerIsLost) {
-                if gone.allSatisfy({ network.areOnOneHost($0, master) }) { return .replicaBesideMaster }
+            let shardReplicas = replicas(of: master)
+            if !shardReplicas.isEmpty, workerIsLost(of: master), shardReplicas.allSatisfy(workerIsLost) {
+                if shardReplicas.allSatisfy({ network.areOnOneHost($0, master) }) { return .replicaBesideMaster }
                 let zone = pods?.zone(of: master)
-                let areTogether = zone != nil && gone.allSatisfy { pods?.zone(of: $0) == zone }
-                return areTogether ? .shardInOneZone : .shardLost
+                let areInOneZone = zone != nil && shardReplicas.allSatisfy { pods?.zone(of: $0) == zone }
+                return areInOneZone ? .shardInOneZone : .shardLost
             }
-            // It or one of its replicas now has a new node ID.
+            // Check whether the master or one of its replicas came back with a new node ID.
             let shard = (0..<count).filter { $0 == master || shape.master(of: $0) == master }
             if shard.contains(where: { processes[$0].isRenamed }) { return .filesLost }
         }

@@ -8,39 +8,40 @@ import SystemModel
 /// A milestone is a stage of a failover, such as the first PFAIL. The trace, or story, has a line for each thing that
 /// happens. An observation is something that a server would log.
 package struct Recorder {
-    /// Set to keep every line.
+    /// Set this to record the trace.
     package var keepsStory = false
     package private(set) var story: [StoryLine] = []
     /// Observations with their observers and instants (ns after the fault), if the trace is kept.
     package private(set) var observations: [(time: Int64, process: Int, observation: Observation)] = []
     /// Set to record which process served which slot range, and when.
     package var keepsServing = false
-    /// In order, from before the fault on.
+    /// The changes of the server that accepts each slot range's writes, including those before the fault.
     package private(set) var servingChanges: [ServingChange] = []
     /// Each process's CLUSTER NODES when the trace last showed it; empty if no trace is kept.
     var views: [ClusterView] = []
     /// Observations that are reported once even if hundreds of servers make them.
-    private var shared: [SharedObservation: SharedLine] = [:]
+    private var sharedLines: [SharedObservation: SharedLine] = [:]
     /// Process behind each node id; -1 for ids of no process (handshakes).
-    private var processOf: [Int] = []
+    private var processByNodeID: [Int] = []
 
     mutating func reset() {
         story.removeAll(keepingCapacity: true)
         observations.removeAll(keepingCapacity: true)
-        processOf.removeAll(keepingCapacity: true)
+        processByNodeID.removeAll(keepingCapacity: true)
         views.removeAll(keepingCapacity: true)
-        shared.removeAll(keepingCapacity: true)
+        sharedLines.removeAll(keepingCapacity: true)
         servingChanges.removeAll(keepingCapacity: true)
     }
 
+    /// Records that a process has restarted with a new node ID.
     mutating func rename(_ node: NodeID, to process: Int) {
-        while processOf.count <= Int(node) { processOf.append(-1) }
-        processOf[Int(node)] = process
+        while processByNodeID.count <= Int(node) { processByNodeID.append(-1) }
+        processByNodeID[Int(node)] = process
     }
 
     /// The process that has, or had, this ID; `noProcess` if there is none. A process's first ID equals its index.
     func process(of node: NodeID, count: Int) -> Int {
-        if Int(node) < processOf.count, processOf[Int(node)] >= 0 { return processOf[Int(node)] }
+        if Int(node) < processByNodeID.count, processByNodeID[Int(node)] >= 0 { return processByNodeID[Int(node)] }
         return Int(node) < count ? Int(node) : noProcess
     }
 
@@ -55,21 +56,23 @@ package struct Recorder {
 
     mutating func keep(_ line: StoryLine) { story.append(line) }
 
-    /// True if another process recently reported the same and this one has not since; it is then counted on that line
-    /// instead of getting its own. Repeated failure reports to one server are merged too.
+    /// Merges an observation into a recent trace line about the same thing, and returns true if it did. If it returns
+    /// false, the caller must append a line for the observation next.
+    ///
+    /// A process that repeats its own observation starts a new line, except for failure reports.
     mutating func isCounted(_ deduplicationKey: SharedObservation, _ time: Int64, _ process: Int) -> Bool {
-        if var known = shared[deduplicationKey], time - known.latest < Recorder.episodeGap,
-            !known.observers.contains(process) || deduplicationKey.kind.isReport
+        if var line = sharedLines[deduplicationKey], time - line.latest < Recorder.episodeGap,
+            !line.observers.contains(process) || deduplicationKey.kind.isReport
         {
-            let isFirst = known.observers.insert(process).inserted
-            known.latest = max(known.latest, time)
-            shared[deduplicationKey] = known
-            guard isFirst else { return true }
-            story[known.index].others += 1
-            story[known.index].until = known.latest
+            let isNewObserver = line.observers.insert(process).inserted
+            line.latest = max(line.latest, time)
+            sharedLines[deduplicationKey] = line
+            guard isNewObserver else { return true }
+            story[line.index].others += 1
+            story[line.index].until = line.latest
             return true
         }
-        shared[deduplicationKey] = SharedLine(index: story.count, latest: time, observers: [process])
+        sharedLines[deduplicationKey] = SharedLine(index: story.count, latest: time, observers: [process])
         return false
     }
 
@@ -94,11 +97,12 @@ struct SharedObservation: Hashable {
         guard observation.kind.isSharedByObservers else { return nil }
         kind = observation.kind
         subject = observation.subject
-        // The size of the counted majority is ignored.
+        // For FAIL, the value is the number of agreeing masters, which may differ between observers.
         value = kind == .failed ? 0 : observation.value
     }
 }
 
+/// A trace line into which the same observation by several servers is merged.
 private struct SharedLine {
     /// The line's index in the trace.
     let index: Int
@@ -121,6 +125,7 @@ package struct ServingChange: Sendable, Equatable {
 }
 
 extension Observation.Kind {
+    /// Whether a failure report in gossip has arrived or was withdrawn.
     var isReport: Bool { self == .reported || self == .reportWithdrawn }
 
     /// Whether it concerns another server or the cluster state, so that many servers may report it.
@@ -134,7 +139,7 @@ extension Observation.Kind {
         }
     }
 
-    /// After it a master may accept writes that it refused before.
+    /// Whether a master may start accepting writes after this observation.
     var mayBeginService: Bool {
         switch self {
         case .stateOk, .electionWon, .takenOver, .becameMaster: true
@@ -149,7 +154,8 @@ extension ClusterSimulation {
         recorder.note((time ?? events.now) - faultTime, p, text())
     }
 
-    /// A log line of process `p` at `time`, which may lie ahead of the event list by the length of a save.
+    /// Updates the availability, trace, counters and milestones for an observation of process `p`. `time` may be ahead
+    /// of the simulation's clock by the duration of a save.
     func observe(_ observation: Observation, by p: Int, at time: Int64) {
         switch observation.kind {
         case .stateFail, .demoted, .reconfigured, .slotsMoved, .becameReplica: servingChanged(at: time)
@@ -165,8 +171,8 @@ extension ClusterSimulation {
         if !faults.isVictim(p) { recordMilestones(observation, sinceFault) }
     }
 
-    /// Counts events on any server, victims included: a host that is cut off may hold the majority and promote a
-    /// replica.
+    /// Counts elections, promotions and lost writes. That includes those of victims (servers that a fault hit), because
+    /// a host that is cut off may hold the majority and promote a replica.
     private func tally(_ observation: Observation, _ p: Int) {
         switch observation.kind {
         case .electionStarted: outcome[.elections] += 1
@@ -206,8 +212,8 @@ extension ClusterSimulation {
 
     /// Keeps the earliest time of a milestone. A negative time means that it has not been reached.
     private func reach(_ milestone: Milestone, _ sinceFault: Int64) {
-        let known = outcome[milestone]
-        outcome[milestone] = known < 0 ? sinceFault : min(known, sinceFault)
+        let earliestSoFar = outcome[milestone]
+        outcome[milestone] = earliestSoFar < 0 ? sinceFault : min(earliestSoFar, sinceFault)
     }
 
     /// Completes the outcome at the horizon.
@@ -227,14 +233,14 @@ extension ClusterSimulation {
             guard processes[p].state == .running, !processes[p].isNonMember else { return true }
             return nodes[p].stateIsOk && !processes[p].isRenamed
         }
-        // If a server that was not hit is in cluster_state:fail again, the milestone counts as not reached.
+        // If a server that was not hit is in cluster_state:fail again, the milestone `healed` counts as not reached.
         let isFailingAgain = (0..<count).contains { p in
             processes[p].state == .running && !faults.isVictim(p) && !nodes[p].stateIsOk
         }
         if isFailingAgain { outcome[.healed] = -1 }
-        let emptied = emptiedShards.count
-        outcome[.shardsEmptied] = Double(emptied)
-        if emptied > 0 { outcome.missing.insert(.keys) }
+        let emptiedShardCount = emptiedShards.count
+        outcome[.shardsEmptied] = Double(emptiedShardCount)
+        if emptiedShardCount > 0 { outcome.missing.insert(.keys) }
         outcome[.serversAway] = Double(serversAway)
         outcome[.fatalMachines] = Double(fatalWorkers.count)
         // A master that every resync kills may be up just now, but its downtime never ends.

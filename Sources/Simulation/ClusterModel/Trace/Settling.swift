@@ -2,7 +2,8 @@ import Kubernetes
 import RedisCluster
 import SystemModel
 
-/// Detects when a run can end before its horizon.
+/// Detects when a run can end before its horizon (its time limit), because the cluster has reached a stable state.
+/// `p` and `q` are the indices of servers and their pods.
 extension ClusterSimulation {
     /// Every slot accepts writes, and nothing in progress could change that. The caller must make sure that the
     /// scenario has no further step and restarts no server outside Kubernetes.
@@ -31,27 +32,31 @@ extension ClusterSimulation {
     /// The time since the fault in which some slot had no master that accepts writes, ns.
     package var downtimeSoFar: Int64 { availability.any.total(at: now) }
 
-    /// It runs in its role, and nothing is about to stop it.
+    /// Whether the server works normally as a master or replica, and nothing is about to stop it.
     private func isSteady(_ p: Int) -> Bool {
         guard processes[p].state == .running, !processes[p].shutdownRequested, processes[p].stalledUntil <= now,
             nodes[p].manualFailover.end == 0, pods?.isUndisturbed(p) ?? true
         else { return false }
         // Its next writes will wait for an fsync that hangs.
         if storage.appends, storage.appendFsync != .no, storage.isAway(p, at: now) { return false }
+        // A server that the cluster does not know has no role to return to.
         if processes[p].isNonMember || processes[p].isRenamed { return true }
         guard nodes[p].stateIsOk else { return false }
-        guard nodes[p].isMaster else { return isRefused(p) || source(of: p).map(isRunningMaster) == true }
+        guard nodes[p].isMaster else {
+            // A replica that its master always refuses will never sync, so there is nothing to wait for.
+            return isRefused(p) || source(of: p).map(isRunningMaster) == true
+        }
         // A master keeps counting a lost replica until min-replicas-max-lag has passed.
-        return !wantsGoodReplicas(p) || runningReplicas(of: p) >= nodes[p].conf.minReplicasToWrite
+        return !wantsGoodReplicas(p) || runningReplicaCount(of: p) >= nodes[p].conf.minReplicasToWrite
     }
 
     private func isRunningMaster(_ p: Int) -> Bool { processes[p].state == .running && nodes[p].isMaster }
 
-    private func runningReplicas(of master: Int) -> Int {
+    private func runningReplicaCount(of master: Int) -> Int {
         (0..<count).count { processes[$0].state == .running && follows($0, master) }
     }
 
-    /// It does not run, and only an operator or the replacement of a lost worker's pods would start it.
+    /// Whether the server is down, and only an operator or the replacement of a lost worker's pods would start it.
     private func staysDown(_ p: Int) -> Bool {
         switch processes[p].state {
         case .running, .loading: false
@@ -64,7 +69,7 @@ extension ClusterSimulation {
     /// Some master has lost all its replicas, and another one has a replica to spare.
     var awaitsMigration: Bool {
         guard model.conf.allowReplicaMigration, !mastersWithoutReplica.isEmpty else { return false }
-        return (0..<count).contains { isRunningMaster($0) && runningReplicas(of: $0) > model.conf.migrationBarrier }
+        return (0..<count).contains { isRunningMaster($0) && runningReplicaCount(of: $0) > model.conf.migrationBarrier }
     }
 
     /// The server knows the role of every running server and gets answers from it, and has marked the others as FAIL.
@@ -74,8 +79,8 @@ extension ClusterSimulation {
             guard q != p, index != noPeer else { return true }
             let peer = nodes[p].table.peers[Int(index)]
             guard processes[q].state == .running else { return peer.flags.has(.fail) && !peer.ownsSlots }
-            let awaitsPong = peer.pingSent != 0 && wall(now) - peer.pingSent > ClusterNode.longestPong
-            return !peer.flags.has(.failing) && !awaitsPong && peer.isMaster == nodes[q].isMaster
+            let isPongOverdue = peer.pingSent != 0 && wall(now) - peer.pingSent > ClusterNode.longestPong
+            return !peer.flags.has(.failing) && !isPongOverdue && peer.isMaster == nodes[q].isMaster
                 && peer.address == network.addresses[q]
         }
     }
@@ -88,6 +93,7 @@ extension PodWorld {
             && pods[p].probing.failures == 0 && pods[p].probing.hasStarted && !pods[p].isEvictionRefused
     }
 
+    /// Whether the pod can't run, or its start script waits for the DNS name of a pod that can't be scheduled.
     fileprivate func staysDown(_ p: Int) -> Bool {
         isBroken(p) || isLost(worker: pods[p].worker) || isUnschedulable(p)
             || awaitedPod(of: p).map(isUnschedulable) == true

@@ -1,7 +1,8 @@
 import SystemModel
 
-/// The scenario's own steps in plain words, with their targets in this run.
+/// Describes the scenario's steps in words for the trace, naming the servers that they hit in this run.
 extension ClusterSimulation {
+    /// One "FAULT:" line for each step that has run.
     var stepLines: [StoryLine] {
         guard let scenario else { return [] }
         return faults.targets.indices.map { step in
@@ -19,18 +20,18 @@ extension ClusterSimulation {
     private func describe(_ action: Action, _ step: Int) -> String {
         let targetNames = names(faults.targets[step])
         return switch action {
-        case .deletePod(_, let grace):
-            "pod \(targetNames) is deleted" + (grace.map { " with a grace period of \($0) s" } ?? "")
-        case .kill(_, let restart, let newAddress):
-            "\(targetNames) killed (SIGKILL)" + restartClause(restart, newAddress: newAddress)
-        case .outOfMemory(_, let need, let duration, let restart):
+        case .deletePod(_, let graceSeconds):
+            "pod \(targetNames) is deleted" + (graceSeconds.map { " with a grace period of \($0) s" } ?? "")
+        case .kill(_, let restartDelay, let newAddress):
+            "\(targetNames) killed (SIGKILL)" + restartClause(restartDelay, newAddress: newAddress)
+        case .outOfMemory(_, let need, let duration, let restartDelay):
             switch need {
-            case .now: "\(targetNames) OOM-killed by the kernel" + restartClause(restart, newAddress: false)
+            case .now: "\(targetNames) OOM-killed by the kernel" + restartClause(restartDelay, newAddress: false)
             case .loaded: "not enough memory for the data of \(targetNames)" + durationClause(duration)
             case .copying: "not enough memory for a copy of the data of \(targetNames)" + durationClause(duration)
             }
-        case .terminate(_, let restart, let newAddress):
-            "\(targetNames) terminated (SIGTERM)" + restartClause(restart, newAddress: newAddress)
+        case .terminate(_, let restartDelay, let newAddress):
+            "\(targetNames) terminated (SIGTERM)" + restartClause(restartDelay, newAddress: newAddress)
         case .freeze(_, let duration): "\(targetNames) stopped (SIGSTOP)" + durationClause(duration)
         case .fillDisk(_, let duration): "no space left on the volume of \(targetNames)" + durationClause(duration)
         case .crashNode(let target, let duration):
@@ -43,14 +44,14 @@ extension ClusterSimulation {
         case .nfs(let fault, _, let duration):
             "storage \(describe(fault)) for \(targetNames)" + durationClause(duration)
         case .link(_, _, let delay, let duration):
-            "packets between \(targetNames) " + (delay.map { "are delayed by \(seconds($0))" } ?? "are dropped")
+            "packets between \(targetNames) " + (delay.map { "are delayed by \(durationText($0))" } ?? "are dropped")
                 + durationClause(duration)
         case .failover(_, let mode):
             "CLUSTER FAILOVER\(mode == .plain ? "" : " \(mode.rawValue.uppercased())") sent to \(targetNames)"
         case .replicate, .forget, .reset, .meet, .moveSlots:
             describe(order: action, targetNames, names(faults.partners[step]))
-        case .loseVolume(_, let restart):
-            "\(targetNames) killed, its files lost" + restartClause(restart, newAddress: false)
+        case .loseVolume(_, let restartDelay):
+            "\(targetNames) killed, its files lost" + restartClause(restartDelay, newAddress: false)
         case .rollingRestart(let inTurn):
             "kubectl rollout restart" + (inTurn ? ", one StatefulSet after another" : "")
         case .restartServers(let atOnce, _, let handsOver):
@@ -68,6 +69,7 @@ extension ClusterSimulation {
         }
     }
 
+    /// Describes an admin command. `partners` names the servers that are its argument, such as the master to follow.
     private func describe(order: Action, _ targetNames: String, _ partners: String) -> String {
         switch order {
         case .replicate: "CLUSTER REPLICATE sent to \(targetNames), to follow \(partners)"
@@ -77,14 +79,14 @@ extension ClusterSimulation {
         case .meet: "CLUSTER MEET sent to \(targetNames), to join \(partners)"
         case .moveSlots(_, _, let amount, let duration):
             "redis-cli moves \(amount.map { "\($0)" } ?? "all") slots from \(targetNames) to \(partners)"
-                + (duration > 0 ? ", which takes \(seconds(duration))" : "")
+                + (duration > 0 ? ", which takes \(durationText(duration))" : "")
         default: ""
         }
     }
 
     private func describe(_ fault: NFSFault) -> String {
         switch fault {
-        case .slow(let delay): "is slower by \(seconds(delay)) per request"
+        case .slow(let delay): "is slower by \(durationText(delay)) per request"
         case .stall: "stalls"
         case .drop: "is unreachable"
         case .restart: "is down (restarting)"
@@ -108,15 +110,15 @@ extension ClusterSimulation {
     }
 
     private func durationClause(_ duration: Int64?) -> String {
-        duration.map { ", for \(seconds($0))" } ?? ", permanently"
+        duration.map { ", for \(durationText($0))" } ?? ", permanently"
     }
 
     private func restartClause(_ delay: Int64?, newAddress: Bool) -> String {
         guard let delay else { return "" }
-        return ", restarting after \(seconds(delay))" + (newAddress ? " on a new address" : "")
+        return ", restarting after \(durationText(delay))" + (newAddress ? " on a new address" : "")
     }
 
-    private func seconds(_ nanoseconds: Int64) -> String {
+    private func durationText(_ nanoseconds: Int64) -> String {
         let milliseconds = nanoseconds / 1_000_000
         return milliseconds % 1000 == 0 ? "\(milliseconds / 1000) s" : "\(milliseconds) ms"
     }

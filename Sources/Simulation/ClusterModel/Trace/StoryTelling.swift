@@ -10,7 +10,7 @@ package struct Story: Sendable {
     package var outcome: Outcome
     /// The end of the observation, ns after the fault.
     package var end: Int64
-    /// The things that are missing at the end, in words: waiting pods, and masters without a replica.
+    /// The problems that remain at the end, in words, such as stuck pods and masters without a replica.
     package var missing: [String]
 }
 
@@ -34,20 +34,20 @@ extension ClusterSimulation {
         let lines = recorded.sorted { $0.time < $1.time }
         return Story(
             initialNodeLines: initialNodeLines, lines: mergingChangedLines(lines), outcome: outcome,
-            end: horizon - faultTime, missing: missing)
+            end: horizon - faultTime, missing: remainingProblems)
     }
 
-    /// With more servers than this, a shared observation is reported only for the first.
-    private static let maxReporters = 60
+    /// In a cluster with more servers than this, an observation that many servers make gets only one line.
+    private static let maxServersForFullTrace = 60
 
-    private var missing: [String] {
-        var missing: [String] = pods?.stuckPods ?? []
-        missing += mastersWithoutReplica.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
-        if pods?.isDraining == true { missing.append("the drain is blocked by a PDB") }
-        return missing
+    private var remainingProblems: [String] {
+        var problems: [String] = pods?.stuckPods ?? []
+        problems += mastersWithoutReplica.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
+        if pods?.isDraining == true { problems.append("the drain is blocked by a PDB") }
+        return problems
     }
 
-    /// One packet may produce several sentences; the lines that it changed go after the last.
+    /// One packet may produce several trace lines. This moves their CLUSTER NODES changes to the last of them.
     private func mergingChangedLines(_ recorded: [StoryLine]) -> [StoryLine] {
         var lines = recorded
         for index in lines.indices.dropLast() {
@@ -66,21 +66,21 @@ extension ClusterSimulation {
         // There are no views before the fault.
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
-        let shared = sentence == nil ? nil : SharedObservation(observation)
+        let sharedObservation = sentence == nil ? nil : SharedObservation(observation)
         let changes: [(before: String, after: String)]
-        if count <= ClusterSimulation.maxReporters {
+        if count <= ClusterSimulation.maxServersForFullTrace {
             changes = changedLines(observer)
         } else {
             // In a large cluster, only log messages get lines, and repeats are counted on the first observer's line.
             guard sentence != nil else { return }
-            if let shared, recorder.isCounted(shared, time, observer) { return }
-            let involved = [processes[observer].nodeID, observation.subject].filter { $0 != noNode }
-            changes = changedLines(observer, about: involved)
+            if let sharedObservation, recorder.isCounted(sharedObservation, time, observer) { return }
+            let involvedIDs = [processes[observer].nodeID, observation.subject].filter { $0 != noNode }
+            changes = changedLines(observer, about: involvedIDs)
         }
         guard sentence != nil || !changes.isEmpty else { return }
         var line = StoryLine(
             time: time, process: observer, text: sentence ?? "sees the cluster change", changedLines: changes)
-        line.deduplicationKey = shared.map(deduplicationKey(of:))
+        line.deduplicationKey = sharedObservation.map(deduplicationKey(of:))
         recorder.keep(line)
     }
 
@@ -97,17 +97,18 @@ extension ClusterSimulation {
     ///
     /// - Parameter ids: the nodes whose lines are wanted; the others are reported later, if at all. Nil means all.
     private func changedLines(_ observer: Int, about ids: [NodeID]? = nil) -> [(before: String, after: String)] {
-        let earlier = recorder.views[observer]
-        let view = nodes[observer].clusterView(bus)
-        let wanted = ids?.map { bus.names[Int($0)] }
-        var subjects: [NodeName] = []
-        for transition in view.transitions(since: earlier) {
+        let reportedView = recorder.views[observer]
+        let currentView = nodes[observer].clusterView(bus)
+        let wantedNames = ids?.map { bus.names[Int($0)] }
+        var changedNodes: [NodeName] = []
+        for transition in currentView.transitions(since: reportedView) {
             if case .link = transition.change { continue }
-            if let wanted, !wanted.contains(transition.subject) { continue }
-            if !subjects.contains(transition.subject) { subjects.append(transition.subject) }
+            if let wantedNames, !wantedNames.contains(transition.subject) { continue }
+            if !changedNodes.contains(transition.subject) { changedNodes.append(transition.subject) }
         }
-        recorder.views[observer] = wanted == nil ? view : earlier.replacing(subjects, from: view)
-        return subjects.map { (before: earlier[$0]?.text ?? "", after: view[$0]?.text ?? "") }
+        recorder.views[observer] =
+            wantedNames == nil ? currentView : reportedView.replacing(changedNodes, from: currentView)
+        return changedNodes.map { (before: reportedView[$0]?.text ?? "", after: currentView[$0]?.text ?? "") }
     }
 
     /// The process or pod behind a node id, by name.

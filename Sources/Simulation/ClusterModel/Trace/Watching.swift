@@ -1,14 +1,15 @@
 package import RedisCluster
 import SystemModel
 
-/// The views that continuous polling of every process with CLUSTER NODES would show of a run.
+/// Records a simulated run as if every server were continuously polled with CLUSTER NODES, so that the run can be
+/// animated or compared with a recording of a real cluster. An observer is the process that is polled.
 ///
 /// Lines are recorded at the end of the loop iteration that changed them, since only then does a server answer queries.
 /// As in a recording of a real cluster, changes of ping, pong and link fields alone are ignored.
 package struct Watch: Sendable {
     /// Enables recording.
     package var isOn = false
-    /// Each process's view when watching began; those without an answer have an empty one.
+    /// Each process's view when recording began; empty for a process that was not running.
     package internal(set) var beginning: [ClusterView] = []
     /// The changed lines, in time order for each observer: the process whose CLUSTER NODES has them.
     package private(set) var sights: [NodeLineChange] = []
@@ -18,6 +19,7 @@ package struct Watch: Sendable {
     package internal(set) var targets: [[Int]] = []
     /// The interval between two queries to a process, ns.
     var pollingInterval: Int64 = 0
+    /// The last recorded state of each entry, by observer and then by index in its node table.
     private var lastDigests: [[Digest]] = []
     private var lastStateIsOk: [Bool] = []
 
@@ -66,7 +68,7 @@ package struct Watch: Sendable {
         lastStateIsOk = Array(repeating: true, count: count)
     }
 
-    /// Returns true if the digest differs from this observer's previous one.
+    /// Stores the digest of a node table entry. Returns whether it differs from the previous one.
     fileprivate mutating func learn(_ digest: Digest, at peer: Int, of observer: Int) -> Bool {
         while lastDigests[observer].count <= peer {
             lastDigests[observer].append(
@@ -83,6 +85,7 @@ package struct Watch: Sendable {
         lastDigests[observer][peer].id = noNode
     }
 
+    /// Records a change of cluster_state. If `time` is nil, it only sets the baseline.
     fileprivate mutating func learnState(_ isOk: Bool, of observer: Int, at time: Int64?) {
         if lastStateIsOk[observer] != isOk, let time {
             states.append(ClusterStateChange(time: time, observer: observer, isOk: isOk))
@@ -120,8 +123,10 @@ package struct ReplayStart: Sendable, Equatable {
 }
 
 extension ClusterSimulation {
-    /// Simulates one run and records every observer's view from `lead` ns before the fault on. The outcome is that of
-    /// `replicate`, unless each process is queried every `askedEvery` ns.
+    /// Simulates one run and records every observer's view from `lead` ns before the fault on.
+    ///
+    /// - Parameter interval: if set, the queries themselves are simulated, this many ns apart, and may affect the
+    ///   outcome. If nil, the outcome is that of `replicate`.
     package func watch(_ index: Int, lead: Int64 = 0, askedEvery interval: Int64? = nil) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
@@ -143,10 +148,10 @@ extension ClusterSimulation {
     /// Records the view of process `p` at the end of an iteration at `time`. Without a time, only updates the baseline.
     func observe(_ p: Int, at time: Int64?) {
         if let time, time >= ClusterSimulation.never { return }
-        // Under its new ID it is a different observer, which is not polled.
+        // A server that restarted with a new node ID counts as a different observer, which is not polled.
         guard !processes[p].isRenamed else { return }
-        var changed: [PeerIndex] = []
-        let visible = NodeFlags.visible.rawValue
+        var changedPeers: [PeerIndex] = []
+        let printedFlags = NodeFlags.visible.rawValue
         for index in nodes[p].table.peers.indices {
             let peer = nodes[p].table.peers[index]
             guard peer.inUse, !peer.flags.has(.handshake) else {
@@ -154,16 +159,16 @@ extension ClusterSimulation {
                 continue
             }
             // CLUSTER NODES lists a replica with the config epoch of its master.
-            let source = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
+            let epochOwner = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
             let digest = Watch.Digest(
-                id: peer.id, flags: peer.flags.rawValue & visible, master: peer.master, address: peer.address,
-                configEpoch: source.configEpoch, slots: peer.slots)
-            if watch.learn(digest, at: index, of: p) { changed.append(PeerIndex(index)) }
+                id: peer.id, flags: peer.flags.rawValue & printedFlags, master: peer.master, address: peer.address,
+                configEpoch: epochOwner.configEpoch, slots: peer.slots)
+            if watch.learn(digest, at: index, of: p) { changedPeers.append(PeerIndex(index)) }
         }
         let sinceFault = time.map { $0 - faultTime }
         watch.learnState(nodes[p].stateIsOk, of: p, at: sinceFault)
         guard let sinceFault else { return }
-        for index in changed {
+        for index in changedPeers {
             let line = nodes[p].clusterLine(index, bus)
             watch.append(Watch.NodeLineChange(time: sinceFault, observer: p, line: line))
         }

@@ -21,14 +21,14 @@ extension ClusterSimulation {
     package func replicate(_ index: Int, observedBy observer: inout some WorldObserver, from start: Int64) -> Outcome {
         prepare(index)
         horizon = faultTime + (scenario?.horizon ?? 0)
-        var next: Int64? = start
-        while let time = next, faultTime + time <= horizon {
+        var nextSampleTime: Int64? = start
+        while let time = nextSampleTime, faultTime + time <= horizon {
             runUnlessStopped(until: faultTime + time)
             if isAbandoned { return outcome }
-            next = observer.observe(at: time, self).map { max($0, time + 1) }
+            nextSampleTime = observer.observe(at: time, self).map { max($0, time + 1) }
             if observer.canStop {
                 horizon = faultTime + time
-                next = nil
+                nextSampleTime = nil
             }
         }
         runToHorizon()
@@ -47,6 +47,7 @@ package enum ConnectAnswer: Sendable, Equatable {
     case refused
     /// The host is reported unreachable after this many ns.
     case unreachable(after: Int64)
+    /// The packets are dropped, so the connect times out.
     case silence
 }
 
@@ -61,13 +62,15 @@ package enum WriteAnswer: Sendable, Equatable {
     case silence
 }
 
-/// The cluster as seen by a client on the side of the majority. Times are ns after the fault.
+/// The queries with which observers see the cluster, as a client on the majority side of any partition would.
+///
+/// `p` is a process index. `time` is in ns after the fault, and `instant` is the same on the simulation's own clock.
 extension ClusterSimulation {
     package var processCount: Int { count }
 
     package func address(of p: Int) -> Address { network.addresses[p] }
 
-    /// The process's generation; a connection belongs to one generation.
+    /// A number that changes whenever the process stops or starts. Pass it to `isConnected` to detect a restart.
     package func life(of p: Int) -> UInt32 { processes[p].generation }
 
     /// The server that accepts the writes of a part (a range of slots) now; -1 if none does.
@@ -88,8 +91,8 @@ extension ClusterSimulation {
         pods?.isLost(worker: network.host(of: p)) == true || !isWithMajority(p, at: instant)
     }
 
-    /// True while a client's connection to this incarnation is open, false once its end has been read. An unreachable
-    /// process sends nothing, so its connections stay open.
+    /// Whether a connection that was opened during this `life` of the process still appears open to the client. An
+    /// unreachable process sends no FIN or RST, so its connections stay open.
     package func isConnected(to p: Int, life: UInt32, at time: Int64) -> Bool {
         (processes[p].isAlive && processes[p].generation == life) || isUnreachable(p, at: faultTime + time)
     }
@@ -104,9 +107,11 @@ extension ClusterSimulation {
         if owner != ClusterNode.myself { return .moved(nodes[p].table.peers[Int(owner)].address) }
         if availability.acceptsWrites(p) { return .done }
         if faults.hasFullDisk(p, at: instant) { return .refused }
-        return processes[p].writesPausedUntil > instant || processes[p].stalledUntil > instant ? .silence : .refused
+        let isWriteDelayed = processes[p].writesPausedUntil > instant || processes[p].stalledUntil > instant
+        return isWriteDelayed ? .silence : .refused
     }
 
+    /// Whether the process would reply within 1 ms, if only with an error.
     private func isResponsive(_ p: Int, at instant: Int64) -> Bool {
         let isUp = processes[p].state == .running || processes[p].state == .loading
         return isUp && !isUnreachable(p, at: instant) && processes[p].busyUntil <= instant + .milliseconds(1)

@@ -2,10 +2,11 @@ package import DiscreteEvent
 import Glibc
 import Parallelism
 
-/// One thread's context for tilted runs: a simulation whose delays come from the meter, and a scoring function. A
-/// higher score is closer to the event.
+/// One thread's simulation for `RareEventSampler`.
 package struct WeightedRun {
+    /// Supplies the simulation's random delays, and tracks the run's likelihood ratio.
     package let meter: TailMeter
+    /// Simulates the run with this number. A higher score means that it came closer to the rare event.
     package let score: (Int) -> Double
 
     package init(meter: TailMeter, score: @escaping (Int) -> Double) {
@@ -102,28 +103,30 @@ package struct RareEventSampler: Sendable {
         let search = search(exploration: exploration, threads: threads, onProgress: onProgress)
         return estimate(after: search, exploration: exploration, maximum: maximum, precision: precision) { range in
             // The estimate's runs are numbered after those of the search.
-            let first = search.searched + range.lowerBound
-            return run(first..<first + range.count, search.proposal, threads) { onProgress(first + $0) }
+            let firstRun = search.searched + range.lowerBound
+            return run(firstRun..<firstRun + range.count, search.proposal, threads) { onProgress(firstRun + $0) }
         }
     }
 
     /// Finds how much to tilt each delay.
     func search(exploration: Int, threads: Int, onProgress: (Int) -> Void = { _ in }) -> RareSearch {
-        var next = 0
+        var nextRun = 0
         func observe(_ count: Int, _ proposal: TailProposal) -> [Observation] {
-            let first = next
-            next += count
-            return run(first..<next, proposal, threads) { onProgress(first + $0) }
+            let firstRun = nextRun
+            nextRun += count
+            return run(firstRun..<nextRun, proposal, threads) { onProgress(firstRun + $0) }
         }
         var proposal = firstProposal(observe(Self.pilotRuns, untilted))
         for _ in 0..<Self.maxRounds where !shouldStop() {
-            let (better, hasConverged) = improved(proposal, observe(exploration, proposal))
-            proposal = better
+            let (nextProposal, hasConverged) = improved(proposal, observe(exploration, proposal))
+            proposal = nextProposal
             if hasConverged { break }
         }
-        return RareSearch(proposal: proposal, searched: next)
+        return RareSearch(proposal: proposal, searched: nextRun)
     }
 
+    /// Adds runs under the search's tilt until the estimate is precise enough, or `maximum` is reached.
+    ///
     /// - Parameter observe: returns the estimate's runs for a range of their numbers.
     func estimate(
         after search: RareSearch, exploration: Int, maximum: Int, precision: Double,
@@ -133,16 +136,16 @@ package struct RareEventSampler: Sendable {
             RareEventEstimate(observations, self, search.proposal, searched: search.searched + observations.count)
         }
         var observations: [Observation] = []
-        var target = min(maximum, exploration)
+        var targetRunCount = min(maximum, exploration)
         while !shouldStop() {
-            observations += observe(observations.count..<target)
+            observations += observe(observations.count..<targetRunCount)
             guard observations.count < maximum, let estimateSoFar = makeEstimate(observations),
                 estimateSoFar.relativeHalfWidth > precision
             else {
                 break
             }
             // Grow by half, but by at least one.
-            target = min(maximum, observations.count + max(1, observations.count / 2))
+            targetRunCount = min(maximum, observations.count + max(1, observations.count / 2))
         }
         return makeEstimate(observations)
     }
@@ -157,18 +160,21 @@ package struct RareEventSampler: Sendable {
     private func firstProposal(_ observations: [Observation]) -> TailProposal {
         var proposal = untilted
         guard !observations.isEmpty else { return proposal }
-        let draws = delays.indices.map { delay in
-            Double(observations.reduce(0) { $0 + $1.tallies[delay].draws }) / Double(observations.count)
-        }
-        let tails = 2 * draws.count { $0 > 0 }
-        for delay in delays.indices where draws[delay] > 0 {
-            let drawsPerTail = Self.initialForcedDraws / Double(tails)
+        let drawsPerRun = delays.indices.map { meanDraws(of: $0, in: observations) }
+        let tailCount = 2 * drawsPerRun.count { $0 > 0 }
+        for delay in delays.indices where drawsPerRun[delay] > 0 {
+            let drawsPerTail = Self.initialForcedDraws / Double(tailCount)
             // Without a tilt, one draw in five runs is that extreme.
-            let extreme = min(0.2 / draws[delay], 0.2)
-            let tailFraction = min(drawsPerTail / draws[delay], Self.maxTailFraction / 2)
+            let extreme = min(0.2 / drawsPerRun[delay], 0.2)
+            let tailFraction = min(drawsPerTail / drawsPerRun[delay], Self.maxTailFraction / 2)
             proposal.tilts[delay] = TailProposal.Tilt(lower: tailFraction, upper: tailFraction, extreme: extreme)
         }
         return proposal
+    }
+
+    private func meanDraws(of delay: Int, in observations: [Observation]) -> Double {
+        let totalDraws = observations.reduce(0) { $0 + $1.tallies[delay].draws }
+        return Double(totalDraws) / Double(observations.count)
     }
 
     /// One round of the cross-entropy method. Also reports whether enough of the round's runs hit the event.
@@ -184,42 +190,44 @@ package struct RareEventSampler: Sendable {
             return (proposal, lowestScore >= threshold)
         }
         let elite = observations.filter { $0.score >= level }
-        let total = elite.reduce(0) { $0 + $1.weight }
-        let squares = elite.reduce(0) { $0 + $1.weight * $1.weight }
-        guard total > 0, squares > 0 else { return (proposal, false) }
-        let effectiveRuns = total * total / squares
-        func mean(_ value: (Observation) -> Int) -> Double {
-            elite.reduce(0) { $0 + $1.weight * Double(value($1)) } / total
+        let totalWeight = elite.reduce(0) { $0 + $1.weight }
+        let sumOfSquaredWeights = elite.reduce(0) { $0 + $1.weight * $1.weight }
+        guard totalWeight > 0, sumOfSquaredWeights > 0 else { return (proposal, false) }
+        // Kish's effective sample size.
+        let effectiveRuns = totalWeight * totalWeight / sumOfSquaredWeights
+        func eliteMean(_ value: (Observation) -> Int) -> Double {
+            elite.reduce(0) { $0 + $1.weight * Double(value($1)) } / totalWeight
         }
-        var better = proposal
-        let used = delays.indices.filter { proposal.tilts[$0].extreme > 0 }
-        let minDrawsPerTail = Self.minForcedDraws / Double(2 * max(1, used.count))
-        for delay in used {
-            let draws = mean { $0.tallies[delay].draws }
+        var nextProposal = proposal
+        let tiltedDelays = delays.indices.filter { proposal.tilts[$0].extreme > 0 }
+        let minDrawsPerTail = Self.minForcedDraws / Double(2 * max(1, tiltedDelays.count))
+        for delay in tiltedDelays {
+            let draws = eliteMean { $0.tallies[delay].draws }
             guard draws > 0 else { continue }
             let expectedExtremes = draws * proposal.tilts[delay].extreme
             // An excess of extreme draws within random noise is ignored.
             let noise = 2 * (expectedExtremes / effectiveRuns).squareRoot()
             func tailFraction(_ extremes: Double) -> Double {
-                min(max(minDrawsPerTail, extremes - expectedExtremes - noise) / draws, Self.maxTailFraction / 2)
+                let excessDraws = extremes - expectedExtremes - noise
+                return min(max(minDrawsPerTail, excessDraws) / draws, Self.maxTailFraction / 2)
             }
-            better.tilts[delay].lower = tailFraction(mean { $0.tallies[delay].lower })
-            better.tilts[delay].upper = tailFraction(mean { $0.tallies[delay].upper })
+            nextProposal.tilts[delay].lower = tailFraction(eliteMean { $0.tallies[delay].lower })
+            nextProposal.tilts[delay].upper = tailFraction(eliteMean { $0.tallies[delay].upper })
         }
-        limitForcedDraws(&better, observations)
-        return (better, level >= threshold && effectiveRuns >= RareEventEstimate.minEffectiveHits)
+        limitForcedDraws(&nextProposal, observations)
+        return (nextProposal, level >= threshold && effectiveRuns >= RareEventEstimate.minEffectiveHits)
     }
 
     /// Scales all tilts down to `maxForcedDraws` per run, which keeps the likelihood ratios in bounds.
     private func limitForcedDraws(_ proposal: inout TailProposal, _ observations: [Observation]) {
-        let sum = delays.indices.reduce(0) { sum, delay in
-            let draws = Double(observations.reduce(0) { $0 + $1.tallies[delay].draws }) / Double(observations.count)
+        let forcedDraws: Double = delays.indices.reduce(0) { sum, delay in
+            let draws = meanDraws(of: delay, in: observations)
             return sum + draws * (proposal.tilts[delay].lower + proposal.tilts[delay].upper)
         }
-        guard sum > Self.maxForcedDraws else { return }
+        guard forcedDraws > Self.maxForcedDraws else { return }
         for delay in delays.indices {
-            proposal.tilts[delay].lower *= Self.maxForcedDraws / sum
-            proposal.tilts[delay].upper *= Self.maxForcedDraws / sum
+            proposal.tilts[delay].lower *= Self.maxForcedDraws / forcedDraws
+            proposal.tilts[delay].upper *= Self.maxForcedDraws / forcedDraws
         }
     }
 

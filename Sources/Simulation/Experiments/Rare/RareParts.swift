@@ -17,6 +17,7 @@ struct RarePartHeader: PartHeading {
     var digest: String
     /// The maximum number of runs for the estimate.
     var replications: Int
+    /// This part's number, from 1, and the number of parts.
     var part: Int
     var parts: Int
     var command: [String]
@@ -27,11 +28,12 @@ struct RarePartHeader: PartHeading {
 
 /// One run under the tilt.
 private struct ObservationLine: Codable {
+    /// The run's number among those of the estimate.
     var replication: Int
     var score: Double
     /// The logarithm of its likelihood ratio.
     var logWeight: Double
-    /// By delay: draws, and those of them from the lower and the upper tail.
+    /// For each delay, three counts: `[all draws, lower-tail draws, upper-tail draws]`.
     var tallies: [[Int]]
 
     init(_ runNumber: Int, _ observation: RareEventSampler.Observation) {
@@ -58,14 +60,16 @@ extension RareEventSampler {
     /// - Parameters:
     ///   - digest: the digest of the inputs.
     ///   - command: the command line for the whole estimate.
+    ///   - exploration: the number of runs in each round of the search.
+    ///   - maximum: the number of runs for the estimate, over all parts.
     ///   - onProgress: called with the number of finished runs and their total.
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], exploration: Int, maximum: Int,
         threads: Int, onProgress: (Int, Int) -> Void = { _, _ in }
     ) throws(JournalError) -> Bool {
-        let size = part.size(alternatives: 1, runCount: maximum)
-        let maxTotalRuns = RareEventSampler.most(exploration: exploration, maximum: size)
+        let partRunCount = part.size(alternatives: 1, runCount: maximum)
+        let maxTotalRuns = RareEventSampler.most(exploration: exploration, maximum: partRunCount)
         let search = search(exploration: exploration, threads: threads) { onProgress($0, maxTotalRuns) }
         if shouldStop() { return false }
         let header = RarePartHeader(
@@ -73,27 +77,28 @@ extension RareEventSampler {
             search: search)
         let file = try LineFile(path: path)
         var storedRuns = 0
-        try file.begin(header: header) { (line, number) throws(JournalError) in
-            if number > 1 {
+        try file.begin(header: header) { (line, lineNumber) throws(JournalError) in
+            if lineNumber > 1 {
                 storedRuns += 1
             } else if (try? JSONDecoder().decode(RarePartHeader.self, from: line)) != header {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
         for assigned in part.shares(alternatives: 1, runCount: maximum) {
-            var next = assigned.runs.lowerBound + storedRuns
-            while next < assigned.runs.upperBound {
-                let end = min(next + RareEventSampler.chunk, assigned.runs.upperBound)
-                let first = next
-                let finishedRuns = next - assigned.runs.lowerBound
+            var nextRun = assigned.runs.lowerBound + storedRuns
+            while nextRun < assigned.runs.upperBound {
+                let chunkEnd = min(nextRun + RareEventSampler.chunk, assigned.runs.upperBound)
+                let chunkStart = nextRun
+                let finishedRuns = nextRun - assigned.runs.lowerBound
                 // The estimate's runs are numbered after those of the search.
-                let runNumbers = (search.searched + next)..<(search.searched + end)
-                let found = run(runNumbers, search.proposal, threads) {
-                    onProgress(search.searched + finishedRuns + $0, search.searched + size)
+                let runNumbers = (search.searched + nextRun)..<(search.searched + chunkEnd)
+                let observations = run(runNumbers, search.proposal, threads) {
+                    onProgress(search.searched + finishedRuns + $0, search.searched + partRunCount)
                 }
-                try file.append(found.enumerated().map { ObservationLine(first + $0.offset, $0.element) })
-                next += found.count
-                if next < end { return false }
+                try file.append(observations.enumerated().map { ObservationLine(chunkStart + $0.offset, $0.element) })
+                nextRun += observations.count
+                // A short chunk means that the runs were interrupted.
+                if nextRun < chunkEnd { return false }
             }
         }
         try file.sync()
@@ -125,12 +130,12 @@ package struct RareParts: Sendable {
         for (_, file) in files.inOrder {
             for line in file.data[file.begin...].split(separator: LineFile.newline) {
                 guard let line = try? JSONDecoder().decode(ObservationLine.self, from: line),
-                    line.replication == observations.count, let found = line.observation,
-                    found.tallies.count == search.proposal.tilts.count
+                    line.replication == observations.count, let observation = line.observation,
+                    observation.tallies.count == search.proposal.tilts.count
                 else {
                     throw JournalError(file.path, why: "a line is not a valid run", joinAdvice: "run that part again")
                 }
-                observations.append(found)
+                observations.append(observation)
             }
         }
         self.observations = observations

@@ -30,7 +30,7 @@ final class LineFile {
 
     deinit {
         guard descriptor >= 0 else { return }
-        // A child that is just starting has a copy of the descriptor, and would keep the lock.
+        // Unlock explicitly: a child process between fork and exec shares the descriptor, and would keep the lock.
         flock(descriptor, LOCK_UN)
         close(descriptor)
     }
@@ -45,22 +45,22 @@ final class LineFile {
         } catch {
             throw JournalError(path, why: "it can't be read")
         }
-        var start = data.startIndex
-        var number = 0
+        var lineStart = data.startIndex
+        var lineCount = 0
         // Any text after the last line feed was cut off when its writer was killed.
-        while let end = data[start...].firstIndex(of: Self.newline) {
-            number += 1
-            try readLine(data[start..<end], number)
-            start = end + 1
+        while let lineEnd = data[lineStart...].firstIndex(of: Self.newline) {
+            lineCount += 1
+            try readLine(data[lineStart..<lineEnd], lineCount)
+            lineStart = lineEnd + 1
         }
-        // A file whose writer was killed in its first line holds the beginning of that line, and nothing else.
-        if number == 0, let first = try? encoder.encode(header), !first.starts(with: data) {
+        // A file without a complete line must be empty or hold a truncated header. Anything else is not ours to erase.
+        if lineCount == 0, let encodedHeader = try? encoder.encode(header), !encodedHeader.starts(with: data) {
             throw JournalError(path, line: 1, why: "it is not a Rehearse journal", isOutput: false)
         }
-        guard ftruncate(descriptor, off_t(start - data.startIndex)) == 0 else {
+        guard ftruncate(descriptor, off_t(lineStart - data.startIndex)) == 0 else {
             throw JournalError(path, why: LineFile.reason(errno), isOutput: true)
         }
-        if number == 0 { try append([header]) }
+        if lineCount == 0 { try append([header]) }
     }
 
     func append(_ lines: [some Encodable]) throws(JournalError) {
@@ -75,7 +75,7 @@ final class LineFile {
         try append(bytes)
     }
 
-    /// Appends whole lines copied from another file.
+    /// Appends bytes that consist of whole lines.
     func append(_ bytes: Data) throws(JournalError) {
         var written = 0
         while written < bytes.count {
@@ -116,7 +116,7 @@ package struct JournalError: Error, Sendable, Equatable, CustomStringConvertible
 
     package var description: String {
         if let joinAdvice { return "\(path):\(line):1: can't be joined: \(why); \(joinAdvice)" }
-        let instead = isOutput ? "specify a writable file" : "specify another file, or delete this one"
-        return "\(path):\(line):1: can't be continued: \(why); \(instead)"
+        let advice = isOutput ? "specify a writable file" : "specify another file, or delete this one"
+        return "\(path):\(line):1: can't be continued: \(why); \(advice)"
     }
 }

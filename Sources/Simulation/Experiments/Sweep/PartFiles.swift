@@ -6,8 +6,9 @@ import FoundationEssentials
 protocol PartHeading: Codable, Equatable, Sendable {
     static var currentFormat: String { get }
     var format: String { get }
-    /// From 1.
+    /// This part's number, from 1.
     var part: Int { get set }
+    /// The number of parts of the job.
     var parts: Int { get }
     /// The command line for the whole job, without the program's name.
     var command: [String] { get }
@@ -20,7 +21,7 @@ protocol PartHeading: Codable, Equatable, Sendable {
 /// The files of all parts of one job, read in any order. Duplicates count once.
 struct PartFiles<Header: PartHeading> {
     let header: Header
-    /// By number, from 1.
+    /// The files by part number, from 1.
     private let parts: [Int: Part]
 
     /// A header with larger numbers than these is rejected as invalid.
@@ -34,7 +35,7 @@ struct PartFiles<Header: PartHeading> {
         let begin: Int
     }
 
-    /// All of them, in order.
+    /// All parts with their files, by part number.
     var inOrder: [(part: SweepPart, file: Part)] {
         (1...header.parts).compactMap { number in
             guard let file = parts[number], let part = SweepPart(number: number, of: header.parts) else { return nil }
@@ -46,10 +47,9 @@ struct PartFiles<Header: PartHeading> {
         var firstFile: (header: Header, path: String)?
         var parts: [Int: Part] = [:]
         for (path, data) in contents.files {
-            guard let end = data.firstIndex(of: LineFile.newline),
-                let header = try? JSONDecoder().decode(Header.self, from: data[..<end]),
-                header.format == Header.currentFormat, (1...Self.maxParts).contains(header.parts),
-                (1...header.parts).contains(header.part), (1...Self.maxRuns).contains(header.replications)
+            guard let headerEnd = data.firstIndex(of: LineFile.newline),
+                let header = try? JSONDecoder().decode(Header.self, from: data[..<headerEnd]),
+                Self.isValid(header)
             else {
                 throw JournalError(
                     path, why: "it is not the same kind of part as the first file",
@@ -65,7 +65,7 @@ struct PartFiles<Header: PartHeading> {
                     path, why: "\(duplicate.path) is part \(header.part) as well, and differs",
                     joinAdvice: "leave one out")
             }
-            parts[header.part] = Part(path: path, data: data, begin: end + 1)
+            parts[header.part] = Part(path: path, data: data, begin: headerEnd + 1)
             firstFile = firstFile ?? (header, path)
         }
         guard let firstFile else { throw JournalError("", why: "no file was given", joinAdvice: "pass the part files") }
@@ -74,12 +74,19 @@ struct PartFiles<Header: PartHeading> {
         try checkComplete()
     }
 
+    private static func isValid(_ header: Header) -> Bool {
+        header.format == Header.currentFormat && (1...maxParts).contains(header.parts)
+            && (1...header.parts).contains(header.part) && (1...maxRuns).contains(header.replications)
+    }
+
+    /// Whether two headers are equal apart from their part numbers.
     private static func areOfSameJob(_ one: Header, _ other: Header) -> Bool {
         var other = other
         other.part = one.part
         return one == other
     }
 
+    /// Throws if a part is missing, or does not have the expected number of runs.
     private func checkComplete() throws(JournalError) {
         let missing = (1...header.parts).filter { parts[$0] == nil }
         guard missing.isEmpty else {
@@ -122,10 +129,10 @@ package struct PartContents {
         guard let first = files.first else {
             throw JournalError("", why: "no file was given", joinAdvice: "pass the part files")
         }
-        struct Line: Codable { var format: String }
-        let end = first.data.firstIndex(of: LineFile.newline)
-        let line = end.flatMap { try? JSONDecoder().decode(Line.self, from: first.data[..<$0]) }
-        switch line?.format {
+        struct FormatHeader: Codable { var format: String }
+        let headerEnd = first.data.firstIndex(of: LineFile.newline)
+        let header = headerEnd.flatMap { try? JSONDecoder().decode(FormatHeader.self, from: first.data[..<$0]) }
+        switch header?.format {
         case PartHeader.currentFormat: kind = .sweep
         case RarePartHeader.currentFormat: kind = .rareEvent
         default:

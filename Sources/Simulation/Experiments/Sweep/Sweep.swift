@@ -2,11 +2,11 @@ import Quantities
 package import Statistics
 package import SystemModel
 
-/// One system of a comparison.
+/// One of the configurations that a sweep compares.
 package struct Alternative: Sendable {
     /// The setting that distinguishes it: `cluster-node-timeout=5000`.
     package let name: String
-    /// The values of the varied keys, in the order of the factors.
+    /// Its value for each setting that the sweep varies, in the order of those settings.
     package let values: [String]
     package let model: SystemModel
     package var scenario: Scenario
@@ -23,8 +23,10 @@ package struct Alternative: Sendable {
 /// the same seed and streams, so that differences come from the alternative and not from chance.
 package struct Sweep: Sendable {
     package let alternatives: [Alternative]
+    /// The quantities to report for each alternative.
     package let statistics: [Statistic]
     package let expectations: [ForecastExpectation]
+    /// Decides how many runs each alternative gets.
     package let plan: RunCountPlan
     package let seed: UInt64
     /// Index of the alternative that the others are compared with.
@@ -42,14 +44,15 @@ package struct Sweep: Sendable {
         self.baseline = baseline
     }
 
-    /// Rows that are written to a journal together.
+    /// The number of runs between two writes to a journal.
     static let chunk = 50
 
     /// The results of one alternative. Only the reported values of its runs are kept.
     struct Samples {
         var runCount: Int
-        /// By statistic.
+        /// For each statistic, its quantity's value in each run.
         var values: [[Double]]
+        /// One for each expectation.
         var verdicts: [Verdict]
         var reached: RunCountPlan.Reached?
         var isComplete: Bool
@@ -57,9 +60,9 @@ package struct Sweep: Sendable {
 
     /// The figures that the result needs.
     private var requiredFigures: Set<Figure> {
-        let expected = alternatives.flatMap(expectations).map(\.statistic)
-        let precise = [plan.goal].compactMap { $0?.statistic }
-        return Set((statistics + expected + precise).compactMap(\.quantity.figure))
+        let expectationStatistics = alternatives.flatMap(expectations).map(\.statistic)
+        let goalStatistics = [plan.goal].compactMap { $0?.statistic }
+        return Set((statistics + expectationStatistics + goalStatistics).compactMap(\.quantity.figure))
     }
 
     /// Runs all alternatives, or stops early if `shouldStop` becomes true.
@@ -79,7 +82,7 @@ package struct Sweep: Sendable {
             let isComplete = try runner.run(
                 plan, into: table, threads: threads, chunk: journal == nil ? .max : Sweep.chunk,
                 shouldStop: shouldStop, onProgress: { onProgress(index, $0) },
-                onRows: { try journal?.append($0, of: index, table) })
+                onRows: { newRows in try journal?.append(newRows, of: index, table) })
             if isComplete { try journal?.end(index, runCount: table.count) }
             guard table.count > 0 else { break }
             samples.append(
@@ -135,13 +138,16 @@ package struct SweepResult: Sendable {
         statistics = sweep.statistics
         baseline = sweep.baseline
         isComplete = samples.count == sweep.alternatives.count && samples.allSatisfy(\.isComplete)
-        let reference = samples.indices.contains(sweep.baseline) ? samples[sweep.baseline] : nil
+        let baselineSamples = samples.indices.contains(sweep.baseline) ? samples[sweep.baseline] : nil
         findings = samples.enumerated().map { index, sample in
-            let estimates = zip(sweep.statistics, sample.values).map { $0.estimate(from: $1) ?? SweepResult.unknown }
+            let estimates = zip(sweep.statistics, sample.values).map { statistic, values in
+                statistic.estimate(from: values) ?? SweepResult.unknown
+            }
             let differences = sweep.statistics.indices.map { statistic -> Difference? in
-                guard let reference, index != sweep.baseline else { return nil }
+                guard let baselineSamples, index != sweep.baseline else { return nil }
                 return SweepResult.difference(
-                    sweep.statistics[statistic], reference.values[statistic], sample.values[statistic], sweep.seed)
+                    sweep.statistics[statistic], baselineSamples.values[statistic], sample.values[statistic], sweep.seed
+                )
             }
             return Row(
                 alternative: sweep.alternatives[index], runCount: sample.runCount,
@@ -153,13 +159,13 @@ package struct SweepResult: Sendable {
     private static let unknown = Estimate(value: .nan, interval: Interval(low: -.infinity, high: .infinity))
 
     private static func difference(
-        _ statistic: Statistic, _ first: [Double], _ second: [Double], _ seed: UInt64
+        _ statistic: Statistic, _ baselineValues: [Double], _ values: [Double], _ seed: UInt64
     ) -> Difference? {
-        let pairs = min(first.count, second.count)
-        let one = Array(first.prefix(pairs))
-        let other = Array(second.prefix(pairs))
-        return statistic.difference(from: one, to: other, seed: seed).map {
-            Difference(estimate: $0, isIdentical: one == other)
+        let pairCount = min(baselineValues.count, values.count)
+        let pairedBaseline = Array(baselineValues.prefix(pairCount))
+        let pairedValues = Array(values.prefix(pairCount))
+        return statistic.difference(from: pairedBaseline, to: pairedValues, seed: seed).map {
+            Difference(estimate: $0, isIdentical: pairedBaseline == pairedValues)
         }
     }
 }

@@ -2,6 +2,8 @@ import FoundationEssentials
 import Quantities
 
 /// The results of a sweep, one JSON object per line, written while it runs so that an interrupted sweep can resume.
+/// After the header, each alternative has one line for each run, and then an end line. `alternative` is an index into
+/// `Sweep.alternatives`.
 ///
 /// Lines are ordered by alternative and run, so a resumed journal has the same bytes as an uninterrupted one. It is
 /// flushed to disk after each alternative.
@@ -10,23 +12,23 @@ package final class SweepJournal {
     /// The rows that the file held, by alternative, until they are asked for.
     private var storedRows: [[OutcomeLine]]
     /// By alternative: the file already has its end line.
-    private var isComplete: [Bool]
+    private var hasEndLine: [Bool]
 
     /// Opens the journal of a sweep, creating it if necessary.
     ///
     /// - Parameter digest: the digest of the inputs. A file with a different digest is rejected.
     package init(path: String, digest: String, alternatives: [String]) throws(JournalError) {
         storedRows = Array(repeating: [], count: alternatives.count)
-        isComplete = Array(repeating: false, count: alternatives.count)
+        hasEndLine = Array(repeating: false, count: alternatives.count)
         file = try LineFile(path: path)
         let header = JournalHeader(digest: digest, alternatives: alternatives)
-        var progress = Progress()
+        var position = ReadPosition()
         let decoder = JSONDecoder()
-        try file.begin(header: header) { (line, number) throws(JournalError) in
-            if number == 1 {
+        try file.begin(header: header) { (line, lineNumber) throws(JournalError) in
+            if lineNumber == 1 {
                 try checkHeader(line, header, decoder)
             } else {
-                try readLine(line, number, &progress, decoder)
+                try readLine(line, lineNumber, &position, decoder)
             }
         }
     }
@@ -38,11 +40,11 @@ package final class SweepJournal {
     /// - Parameter figures: the figures needed; older versions may not have recorded them all.
     func restore(_ alternative: Int, into table: OutcomeTable, requiring figures: Set<Figure>) throws(JournalError) {
         let rows = storedRows[alternative]
-        let lacking = Figure.allCases.filter { figure in
+        let missingFigures = Figure.allCases.filter { figure in
             figures.contains(figure) && rows.contains { !$0.knows(figure) }
         }
-        guard lacking.isEmpty else {
-            let names = lacking.map(\.name).joined(separator: " and ")
+        guard missingFigures.isEmpty else {
+            let names = missingFigures.map(\.name).joined(separator: " and ")
             throw JournalError(path, why: "the version that wrote it did not record \(names)")
         }
         guard storedRows[alternative].count <= table.capacity else {
@@ -67,7 +69,7 @@ package final class SweepJournal {
 
     /// Marks the alternative as complete, and flushes it to disk.
     func end(_ alternative: Int, runCount: Int) throws(JournalError) {
-        guard !isComplete[alternative] else { return }
+        guard !hasEndLine[alternative] else { return }
         try file.append([AlternativeEndLine(alternative: alternative, replications: runCount)])
         try file.sync()
     }
@@ -75,16 +77,18 @@ package final class SweepJournal {
     // MARK: Reading
 
     /// The read position: the next line expected.
-    private struct Progress {
+    private struct ReadPosition {
         var alternative = 0
         var runNumber = 0
     }
 
     private func checkHeader(_ line: Data, _ header: JournalHeader, _ decoder: JSONDecoder) throws(JournalError) {
-        guard let found = try? decoder.decode(JournalHeader.self, from: line), found.format == header.format else {
+        guard let storedHeader = try? decoder.decode(JournalHeader.self, from: line),
+            storedHeader.format == header.format
+        else {
             throw JournalError(path, line: 1, why: "it is not a Rehearse journal", isOutput: false)
         }
-        guard found == header else {
+        guard storedHeader == header else {
             throw JournalError(
                 path, line: 1,
                 why: "it contains results for other inputs: a different model, scenario, seed, option or version",
@@ -92,25 +96,26 @@ package final class SweepJournal {
         }
     }
 
+    /// Reads a line after the header. It must be the current alternative's next run, or its end line.
     private func readLine(
-        _ line: Data, _ number: Int, _ progress: inout Progress, _ decoder: JSONDecoder
+        _ line: Data, _ lineNumber: Int, _ position: inout ReadPosition, _ decoder: JSONDecoder
     ) throws(JournalError) {
         if let row = try? decoder.decode(OutcomeLine.self, from: line),
-            row.facts.alternative == progress.alternative, storedRows.indices.contains(progress.alternative),
-            row.facts.replication == progress.runNumber
+            row.facts.alternative == position.alternative, storedRows.indices.contains(position.alternative),
+            row.facts.replication == position.runNumber
         {
-            storedRows[progress.alternative].append(row)
-            progress.runNumber += 1
+            storedRows[position.alternative].append(row)
+            position.runNumber += 1
         } else if let end = try? decoder.decode(AlternativeEndLine.self, from: line),
-            end.alternative == progress.alternative, storedRows.indices.contains(end.alternative),
-            end.replications == progress.runNumber
+            end.alternative == position.alternative, storedRows.indices.contains(end.alternative),
+            end.replications == position.runNumber
         {
-            isComplete[end.alternative] = true
-            progress = Progress(alternative: end.alternative + 1)
+            hasEndLine[end.alternative] = true
+            position = ReadPosition(alternative: end.alternative + 1)
         } else {
             throw JournalError(
-                path, line: number,
-                why: "expected run \(progress.runNumber) of alternative \(progress.alternative)",
+                path, line: lineNumber,
+                why: "expected run \(position.runNumber) of alternative \(position.alternative)",
                 isOutput: false)
         }
     }

@@ -3,8 +3,9 @@ import FoundationEssentials
 /// One of several parts of a sweep, one per computer. Parts have equal numbers of runs, in the order of the
 /// alternatives, regardless of their cost.
 package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
-    /// From 1.
+    /// This part's number, from 1.
     package let number: Int
+    /// The number of parts.
     package let count: Int
 
     /// Nil unless 1 <= number <= count.
@@ -14,18 +15,18 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
         self.count = count
     }
 
-    /// `3/40`
+    /// The part as `--part` takes it, such as `3/40`.
     package var description: String { "\(number)/\(count)" }
 
     /// The part's runs, by alternative. The runs of all alternatives are laid end to end, and cut into equal parts.
     func shares(alternatives: Int, runCount: Int) -> [(alternative: Int, runs: Range<Int>)] {
-        let total = alternatives * runCount
-        let begin = total * (number - 1) / count
-        let end = total * number / count
+        let totalRuns = alternatives * runCount
+        let partStart = totalRuns * (number - 1) / count
+        let partEnd = totalRuns * number / count
         return (0..<alternatives).compactMap { alternative in
-            let first = alternative * runCount
-            let lower = max(begin - first, 0)
-            let upper = min(end - first, runCount)
+            let alternativeStart = alternative * runCount
+            let lower = max(partStart - alternativeStart, 0)
+            let upper = min(partEnd - alternativeStart, runCount)
             return lower < upper ? (alternative, lower..<upper) : nil
         }
     }
@@ -44,7 +45,7 @@ struct PartHeader: PartHeading {
     /// The digest of everything that the results depend on.
     var digest: String
     var alternatives: [String]
-    /// Per alternative.
+    /// The number of runs of each alternative, over all parts.
     var replications: Int
     var part: Int
     var parts: Int
@@ -71,34 +72,36 @@ extension Sweep {
             parts: part.count, command: command)
         let file = try LineFile(path: path)
         var storedRuns = 0
-        try file.begin(header: header) { (line, number) throws(JournalError) in
-            if number > 1 {
+        try file.begin(header: header) { (line, lineNumber) throws(JournalError) in
+            if lineNumber > 1 {
                 storedRuns += 1
             } else if (try? JSONDecoder().decode(PartHeader.self, from: line)) != header {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
-        let size = part.size(alternatives: alternatives.count, runCount: plan.maximum)
+        let partRunCount = part.size(alternatives: alternatives.count, runCount: plan.maximum)
         var finishedRuns = storedRuns
         var runsToSkip = storedRuns
         for assigned in part.shares(alternatives: alternatives.count, runCount: plan.maximum) {
-            var next = assigned.runs.lowerBound + min(runsToSkip, assigned.runs.count)
+            var nextRun = assigned.runs.lowerBound + min(runsToSkip, assigned.runs.count)
             runsToSkip -= min(runsToSkip, assigned.runs.count)
             let alternative = alternatives[assigned.alternative]
-            while next < assigned.runs.upperBound {
-                let chunk = min(Sweep.chunk, assigned.runs.upperBound - next)
-                let runner = Runner(model: alternative.model, scenario: alternative.scenario, seed: seed, first: next)
+            while nextRun < assigned.runs.upperBound {
+                let chunkSize = min(Sweep.chunk, assigned.runs.upperBound - nextRun)
+                let runner = Runner(
+                    model: alternative.model, scenario: alternative.scenario, seed: seed, first: nextRun)
                 let finishedBefore = finishedRuns
-                let table = runner.run(runCount: chunk, threads: threads, shouldStop: shouldStop) {
-                    onProgress(finishedBefore + $0, size)
+                let table = runner.run(runCount: chunkSize, threads: threads, shouldStop: shouldStop) {
+                    onProgress(finishedBefore + $0, partRunCount)
                 }
                 try file.append(
-                    (next..<next + table.count).map {
-                        OutcomeLine(alternative: assigned.alternative, runNumber: $0, of: table, from: next)
+                    (nextRun..<nextRun + table.count).map {
+                        OutcomeLine(alternative: assigned.alternative, runNumber: $0, of: table, from: nextRun)
                     })
-                next += table.count
+                nextRun += table.count
                 finishedRuns += table.count
-                if table.count < chunk { return false }
+                // A short chunk means that the runs were interrupted.
+                if table.count < chunkSize { return false }
             }
         }
         try file.sync()
