@@ -5,14 +5,19 @@ import RedisCluster
 import Rollouts
 
 /// Runs a plan on a real cluster.
+///
+/// `RolloutRunner` calls `observe` and `inspect` to read the cluster, `perform` to change it, and `save` to write its
+/// progress to the journal, from which a later run can resume or undo the rollout.
 final class LiveDriver: RolloutDriver {
     let servers: any ServerConnection
     let journal: any Journal
     /// Nil without Kubernetes.
     let kubernetes: KubernetesCluster?
+    /// Writes the plan's Kubernetes objects. `Preflight` sets it if the plan changes any.
     var objects: ObjectWriter?
+    /// The servers' PersistentVolumeClaims.
     private(set) lazy var claims: ServerClaims? = kubernetes.flatMap { ServerClaims(plan, $0.client) }
-    /// Nil until the rollout begins.
+    /// The progress and the backup of the objects, as saved in the journal. Nil until the rollout begins.
     var record: ApplyRecord?
     private(set) var lastObservation = ObservedCluster(servers: [])
     private(set) lazy var inspector = ServerInspector(servers, folder)
@@ -61,6 +66,7 @@ final class LiveDriver: RolloutDriver {
     var now: Double { Date().timeIntervalSince1970 }
     var isInterrupted: Bool { prompts.terminal.isInterrupted }
 
+    /// Sleeps for 1 s, or until the user interrupts.
     func pause() { for _ in 0..<10 where !isInterrupted { usleep(100_000) } }
 
     func report(_ event: RolloutRunner.Event) {
@@ -75,12 +81,14 @@ final class LiveDriver: RolloutDriver {
     func observe(_ names: [String], withWorkers: Bool = false, volumes: VolumeRecord?) throws(CallFailure)
         -> ObservedCluster
     {
+        // Fail early if a server has no address.
         if kubernetes == nil { for name in names { _ = try servers.address(of: name) } }
         var cluster = try kubernetes?.read(withWorkers: withWorkers) ?? ObservedCluster(servers: [])
         for (index, workload) in (kubernetes?.workloads ?? []).enumerated() {
             cluster.workloads[index].hasForeignTemplate = record?.objects.revision?.isForeign(workload) == true
         }
         try claims?.observe(&cluster, volumes)
+        // Some plans have no way to query the servers, and check only their pods.
         guard plan.unverifiable == nil else { return cluster }
         let replies = servers.statuses(of: names, directives: plan.directives, withMigrations: plan.movesSlots)
         cluster.servers = zip(names, replies).map { name, reply in
@@ -93,15 +101,16 @@ final class LiveDriver: RolloutDriver {
     func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result {
         switch inspection {
         case .equality(let server, let reference):
-            // A line that the plan adds for a running user must match it, and an undo takes such lines away again.
-            let kept = (record?.objects.runtimeOnly ?? []).filter { request.isUndo || $0.hasPrefix("user:") }
-            return try inspector.compare(server, with: reference, keeping: kept)
+            // Settings and users that existed only at run time must survive an undo, which removes their lines from the
+            // files. Such users must also survive the rollout itself, even if the plan adds lines for them.
+            let namesToPreserve = (record?.objects.runtimeOnly ?? []).filter { request.isUndo || $0.hasPrefix("user:") }
+            return try inspector.compare(server, with: reference, keeping: namesToPreserve)
         case .bigKeys(let slots, let source, let target): return try bigKeys.inspect(slots, from: source, to: target)
         case .foreignChanges:
-            guard let own = record?.objects.revision, let now = try currentRevision() else {
+            guard let expected = record?.objects.revision, let current = try currentRevision() else {
                 return Inspection.Result()
             }
-            return Inspection.Result(own.changes(in: now).map { Objection($0, $0) })
+            return Inspection.Result(expected.changes(in: current).map { Objection($0, $0) })
         }
     }
 
@@ -123,21 +132,24 @@ final class LiveDriver: RolloutDriver {
     /// unless the user has accepted them.
     private func applyChange(_ backup: ObjectBackup) throws(CallFailure) {
         let writer = try required(objects)
-        var foreign: [String] = []
-        if backup.revision?.isChanged == true { foreign = try inspect(.foreignChanges).objections.map(\.name) }
-        let isOverwritten = foreign.contains { $0.hasPrefix("configmap/") && !request.accepted.contains($0) }
+        var changedByOthers: [String] = []
+        if backup.revision?.isChanged == true { changedByOthers = try inspect(.foreignChanges).objections.map(\.name) }
+        let isOverwritten = changedByOthers.contains { $0.hasPrefix("configmap/") && !request.accepted.contains($0) }
         try writer.apply(backup, isOverwritten: isOverwritten, remember: remember)
         if let volumes = try claims?.afterChange(backup.volumes) { try remember { $0.volumes = volumes } }
-        if let own = backup.revision, own.isChanged, plan.steps.contains(.hold), folder.editedFiles.isEmpty {
+        // On a repeated write, also restore the pod templates that the first write produced.
+        if let ownRevision = backup.revision, ownRevision.isChanged, plan.steps.contains(.hold),
+            folder.editedFiles.isEmpty
+        {
             for name in plan.workloads where !request.accepted.contains(name) {
-                try own.restoreTemplate(of: name, required(kubernetes).client)
+                try ownRevision.restoreTemplate(of: name, required(kubernetes).client)
             }
         }
         try adoptRevision(isChanged: true)
-        // A deployment between the write and that reading must not pass for the plan's own revision.
-        guard backup.revision != nil, let undone = try writer.unwrittenPart() else { return }
+        // Someone may have deployed between the write and `adoptRevision`. Don't keep their revision as the plan's.
+        guard backup.revision != nil, let missingPart = try writer.unwrittenPart() else { return }
         try remember { $0.revision = backup.revision }
-        throw CallFailure("\(undone) after it was written")
+        throw CallFailure("\(missingPart) after it was written")
     }
 
     private func revertChange(_ backup: ObjectBackup) throws(CallFailure) {
@@ -155,6 +167,7 @@ final class LiveDriver: RolloutDriver {
         if let claims, let volumes = backup.volumes, plan.replacesClaims {
             if condition == .inSync { try remember { $0.volumes?.leftAsReplicas.insert(server) } }
             try claims.deleteOutdated(of: server, volumes)
+            // The master may have failed while the claims were being deleted.
             if condition == .inSync { try requireMaster(of: server) }
         }
         try required(kubernetes).deletePod(of: server)
@@ -261,17 +274,19 @@ final class LiveDriver: RolloutDriver {
 
 /// Turns the events of a rollout into lines. Waits are frequent, so one is shown only after a silence.
 private struct ProgressLog {
-    private var start: Double?
-    private var last: (event: RolloutRunner.Event, time: Double)?
+    private var firstEventTime: Double?
+    private var lastShown: (event: RolloutRunner.Event, time: Double)?
 
+    /// Nil if the event is not shown. `now` is in seconds.
     mutating func line(for event: RolloutRunner.Event, at now: Double) -> String? {
-        let seconds = max(0, Int(now - (start ?? now)))
+        let seconds = max(0, Int(now - (firstEventTime ?? now)))
+        // The elapsed time as m:ss, right-aligned in six columns.
         let time = "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)"
         let clock = String(repeating: " ", count: max(0, 6 - time.count)) + time
-        start = start ?? now
+        firstEventTime = firstEventTime ?? now
         let silence = requiredSilence(before: event)
-        guard silence == 0 || now >= (last?.time ?? 0) + silence else { return nil }
-        last = (event, now)
+        guard silence == 0 || now >= (lastShown?.time ?? 0) + silence else { return nil }
+        lastShown = (event, now)
         switch event {
         case .section(let number, let total, let title): return "[\(number)/\(total)] \(title)"
         case .action(.tell(let text)): return "NOTE: \(text)"
@@ -284,7 +299,7 @@ private struct ProgressLog {
 
     /// The time since the last line after which this event is shown, s.
     private func requiredSilence(before event: RolloutRunner.Event) -> Double {
-        let isRepeated = event == last?.event
+        let isRepeated = event == lastShown?.event
         switch event {
         case .section, .action: return 0
         case .waiting: return isRepeated ? 60 : 10

@@ -11,20 +11,23 @@ struct PlanFolder {
     let plan: RolloutPlan
     /// A digest of the plan, whatever the layout and the line endings of its file.
     let id: String
+    /// The path of the plan's file, based on the folder as the user typed it.
     let file: String
+    /// The folder's absolute path.
     private let root: String
 
     init(_ folder: String, isRecovery: Bool) throws(Diagnostic) {
         root = URL(filePath: folder).standardizedFileURL.path
         let name = isRecovery ? RolloutPlan.recoveryFileName : RolloutPlan.fileName
         file = "\(folder)\(folder.hasSuffix("/") ? "" : "/")\(name)"
-        guard SourceFile.exists(file) else { throw Self.absence(in: folder, isRecovery: isRecovery) }
+        guard SourceFile.exists(file) else { throw Self.missingPlanError(in: folder, isRecovery: isRecovery) }
         let bytes = Array(try SourceFile.read(file).text.utf8)
         plan = try Self.decode(bytes, file: file)
-        id = String(SHA256.digits(of: bytes.filter { $0 > UInt8(ascii: " ") }).prefix(16))
+        let withoutWhitespace = bytes.filter { $0 > UInt8(ascii: " ") }
+        id = String(SHA256.digits(of: withoutWhitespace).prefix(16))
     }
 
-    private static func absence(in folder: String, isRecovery: Bool) -> Diagnostic {
+    private static func missingPlanError(in folder: String, isRecovery: Bool) -> Diagnostic {
         let launcher = "\(folder)/\(isRecovery ? PatchIndex.recoveryLauncherName : PatchIndex.launcherName)"
         let why: String
         let instead: String
@@ -32,6 +35,7 @@ struct PlanFolder {
             why = "the cluster was not down when the folder was written"
             instead = "leave out --recover"
         } else if (try? SourceFile.read(launcher))?.text.contains("main() {") == true {
+            // Older versions wrote the whole rollout as a shell script with a main function.
             why = "an older Rehearse wrote this folder"
             instead = "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
         } else {
@@ -45,6 +49,7 @@ struct PlanFolder {
         func damage(_ why: String, at location: InputLocation = .start(of: file)) -> Diagnostic {
             Diagnostic(at: location, "a damaged plan", why, instead: "write the folder again with --patch")
         }
+        // Parse once just to locate syntax errors. The error's column counts bytes from the start of the file.
         do { _ = try JSONValue(parsing: bytes[...]) } catch {
             let lines = bytes.prefix(error.column - 1).split(separator: 0x0A, omittingEmptySubsequences: false)
             throw damage(error.what, at: .file(file, line: lines.count, column: (lines.last?.count ?? 0) + 1))
@@ -65,6 +70,7 @@ struct PlanFolder {
         return plan
     }
 
+    /// The dotted path of the field that failed to decode. An error at the top level is attributed to "format".
     private static func field(of error: any Error) -> String {
         let path: [any CodingKey] =
             switch error as? DecodingError {
@@ -77,7 +83,7 @@ struct PlanFolder {
         return path.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
     }
 
-    /// A digest that stays the same if only the texts for people are edited.
+    /// A digest of the plan without its section titles, cost, reminder and warnings, which don't affect the steps.
     var contentID: String {
         var content = plan
         content.sections = [.init("", plan.steps)]
@@ -89,7 +95,7 @@ struct PlanFolder {
         return (try? encoder.encode(content)).map { String(SHA256.digits(of: Array($0)).prefix(16)) } ?? id
     }
 
-    /// The files that are not those with which the plan was simulated.
+    /// One objection for each file that was edited or deleted since the plan was simulated.
     var editedFiles: [Objection] {
         (plan.fileDigests ?? [:]).sorted(by: <).compactMap { file, digest in
             guard let text = try? text(of: file) else { return Objection("file:\(file)", "\(file) is missing") }

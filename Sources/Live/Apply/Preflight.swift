@@ -1,16 +1,21 @@
 import RedisCluster
 import Rollouts
 
-/// The checks before the first change of a run. They only read.
+/// The read-only checks that `rehearse apply` makes before its first change.
+///
+/// `start` looks for this plan's record in the journal. It then runs `freshStart` for a new rollout, or `resumed` to
+/// continue or undo an earlier one.
 struct Preflight {
+    /// The record to begin with, and the information to show before the user approves.
     struct Start {
         var record: ApplyRecord
-        /// An earlier run has gone part of the same way.
+        /// Whether this run continues an earlier rollout or undo.
         var isResumed: Bool
-        /// The names of the checks that have passed, and the changes of objects that are left.
+        /// The names of the checks that have passed.
         var checks: [String]
+        /// Descriptions of the remaining changes to Kubernetes objects.
         var objects: [String] = []
-        /// Manual steps that only the live cluster shows.
+        /// Manual steps that the live cluster requires in addition to the plan's.
         var preparations: [String] = []
         var warnings: [String] = []
     }
@@ -47,10 +52,12 @@ struct Preflight {
         // The same plan may be needed again, after a deployment has undone it or roles have drifted.
         if try driver.objects?.missingPart() != nil { return try freshStart() }
         if let drift = controller.drift(of: cluster, at: driver.now) {
-            if plan.change?.isInstallation != false { return try freshStart() }
+            let editsExistingObjects = plan.change?.isInstallation == false
+            if !editsExistingObjects { return try freshStart() }
             throw CallFailure(
                 "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan")
         }
+        // A finished rollout is resumed only if its outcome is in doubt.
         let hasLosses = record.progress.audit?.losses.isEmpty == false
         let isInDoubt = hasLosses || record.progress.isLayoutUnsafe || plan.unverifiable != nil
         return isInDoubt ? try resumed(record, on: cluster) : nil
@@ -62,6 +69,7 @@ struct Preflight {
         if !unaccepted.isEmpty { throw CallFailure(message(unaccepted), isFinal: true) }
     }
 
+    /// The manual step that suspends Flux or Argo CD; empty if it is not needed.
     private func suspensionOfSync() throws(CallFailure) -> [String] {
         guard let change = plan.change, request.variables["SYNC_SUSPENDED"] != "yes",
             try driver.kubernetes?.isSynced() == true || change.isSynced
@@ -94,6 +102,7 @@ struct Preflight {
                 + "plan is lost, see rehearse man apply", isFinal: true)
     }
 
+    /// Checks that the cluster and its objects still match the plan, and returns a record at the first step.
     private func newRecord() throws(CallFailure) -> ApplyRecord {
         let cluster = try driver.observe(plan.servers.filter { !$0.isNew }.map(\.name))
         if let objection = plan.objection(to: cluster) { throw CallFailure(objection) }
@@ -132,6 +141,7 @@ struct Preflight {
         return start
     }
 
+    /// Throws if restarts would lose settings or users that exist only at run time.
     private func checkRestarts(of servers: [String], _ start: inout Start) throws(CallFailure) {
         let effects = try driver.inspector.restartEffects(on: servers)
         try refuse(effects?.losses ?? []) {
@@ -151,15 +161,15 @@ struct Preflight {
     }
 
     private func checkKeySizes(in cluster: ObservedCluster, _ start: inout Start) throws(CallFailure) {
-        let moving = plan.slotsToMoveKeyByKey(in: cluster)
-        guard !moving.isEmpty else { return }
-        var found: [Inspection.Result] = []
+        let slotsByMaster = plan.slotsToMoveKeyByKey(in: cluster)
+        guard !slotsByMaster.isEmpty else { return }
+        var results: [Inspection.Result] = []
         // The targets may not exist yet, so use each source's own limits. A target is compared with it before any move.
-        for master in moving.keys.sorted() {
-            found.append(try driver.inspect(.bigKeys(moving[master] ?? [], from: master, to: master)))
+        for master in slotsByMaster.keys.sorted() {
+            results.append(try driver.inspect(.bigKeys(slotsByMaster[master] ?? [], from: master, to: master)))
         }
-        try refuse(found.flatMap(\.objections), message: \.bigKeyMessage)
-        let unchecked = Set(found.flatMap(\.unchecked)).sorted()
+        try refuse(results.flatMap(\.objections), message: \.bigKeyMessage)
+        let unchecked = Set(results.flatMap(\.unchecked)).sorted()
         start.warnings += unchecked.map { "Not checked: \($0)." }
         if unchecked.isEmpty { start.checks.append("key sizes") }
     }
@@ -170,24 +180,26 @@ struct Preflight {
         guard !progress.isFinished else { return }
         let controller = RolloutController(plan, progress: progress)
         let expectedRevision = start.record.objects.revision
-        let now = try driver.currentRevision()
-        let changed = now.flatMap { expectedRevision?.changes(in: $0) } ?? []
-        let templates = changed.filter(plan.workloads.contains)
-        if expectedRevision == nil || controller.lastWrite == nil {
+        let currentRevision = try driver.currentRevision()
+        let changedObjects = currentRevision.flatMap { expectedRevision?.changes(in: $0) } ?? []
+        let changedWorkloads = changedObjects.filter(plan.workloads.contains)
+        let hasWrittenObjects = controller.lastWrite != nil
+        if expectedRevision == nil || !hasWrittenObjects {
             if !progress.isUndoing, plan.change?.hasManualEdits != true {
-                try refuse(templates.map { Objection($0, "\($0) has another pod template") }) {
+                try refuse(changedWorkloads.map { Objection($0, "\($0) has another pod template") }) {
                     $0.message("the objects have changed since the last run", remedy: "Take that change back.")
                 }
             }
-            start.record.objects.revision = now
+            start.record.objects.revision = currentRevision
         } else if expectedRevision?.isChanged == true, !progress.isUndoing {
-            start.objects += templates.filter { !request.accepted.contains($0) }.map {
+            start.objects += changedWorkloads.filter { !request.accepted.contains($0) }.map {
                 "overwrite the pod template that something else gave \($0) (--accept \($0) keeps its additions)"
             }
         }
-        var isUndone = !changed.isEmpty
+        var isUndone = !changedObjects.isEmpty
         if progress.hasBegunChange, !progress.isUndoing, !isUndone {
-            // A pod may have been created from a template that was taken back meanwhile.
+            // A pod may have been created from a template that was reverted since. Outdated pods that answer are normal
+            // while the rollout holds the StatefulSets at `updateStrategy: OnDelete`.
             let hasStrayPod = cluster.servers.contains { server in
                 server.pod?.isOutdated == true && (server.status == nil || !progress.isHolding)
             }
@@ -200,9 +212,9 @@ struct Preflight {
     /// The checks for a run that continues or undoes an earlier one.
     private func resumed(_ record: ApplyRecord, on cluster: ObservedCluster) throws(CallFailure) -> Start {
         // Single servers may have come back with a new ID, but not all of them.
-        let known = record.progress.nodeIDs
-        if plan.irreversible == nil, let mismatch = plan.mismatch(with: cluster, nodeIDs: known),
-            !cluster.servers.contains(where: { $0.status != nil && $0.status?.id.text == known[$0.name] })
+        let recordedIDs = record.progress.nodeIDs
+        if plan.irreversible == nil, let mismatch = plan.mismatch(with: cluster, nodeIDs: recordedIDs),
+            !cluster.servers.contains(where: { $0.status != nil && $0.status?.id.text == recordedIDs[$0.name] })
         {
             throw CallFailure("\(mismatch); if it was rebuilt, delete \(driver.journal.location)", isFinal: true)
         }
@@ -246,7 +258,8 @@ struct Preflight {
         start.objects += record.objects.entries.filter { $0.fields == nil }.map { "delete \($0.name.resource)" }
     }
 
-    /// The record for the cluster as it is after the user's approval.
+    /// Repeats the basic checks after the user's approval, because the cluster may have changed during the prompt.
+    /// Returns the record to begin with.
     func repeated(_ start: Start) throws(CallFailure) -> ApplyRecord {
         guard !request.isUndo else { return start.record }
         var record = try newRecord()

@@ -11,6 +11,7 @@ struct ServerComparison {
 
     private let server: ServerProfile
     private let reference: ServerProfile
+    /// Whether the plan intends a difference in a directive, or in a user named as `user:NAME`.
     private let isPlanned: (String) -> Bool
 
     /// These name a server, its place or its files, or follow from its role or its product.
@@ -24,8 +25,10 @@ struct ServerComparison {
     ]
     /// Versions differ in whether they print these rules.
     private static let impliedRules: Set<String> = ["sanitize-payload", "resetchannels", "alldbs"]
-    /// The least that adding or deleting a key adds to the replication stream.
+    /// The minimum number of bytes that adding or deleting a key adds to the replication stream.
     private static let bytesPerKey: Double = 7
+    /// Up to 25 % of a master's keys with a TTL may have expired without being deleted yet. A restart drops those.
+    private static let minimumUnexpiredFraction: Double = 0.75
 
     init(_ server: ServerProfile, with reference: ServerProfile, isPlanned: @escaping (String) -> Bool) {
         self.server = server
@@ -42,7 +45,8 @@ struct ServerComparison {
         }
     }
 
-    /// One part of both profiles. If either server refuses to show it, it is listed as unchecked.
+    /// One part of the server's profile (`actual`) and of the reference's (`wanted`). If either server refuses to show
+    /// the part, this lists it as unchecked and returns nil.
     private mutating func read<Part>(_ part: (ServerProfile) -> Part?, _ noun: String, by command: String)
         -> (actual: Part, wanted: Part)?
     {
@@ -59,6 +63,7 @@ struct ServerComparison {
     // MARK: Settings
 
     private mutating func compareSettings() {
+        // Called only to report a refused CONFIG GET. `knownSettings` then falls back to INFO.
         _ = read(\.settings, "settings other than maxmemory, its policy and appendonly", by: "CONFIG GET")
         let settings = server.knownSettings
         for (name, wanted) in reference.knownSettings.sorted(by: <) {
@@ -85,6 +90,7 @@ struct ServerComparison {
         if Self.perServerDirectives.contains(name) || name.contains("-announce-") || name.hasSuffix("cpulist") {
             return true
         }
+        // The rollout itself raises cluster-migration-barrier temporarily.
         if name == RolloutController.migrationBarrier, [actual, wanted].contains(RolloutController.highBarrier) {
             return true
         }
@@ -105,10 +111,13 @@ struct ServerComparison {
     private mutating func compareUsers() {
         guard let both = read(\.users, "users", by: "ACL LIST") else { return }
         // Before 7.2, a server rewrites the rules in terms of its own set of commands.
-        let isOld = [server, reference].contains { $0.version?.isOlder(than: ServerVersion(.redis, 7, 1)) == true }
-        let ignoresCommands = isOld && server.version != reference.version
+        let rewritesRules = [server, reference].contains {
+            $0.version?.isOlder(than: ServerVersion(.redis, 7, 1)) == true
+        }
+        let ignoresCommands = rewritesRules && server.version != reference.version
         if ignoresCommands { result.unchecked.append("the users' commands, which these versions list differently") }
-        func rights(_ rules: [String]) -> [String] {
+        // The order matters only among the +command and -command rules, so the other rules are sorted.
+        func normalized(_ rules: [String]) -> [String] {
             let stated = rules.filter { !Self.impliedRules.contains($0) }
             let commands = stated.filter { $0.hasPrefix("+") || $0.hasPrefix("-") }
             return stated.filter { !commands.contains($0) }.sorted() + (ignoresCommands ? [] : commands)
@@ -120,7 +129,7 @@ struct ServerComparison {
             case (_, nil) where user != "default":
                 let text = "\(server.name) has the user \(user), which \(reference.name) lacks"
                 result.objections.append(Objection("user:\(user)", text))
-            case (let actual?, let wanted?) where rights(actual) != rights(wanted):
+            case (let actual?, let wanted?) where normalized(actual) != normalized(wanted):
                 let text = "the user \(user) has other rights or passwords on \(server.name) than on \(reference.name)"
                 result.objections.append(Objection("user:\(user)", text, line: line))
             default: break
@@ -147,15 +156,14 @@ struct ServerComparison {
     /// their replication offsets, which INFO reports for the same instant.
     static func keyDifferences(of replica: ServerProfile, from master: ServerProfile) -> [Objection] {
         func offset(_ profile: ServerProfile) -> Double { profile.info.number("master_repl_offset") ?? 0 }
-        let inFlight = abs(offset(replica) - offset(master)) / bytesPerKey
+        let maxKeysInFlight = abs(offset(replica) - offset(master)) / bytesPerKey
         return Set(replica.info.databases + master.info.databases).sorted().compactMap { database in
             func keys(_ profile: ServerProfile) -> Double { profile.info.part("keys", of: "db\(database)") ?? 0 }
             func expiring(_ profile: ServerProfile) -> Double { profile.info.part("expires", of: "db\(database)") ?? 0 }
             func persistent(_ profile: ServerProfile) -> Double { keys(profile) - expiring(profile) }
             let persistentDifference = abs(persistent(replica) - persistent(master))
-            // A master may keep a quarter of its expiring keys past their time, which a restart drops.
-            let missingExpiring = expiring(master) * 0.75 - expiring(replica)
-            guard persistentDifference > inFlight || missingExpiring > inFlight else { return nil }
+            let missingExpiring = expiring(master) * minimumUnexpiredFraction - expiring(replica)
+            guard persistentDifference > maxKeysInFlight || missingExpiring > maxKeysInFlight else { return nil }
             let count = Phrase.count(Int(keys(replica)), "key")
             return Objection(
                 "keys",

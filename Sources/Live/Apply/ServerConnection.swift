@@ -7,7 +7,7 @@ import Rollouts
 protocol ServerConnection: AnyObject {
     /// The reply to each command from each server, as redis-cli prints it. Error replies are text too.
     func send(_ commands: [[String]], to servers: [String]) -> [Result<[String], CallFailure>]
-    /// The same for one server, with exact bytes. Neither the commands nor the replies appear in an error.
+    /// Sends binary-safe commands to one server. Neither the commands nor the replies appear in an error.
     func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply]
     /// The password with which this connection logs in, which MIGRATE needs too.
     func password(on server: String) throws(CallFailure) -> String?
@@ -22,6 +22,7 @@ protocol ServerConnection: AnyObject {
 extension ServerConnection {
     func podAddresses(of server: String) -> [String] { [] }
 
+    /// The status of each server, in the order of `servers`, including the values of the given directives.
     func statuses(
         of servers: [String], directives: [String], withMigrations: Bool = false
     ) -> [Result<ServerStatus, CallFailure>] {
@@ -50,7 +51,7 @@ extension ServerConnection {
         return Array(replies.dropFirst().dropLast())
     }
 
-    /// Without a third argument, CLUSTER MEET assumes that the bus has the port plus 10,000.
+    /// Sends CLUSTER MEET. A configured bus port is passed explicitly, because the default is the port plus 10,000.
     func meet(_ other: String, from servers: [String]) throws(CallFailure) {
         let address = try address(of: other)
         let settings = try statuses(of: [other], directives: ["cluster-port"])[0].get().settings
@@ -59,11 +60,11 @@ extension ServerConnection {
         try order(command, on: servers)
     }
 
-    /// Sends a command whose reply must be OK.
-    func order(_ command: [String], on servers: [String], tolerating harmless: String? = nil) throws(CallFailure) {
+    /// Sends a command to each server. Throws unless each reply starts with OK or with `harmlessError`.
+    func order(_ command: [String], on servers: [String], tolerating harmlessError: String? = nil) throws(CallFailure) {
         for (server, replies) in zip(servers, send([command], to: servers)) {
             let reply = try replies.get()[0]
-            if reply.hasPrefix("OK") || harmless.map(reply.hasPrefix) == true { continue }
+            if reply.hasPrefix("OK") || harmlessError.map(reply.hasPrefix) == true { continue }
             throw CallFailure(
                 "\(server) refused \(command.prefix(2).joined(separator: " ")): \(reply.prefix { !$0.isNewline })",
                 isFinal: reply.hasPrefix("NOPERM"))
@@ -92,37 +93,40 @@ extension ServerStatus {
             let offset = info["master_repl_offset"].flatMap({ Int64($0) }),
             let memory = info["used_memory"].flatMap({ Int64($0) })
         else { throw unexpected(infoText) }
-        guard let view = try? ClusterView(parsing: nodesText), let own = view.myself.flatMap({ view[$0] }) else {
+        guard let view = try? ClusterView(parsing: nodesText), let myself = view.myself.flatMap({ view[$0] }) else {
             throw unexpected(nodesText)
         }
-        guard (role == "master") == (own.master == nil) else { throw CallFailure("its role is changing") }
-        let peers = view.nodes.filter { $0.id != own.id && !$0.flags.has(.handshake) }.map {
+        // INFO and CLUSTER NODES disagree if the role changed between the two commands.
+        guard (role == "master") == (myself.master == nil) else { throw CallFailure("its role is changing") }
+        let peers = view.nodes.filter { $0.id != myself.id && !$0.flags.has(.handshake) }.map {
             Peer(id: $0.id, master: $0.master, isReachable: $0.isConnected && !$0.flags.has([.failing, .noAddress]))
         }
-        self.init(id: own.id, master: own.master, slots: own.slots, peers: peers)
+        self.init(id: myself.id, master: myself.master, slots: myself.slots, peers: peers)
         isClusterOK = state == "ok"
         self.offset = offset
         usedMemory = memory
         runID = info["run_id"] ?? ""
-        let growing = [
+        let progressFields = [
             "master_sync_in_progress", "master_sync_read_bytes", "loading_loaded_bytes", "current_save_keys_processed",
         ]
-        for name in growing { resyncCounters[name] = info[name].flatMap { Int64($0) } }
+        for name in progressFields { resyncCounters[name] = info[name].flatMap { Int64($0) } }
         ineligible = view.nodes.filter { $0.flags.has(.noFailover) }.map(\.id)
         isInSync = info["master_link_status"] == "up"
-        if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {
+        if !isInSync, info["master_sync_in_progress"] == "0", let master = myself.master.flatMap({ view[$0] }) {
             followsOldAddress = info["master_host"] != master.address.ip
         }
-        if let listed = IPAddress(own.address.ip), !podAddresses.isEmpty {
-            hasOldOwnAddress = !podAddresses.contains { IPAddress($0) == listed }
+        if let listedIP = IPAddress(myself.address.ip), !podAddresses.isEmpty {
+            hasOldOwnAddress = !podAddresses.contains { IPAddress($0) == listedIP }
         }
-        let others = replies.dropFirst(directives.count).dropLast(2).joined(separator: "\n")
-        contents = ShardContents(info: info, view: view, others: others)
-        let written = [
+        // The replies to CLUSTER GETSLOTMIGRATIONS (if sent), INFO commandstats and CLUSTER INFO.
+        let statisticsText = replies.dropFirst(directives.count).dropLast(2).joined(separator: "\n")
+        contents = ShardContents(info: info, view: view, others: statisticsText)
+        let fieldsOfCompleteAOF = [
             "enabled": "1", "rewrite_in_progress": "0", "rewrite_scheduled": "0", "last_bgrewrite_status": "ok",
         ]
-        hasAOF = written.allSatisfy { info["aof_\($0.key)"] == $0.value }
+        hasAOF = fieldsOfCompleteAOF.allSatisfy { info["aof_\($0.key)"] == $0.value }
         for (directive, reply) in zip(directives, replies) {
+            // CONFIG GET prints the name on one line and the value on the next.
             let lines = reply.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             if lines.count >= 2, lines[0] == directive { settings[directive] = String(lines[1]) }
         }

@@ -8,10 +8,11 @@ import Rollouts
 final class ServerInspector {
     private let servers: any ServerConnection
     private let plan: RolloutPlan
-    /// The directives that the plan sets on running servers, and all names in which servers may differ.
-    private let configured: Set<String>
-    private let planned: Set<String>
-    /// Two masters that have passed are not read again for each batch of slots. The keys are their run IDs.
+    /// The directives that the plan changes with CONFIG SET.
+    private let runtimeDirectives: Set<String>
+    /// All directives and users (`user:NAME`) in which the plan allows servers to differ.
+    private let plannedDifferences: Set<String>
+    /// Comparisons that passed, by the two servers' run IDs. This avoids rereading two masters for each batch of slots.
     private var recentResults: [[String?]: (result: Inspection.Result, until: ContinuousClock.Instant)] = [:]
 
     init(_ servers: any ServerConnection, _ folder: PlanFolder) {
@@ -24,8 +25,8 @@ final class ServerInspector {
             default: nil
             }
         }
-        configured = Set(directives)
-        planned = Set(directives + (folder.plan.plannedDifferences ?? Self.directives(namedIn: folder)))
+        runtimeDirectives = Set(directives)
+        plannedDifferences = Set(directives + (folder.plan.plannedDifferences ?? Self.directives(namedIn: folder)))
     }
 
     /// An older plan does not list its differences, so it may intend any directive that its files set.
@@ -42,48 +43,49 @@ final class ServerInspector {
     func compare(_ name: String, with other: String, keeping kept: [String]) throws(CallFailure) -> Inspection.Result {
         let ownInfo = try servers.info(of: name)
         let otherInfo = try servers.info(of: other)
-        let runs = [ownInfo["run_id"], otherInfo["run_id"]]
-        let isItsReplica =
+        let runIDs = [ownInfo["run_id"], otherInfo["run_id"]]
+        let isReplicaOfOther =
             ownInfo["master_link_status"] == "up" && otherInfo["role"] == "master"
             && ownInfo["master_replid"] == otherInfo["master_replid"]
-        if !isItsReplica, let known = recentResults[runs], .now < known.until { return known.result }
-        let own = try servers.profile(of: name)
+        if !isReplicaOfOther, let cached = recentResults[runIDs], .now < cached.until { return cached.result }
+        let profile = try servers.profile(of: name)
         let reference = try servers.profile(of: other)
-        let allowed = planned.subtracting(kept).union(configured)
-        var result = ServerComparison(own, with: reference) { allowed.contains($0) }.result
-        if isItsReplica {
-            result.objections += try keyDifferences(of: own, from: reference)
+        let allowed = plannedDifferences.subtracting(kept).union(runtimeDirectives)
+        var result = ServerComparison(profile, with: reference) { allowed.contains($0) }.result
+        if isReplicaOfOther {
+            result.objections += try keyDifferences(of: profile, from: reference)
         } else if result.objections.isEmpty {
-            recentResults[runs] = (result, .now + .seconds(30))
+            recentResults[runIDs] = (result, .now + .seconds(30))
         }
         return result
     }
 
     /// After an atomic migration, each server deletes the moved keys in its own time. So only a difference that lasts
     /// for five readings counts.
-    private func keyDifferences(of own: ServerProfile, from reference: ServerProfile) throws(CallFailure) -> [Objection]
+    private func keyDifferences(of replicaProfile: ServerProfile, from masterProfile: ServerProfile) throws(CallFailure)
+        -> [Objection]
     {
-        var replica = own
-        var master = reference
-        var found: [Objection] = []
+        var replica = replicaProfile
+        var master = masterProfile
+        var differences: [Objection] = []
         for _ in 0..<5 {
             master.info = try servers.info(of: master.name)
             replica.info = try servers.info(of: replica.name)
             guard replica.info["master_link_status"] == "up" else {
                 throw CallFailure("\(replica.name) is no longer in sync")
             }
-            found = ServerComparison.keyDifferences(of: replica, from: master)
-            if found.isEmpty { break }
+            differences = ServerComparison.keyDifferences(of: replica, from: master)
+            if differences.isEmpty { break }
             sleep(1)
         }
-        return found
+        return differences
     }
 
     func copyFunctions(_ libraries: [String], from source: String, to target: String) throws(CallFailure) {
         let codes = try servers.profile(of: source).libraries ?? [:]
         let commands = libraries.compactMap { codes[$0] }.map { ExactCommand(["FUNCTION", "LOAD"], then: [$0]) }
         for reply in try servers.query(commands, on: target) { try reply.checked(on: target) }
-        // The target's replicas are compared next.
+        // Give the functions time to reach the target's replicas, which are compared next.
         sleep(1)
     }
 
@@ -92,25 +94,27 @@ final class ServerInspector {
     struct RestartEffects {
         /// The settings and users that the plan's restarts would lose.
         var losses: [Objection]
+        /// The names of the settings and users that the running servers have, but their files lack.
         var runtimeOnly: [String]
         /// The new files only add what the servers run already, so the old ones are not worth keeping.
         var filesOnlyCatchUp: Bool
+        /// Whether all settings and users could be read, so that `losses` omits nothing.
         var isComplete: Bool
     }
 
-    /// Nil if the plan does not show the servers' files.
+    /// Compares the running servers with their startup files. Nil if the files or the version are unknown.
     func restartEffects(on names: [String]) throws(CallFailure) -> RestartEffects? {
         guard let startup = plan.startup else { return nil }
         let profiles = try names.map(servers.profile)
         guard let version = profiles.first?.version else { return nil }
         let changes = RuntimeChanges(of: profiles.map(\.report), startingWith: startup, version: version)
-        let running = changes.settings.filter(\.isOnAllServers).map(\.name) + changes.users.map { "user:\($0)" }
-        let filesOnlyCatchUp = !planned.isEmpty && planned.isSubset(of: running)
+        let alreadyInEffect = changes.settings.filter(\.isOnAllServers).map(\.name) + changes.users.map { "user:\($0)" }
+        let filesOnlyCatchUp = !plannedDifferences.isEmpty && plannedDifferences.isSubset(of: alreadyInEffect)
         let restartsWithOldFiles = !plan.pinnedConfigMaps.isEmpty && !filesOnlyCatchUp
         // A pod that restarts with a copy of the old ConfigMap gets back only the values that the plan sets by CONFIG
         // SET.
-        let kept = restartsWithOldFiles ? configured : planned
-        var losses = changes.objections.filter { !kept.contains($0.name) }
+        let restoredByPlan = restartsWithOldFiles ? runtimeDirectives : plannedDifferences
+        var losses = changes.objections.filter { !restoredByPlan.contains($0.name) }
         for user in changes.users {
             guard let index = losses.firstIndex(where: { $0.name == "user:\(user)" }) else { continue }
             losses[index].line = profiles.compactMap { $0.line(ofUser: user) }.first

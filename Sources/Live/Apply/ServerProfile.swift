@@ -13,19 +13,20 @@ struct ServerProfile {
     var users: [String: [String]]?
     /// The code of each library of functions.
     var libraries: [String: [UInt8]]?
-    /// Without those that are a part of the server.
+    /// The names of the loaded modules, without built-in ones.
     var modules: Set<String>?
+    /// The names of the search indexes.
     var indexes: Set<String>?
 
     var version: ServerVersion? { ServerVersion(product: info.program.name, version: info.program.version) }
 
-    /// INFO shows the settings that decide whether keys stay, even if CONFIG is refused.
+    /// `settings`, or, if CONFIG is refused, the eviction and persistence settings that INFO shows.
     var knownSettings: [String: String] {
-        let ofInfo: [String: String?] = [
+        let settingsInInfo: [String: String?] = [
             "maxmemory": info["maxmemory"], "maxmemory-policy": info["maxmemory_policy"],
             "appendonly": info["aof_enabled"].map { $0 == "0" ? "no" : "yes" },
         ]
-        return settings ?? ofInfo.compactMapValues(\.self)
+        return settings ?? settingsInInfo.compactMapValues(\.self)
     }
 
     var report: ServerReport {
@@ -86,32 +87,33 @@ extension InfoReply {
 }
 
 extension ExactReply {
+    /// A CONFIG GET reply, in which names and values alternate.
     fileprivate var pairs: [String: String] {
         let words = texts
-        return Dictionary(stride(from: 1, to: words.count, by: 2).map { (words[$0 - 1], words[$0]) }) { _, last in last
-        }
+        let namesAndValues = stride(from: 1, to: words.count, by: 2).map { (words[$0 - 1], words[$0]) }
+        return Dictionary(namesAndValues) { _, last in last }
     }
 
-    /// Each line is `user NAME RULE...`.
+    /// The rules by user in an ACL LIST reply. Each line is `user NAME RULE...`.
     fileprivate var users: [String: [String]] {
         let lines = texts.map { $0.split(separator: " ").map(String.init) }.filter { $0.count > 1 }
         return Dictionary(lines.map { ($0[1], Array($0.dropFirst(2))) }) { _, last in last }
     }
 
-    /// Each library begins with its name, and ends with its code.
+    /// The code by library in a flattened FUNCTION LIST reply: `library_name NAME ... library_code CODE` for each.
     fileprivate var libraries: [String: [UInt8]] {
         let words = texts
-        var found: [String: [UInt8]] = [:]
-        var start: Int = 0
+        var codeByName: [String: [UInt8]] = [:]
+        var libraryStart: Int = 0
         for index in words.indices.dropFirst() where words[index - 1] == "library_code" && words[index].hasPrefix("#!")
         {
-            found[words[start + 1]] = values[index]
-            start = index + 1
+            codeByName[words[libraryStart + 1]] = values[index]
+            libraryStart = index + 1
         }
-        return found
+        return codeByName
     }
 
-    /// Each module has the fields name, ver and, since Redis 7, path.
+    /// The names in a flattened MODULE LIST reply: `name NAME ver VERSION` for each, and `path PATH` since Redis 7.
     fileprivate var modules: Set<String> {
         let words = texts
         let starts = words.indices.dropLast(3).filter { words[$0] == "name" && words[$0 + 2] == "ver" }

@@ -17,7 +17,7 @@ struct SlotCommands {
         self.target = (name: target, id: try statuses[1].get().id.text)
     }
 
-    /// An atomic migration goes on after this returns.
+    /// Moves the slots. A key-by-key move is complete on return; an atomic migration has only started.
     func move(_ slots: [ClosedRange<Int>], _ method: MigrationMethod) throws(CallFailure) {
         let ranges = slots.flatMap { ["\($0.lowerBound)", "\($0.upperBound)"] }
         switch method {
@@ -38,8 +38,8 @@ struct SlotCommands {
         }
     }
 
-    /// Moves the remaining keys, and changes the owner only once the source has none. `--cluster fix` may do that in
-    /// the opposite order, and strand them.
+    /// Completes an interrupted move of one slot. It moves the remaining keys first and changes the owner afterwards.
+    /// `redis-cli --cluster fix` may use the opposite order, which leaves keys behind.
     ///
     /// - Parameter confirm: called before overwriting a key that both masters have. Clients use the source's copy.
     func finish(_ slot: Int, nodeTimeout: Double, confirm: (String) throws(CallFailure) -> Void) throws(CallFailure) {
@@ -72,24 +72,24 @@ struct SlotCommands {
         throws(CallFailure)
     {
         let address = try servers.address(of: target.name)
-        let milliseconds = try servers.setting("cluster-node-timeout", of: source.name).flatMap { Int($0) }
-        // A source that waits for its target answers nobody, and would be failed over after the node timeout.
-        let timeout = (milliseconds ?? Int(nodeTimeout * 1000)) / 2
-        let listing: ExactCommand = ["CLUSTER", "GETKEYSINSLOT", "\(slot)", "10"]
+        let nodeTimeoutMs = try servers.setting("cluster-node-timeout", of: source.name).flatMap { Int($0) }
+        // MIGRATE blocks the source, so it must give up well before the node timeout causes a failover.
+        let migrateTimeoutMs = (nodeTimeoutMs ?? Int(nodeTimeout * 1000)) / 2
+        let listNextKeys: ExactCommand = ["CLUSTER", "GETKEYSINSLOT", "\(slot)", "10"]
         let login = try loginOptions()
-        var replacing: [String] = []
+        var replaceOption: [String] = []
         for database in try servers.info(of: source.name).databases {
-            var keys = try askSource(listing, database).values
+            var keys = try askSource(listNextKeys, database).values
             while !keys.isEmpty {
-                let words = ["MIGRATE", address.host, "\(address.port)", "", "\(database)", "\(timeout)"]
-                let migration = ExactCommand(words + replacing + login + ["KEYS"], then: keys)
-                let replies = try servers.query([migration, listing], on: source.name, database: database)
+                let words = ["MIGRATE", address.host, "\(address.port)", "", "\(database)", "\(migrateTimeoutMs)"]
+                let migration = ExactCommand(words + replaceOption + login + ["KEYS"], then: keys)
+                let replies = try servers.query([migration, listNextKeys], on: source.name, database: database)
                 let migrationError = replies[0].error
-                if migrationError?.contains("BUSYKEY") == true, replacing.isEmpty {
+                if migrationError?.contains("BUSYKEY") == true, replaceOption.isEmpty {
                     try confirm(
                         "some keys of slot \(slot) are on both \(source.name) and \(target.name) after a failure; the "
                             + "copies on \(source.name), which clients see now, will replace the others")
-                    replacing = ["REPLACE"]
+                    replaceOption = ["REPLACE"]
                 } else if let error = migrationError {
                     throw CallFailure("MIGRATE of slot \(slot) failed, so it stays with \(source.name): \(error)")
                 }
@@ -98,6 +98,7 @@ struct SlotCommands {
         }
     }
 
+    /// The authentication arguments for MIGRATE; empty without a password.
     private func loginOptions() throws(CallFailure) -> [String] {
         guard let password = try servers.password(on: source.name), !password.isEmpty else { return [] }
         let reply = try servers.query([["ACL", "WHOAMI"]], on: source.name)[0].ifAllowed(on: source.name)
@@ -111,6 +112,7 @@ struct SlotCommands {
 }
 
 extension ShardContents {
+    /// Commands with which clients can reduce the key count.
     private static let removingCommands: [String] = [
         "del", "unlink", "getdel", "getex", "delex", "delifeq", "expire", "pexpire", "expireat", "pexpireat", "rename",
         "lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lrem", "ltrim", "lmove", "blmove", "rpoplpush",
@@ -121,7 +123,7 @@ extension ShardContents {
     /// - Parameter others: the replies to CLUSTER INFO, and to any of INFO commandstats and CLUSTER GETSLOTMIGRATIONS.
     init(info: InfoReply, view: ClusterView, others: String) {
         self.init()
-        func whole(_ number: Double?) -> Int64 { number.flatMap { Int64(exactly: $0) } ?? 0 }
+        func integerOrZero(_ number: Double?) -> Int64 { number.flatMap { Int64(exactly: $0) } ?? 0 }
         if let version = ServerVersion(product: info.program.name, version: info.program.version) {
             method = MigrationMethod(version)
         }
@@ -133,25 +135,29 @@ extension ShardContents {
         for move in moves {
             destinations[move.slot] = move.direction == .migratingTo ? move.node : view.myself
         }
-        keys = info.databases.reduce(0) { $0 + whole(info.part("keys", of: "db\($1)")) }
+        keys = info.databases.reduce(0) { $0 + integerOrZero(info.part("keys", of: "db\($1)")) }
         // used_memory_dataset would leave out the tables that hold the keys.
         let overhead = ["used_memory_startup", "mem_replication_backlog", "mem_clients_normal"]
-        let overheadBytes = overhead.map { whole(info.number($0)) }.reduce(0, +)
-        dataBytes = max(0, whole(info.number("used_memory")) - overheadBytes)
+        let overheadBytes = overhead.map { integerOrZero(info.number($0)) }.reduce(0, +)
+        dataBytes = max(0, integerOrZero(info.number("used_memory")) - overheadBytes)
         if let limit = info["maxmemory"].flatMap({ Int64($0) }), limit > 0 { maxmemory = limit }
-        expiredKeys = whole(info.number("expired_keys"))
-        evictedKeys = whole(info.number("evicted_keys"))
+        expiredKeys = integerOrZero(info.number("expired_keys"))
+        evictedKeys = integerOrZero(info.number("evicted_keys"))
         let fields = InfoReply(others)
-        migrateCalls = whole(fields.part("calls", of: "cmdstat_migrate"))
-        handoverCalls = whole(fields.part("calls", of: "cmdstat_cluster|failover"))
-        removalCalls = Self.removingCommands.reduce(0) { $0 + whole(fields.part("calls", of: "cmdstat_\($1)")) }
+        migrateCalls = integerOrZero(fields.part("calls", of: "cmdstat_migrate"))
+        handoverCalls = integerOrZero(fields.part("calls", of: "cmdstat_cluster|failover"))
+        removalCalls = Self.removingCommands.reduce(0) { $0 + integerOrZero(fields.part("calls", of: "cmdstat_\($1)")) }
         // Atomic slot migrations don't appear in CLUSTER NODES. CLUSTER GETSLOTMIGRATIONS prints each field's name on
         // one line, and its value on the next.
-        let lines = others.split(whereSeparator: \.isNewline)
-        let states = zip(lines, lines.dropFirst()).compactMap { field, value in field == "state" ? value : nil }
-        let all = others.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-        let message = all.indices.dropFirst().first { all[$0 - 1] == "message" && !all[$0].isEmpty }
-        migrationError = message.map { String(all[$0]) }
+        let nonEmptyLines = others.split(whereSeparator: \.isNewline)
+        let states = zip(nonEmptyLines, nonEmptyLines.dropFirst()).compactMap { field, value in
+            field == "state" ? value : nil
+        }
+        let linesWithBlanks = others.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        let messageIndex = linesWithBlanks.indices.dropFirst().first {
+            linesWithBlanks[$0 - 1] == "message" && !linesWithBlanks[$0].isEmpty
+        }
+        migrationError = messageIndex.map { String(linesWithBlanks[$0]) }
         let gauges = [
             fields.number("cluster_slot_migration_active_tasks"), info.number("mem_cluster_slot_import"),
             info.number("mem_cluster_slot_export"),

@@ -15,17 +15,18 @@ final class Subprocess {
     }
 
     private let name: String
+    /// In seconds.
     private let timeout: Double
-    private var started = ContinuousClock.now
+    private var timeoutStart = ContinuousClock.now
     private let launch: Result<Running, SystemCallError>
     private var isOutputSecret: Bool = false
 
-    /// The pipe to its standard input, while that is open.
-    private var pipe: OpenFile?
+    /// The pipe to the child's standard input; nil once closed, or if the input was fixed.
+    private var inputPipe: OpenFile?
     /// The length of the output before the last `send`.
     private(set) var earlierOutput: Int = 0
 
-    /// Starts it.
+    /// Starts the child. If that fails, `output` throws the error.
     ///
     /// - Parameter input: nil keeps its standard input open for `send`.
     init(_ commandLine: [String], input: String? = "", variables: [String: String] = [:], timeout: Double) {
@@ -40,7 +41,7 @@ final class Subprocess {
             } else {
                 let ends = try OpenFile.pipe()
                 source = ends.reader
-                pipe = ends.writer
+                inputPipe = ends.writer
             }
             let output = try OpenFile.inMemory()
             let errors = try OpenFile.inMemory()
@@ -52,23 +53,24 @@ final class Subprocess {
     }
 
     deinit {
-        if pipe != nil { running?.child.wait(timeout: .zero) }
+        // A child that still waits for input is ended by letting it time out at once.
+        if inputPipe != nil { running?.child.wait(timeout: .zero) }
     }
 
     private var running: Running? { try? launch.get() }
 
-    /// Writes to its standard input, and starts the timeout again. False if it has ended.
+    /// Writes to the child's standard input and restarts the timeout. Returns false if the write fails.
     func send(_ text: String) -> Bool {
-        guard let running, let pipe else { return false }
-        started = .now
+        guard let running, let inputPipe else { return false }
+        timeoutStart = .now
         earlierOutput = running.output.size
-        return (try? pipe.write(text)) != nil
+        return (try? inputPipe.write(text)) != nil
     }
 
-    /// Its standard output since the last `send`.
+    /// The child's standard output since the last `send`.
     var outputSoFar: String { running?.output.text(from: earlierOutput) ?? "" }
 
-    /// Waits for its end, and returns its standard output.
+    /// Closes the child's input, waits for it to exit, and returns `outputSoFar`. Throws unless the exit code is 0.
     @discardableResult
     func output(unless isCancelled: () -> Bool = { false }) throws(CallFailure) -> String {
         let child: ChildProcess
@@ -78,23 +80,24 @@ final class Subprocess {
             let cause = error.isNotFound ? "it is not in PATH" : error.description
             throw CallFailure("\(name) can't be started: \(cause)", isFinal: error.isNotFound)
         }
-        pipe = nil
-        switch child.wait(timeout: .seconds(timeout) - started.duration(to: .now), unless: isCancelled) {
+        inputPipe = nil
+        switch child.wait(timeout: .seconds(timeout) - timeoutStart.duration(to: .now), unless: isCancelled) {
         case .exited(0): return outputSoFar
-        case .exited, .signalled: throw CallFailure(failure)
+        case .exited, .signalled: throw CallFailure(failureMessage)
         case .timedOut: throw CallFailure("\(name) gave no answer within \(Int(timeout)) s")
         case .cancelled: throw CallFailure("interrupted")
         }
     }
 
-    /// The same for output that may have a password, so that no error quotes it.
+    /// Like `output`, but errors never quote the output, which may contain a password.
     func secretOutput() throws(CallFailure) -> String {
         isOutputSecret = true
         return try output()
     }
 
-    /// redis-cli and `kubectl auth can-i` report on their standard output. kubectl exec then adds only the exit code.
-    private var failure: String {
+    /// The best explanation of a failure: normally `complaint`, otherwise the end of the standard output. redis-cli and
+    /// `kubectl auth can-i` print their errors there, and kubectl exec then complains only about the exit code.
+    private var failureMessage: String {
         let lines = isOutputSecret ? [] : outputSoFar.split(whereSeparator: \.isNewline).suffix(3)
         if let complaint, lines.isEmpty || !complaint.hasPrefix("command terminated with exit code") {
             return complaint
@@ -114,7 +117,7 @@ final class Subprocess {
         return Self.shortened(lines[first...].map(\.trimmed).joined(separator: " "))
     }
 
-    /// The API server may quote a whole object in an error, and with it a password.
+    /// Removes long JSON objects and Go maps, because the API server may quote an object that contains a password.
     private static func shortened(_ message: String) -> String {
         String(message.replacing(/(\{|map\[).{80,}[}\]]/, with: "...").prefix(1500))
     }

@@ -2,6 +2,9 @@ package import Recording
 package import RedisCluster
 
 /// The history of a cluster's shards: write downtime and failovers.
+///
+/// `add` applies each observation to `liveState`, and derives the events from the changes in its shards. Times are in
+/// µs on the recorder's clock, and shards are identified by their one-based number.
 package struct ClusterHistory: Sendable {
     /// A period in which some of a shard's slots accepted no writes. Times are in µs.
     package struct Outage: Sendable, Equatable {
@@ -31,15 +34,17 @@ package struct ClusterHistory: Sendable {
     }
 
     package private(set) var liveState = LiveClusterState()
+    /// The time of the latest entry.
     package private(set) var now: Int64 = 0
-    /// The total length of ended outages by shard, µs, for shards that have been writable.
+    /// The total length of ended outages, by shard.
     private var endedDowntime: [Int: Int64] = [:]
-    private var ongoing: [Int: Outage] = [:]
+    private var ongoingOutages: [Int: Outage] = [:]
     /// Shards that have been writable at some time.
     private var everWritable = Set<Int>()
     /// Outages since creation or the last `dropEndedEvents`.
     package private(set) var outages: [Outage] = []
     package private(set) var failovers: [Failover] = []
+    /// The number of automatic failovers.
     package private(set) var elections = 0
     package private(set) var manualFailovers = 0
 
@@ -58,14 +63,18 @@ package struct ClusterHistory: Sendable {
         if liveState.isBlind {
             // No server answers. Outages that began just before were only the recorder's own loss of contact, so drop
             // them.
-            ongoing = ongoing.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindDetectionDelay }
+            ongoingOutages = ongoingOutages.filter { _, outage in
+                let minimumAge = now - outage.from - outage.margin
+                return minimumAge > ClusterHistory.blindDetectionDelay
+            }
         } else {
             updateOutages(entry)
         }
         detectFailovers(before)
     }
 
-    /// Half the interval in which the entry's change happened. A view after a silence gives no information about that.
+    /// The uncertainty of the entry's time: half the interval between the two polls that enclose the change. It is 0
+    /// for entries that don't date a change.
     private static func margin(of entry: Recording.Entry) -> Int64 {
         switch entry {
         case .silence, .status, .change: min(max(0, entry.time - entry.earliest) / 2, widestMargin)
@@ -81,14 +90,15 @@ package struct ClusterHistory: Sendable {
         for shard in liveState.shards {
             if shard.isDown {
                 var outage =
-                    ongoing[shard.number] ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
+                    ongoingOutages[shard.number]
+                    ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
                 if case .refused(let error) = shard.writes { outage.error = outage.error ?? error }
-                ongoing[shard.number] = outage
+                ongoingOutages[shard.number] = outage
                 continue
             }
             // Until every node has been polled once, a shard may only seem to have no master.
             let wasWritableBefore = !everWritable.insert(shard.number).inserted
-            guard var outage = ongoing.removeValue(forKey: shard.number), outage.isConfirmed(at: entry.time),
+            guard var outage = ongoingOutages.removeValue(forKey: shard.number), outage.isConfirmed(at: entry.time),
                 wasWritableBefore || outage.length(at: entry.time) >= ClusterHistory.blindDetectionDelay
             else { continue }
             outage.to = entry.time
@@ -116,14 +126,16 @@ package struct ClusterHistory: Sendable {
     package func timeWithoutWrites(at time: Int64) -> [(shard: Int, microseconds: Int64)] {
         liveState.shards.map { shard in
             var downtime = endedDowntime[shard.number, default: 0]
-            if let outage = ongoing[shard.number], outage.isConfirmed(at: time) { downtime += outage.length(at: time) }
+            if let outage = ongoingOutages[shard.number], outage.isConfirmed(at: time) {
+                downtime += outage.length(at: time)
+            }
             return (shard.number, downtime)
         }
     }
 
     /// All outages, including ongoing ones.
     package var allOutages: [Outage] {
-        outages + ongoing.sorted { $0.key < $1.key }.map(\.value)
+        outages + ongoingOutages.sorted { $0.key < $1.key }.map(\.value)
     }
 
     /// Drops the events that have ended and were reported.

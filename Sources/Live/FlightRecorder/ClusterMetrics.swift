@@ -2,6 +2,8 @@ import Recording
 import RedisCluster
 
 /// The table of metrics that `rehearse watch` exports to Prometheus.
+///
+/// `all` joins the groups below. An unknown value has no sample, so that Prometheus never sees a stale or invented one.
 package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
     private static let largeClusterSize = 100
@@ -57,14 +59,16 @@ package enum ClusterMetrics {
             .sorted { ($0.labels[0].value, $0.id) < ($1.labels[0].value, $1.id) }
         // While one node replaces another, two IDs at one address would give a duplicate series.
         var seenAddresses = Set<String>()
-        let unique = rows.filter { seenAddresses.insert($0.labels[0].value).inserted }
+        let rowsWithUniqueAddress = rows.filter { seenAddresses.insert($0.labels[0].value).inserted }
         return [
             Metric(
                 "rehearse_server_up", "Whether the server answers the recorder.",
-                unique.map { Metric.Sample($0.labels, liveState.servers[$0.id]?.answers == true ? 1 : 0) }),
+                rowsWithUniqueAddress.map {
+                    Metric.Sample($0.labels, liveState.servers[$0.id]?.answers == true ? 1 : 0)
+                }),
             Metric(
                 "rehearse_server_master", "Whether most servers see it as the master of some slots.",
-                unique.map { Metric.Sample($0.labels, masters.contains($0.id) ? 1 : 0) }),
+                rowsWithUniqueAddress.map { Metric.Sample($0.labels, masters.contains($0.id) ? 1 : 0) }),
             views,
         ]
     }
@@ -72,11 +76,11 @@ package enum ClusterMetrics {
     private static func labels(
         of id: NodeName, _ liveState: LiveClusterState, _ status: RecorderStatus
     ) -> [Metric.Label] {
-        let found = liveState.servers[id]?.found
+        let identity = liveState.servers[id]?.found
         return [
             Metric.Label("server", liveState.address(of: id) ?? liveState.name(of: id)),
-            Metric.Label("namespace", status.namespace ?? ""), Metric.Label("pod", found?.pod ?? ""),
-            Metric.Label("node", found?.worker ?? ""),
+            Metric.Label("namespace", status.namespace ?? ""), Metric.Label("pod", identity?.pod ?? ""),
+            Metric.Label("node", identity?.worker ?? ""),
         ].filter { !$0.value.isEmpty }
     }
 
@@ -109,17 +113,18 @@ package enum ClusterMetrics {
     }
 
     private static func survival(_ survival: LiveSurvival) -> [Metric] {
-        func losses(_ kind: String, _ losses: [LossSurvival]) -> [Metric.Sample] {
-            losses.map { Metric.Sample([Metric.Label(kind, $0.name)], $0.survival) }
+        func samples(label: String, _ losses: [LossSurvival]) -> [Metric.Sample] {
+            losses.map { Metric.Sample([Metric.Label(label, $0.name)], $0.survival) }
         }
         return [
             Metric(
                 "rehearse_node_loss_survival_ratio", unit: "ratio",
                 "Probability that writes resume without help if the worker is lost now.",
-                losses("node", survival.workers)),
+                samples(label: "node", survival.workers)),
             Metric(
                 "rehearse_zone_loss_survival_ratio", unit: "ratio",
-                "Probability that writes resume without help if the zone is lost now.", losses("zone", survival.zones)),
+                "Probability that writes resume without help if the zone is lost now.",
+                samples(label: "zone", survival.zones)),
             Metric(
                 "rehearse_survival_known", "Whether every worker and zone has a survival ratio.",
                 flag(survival.unknownReason == nil)),

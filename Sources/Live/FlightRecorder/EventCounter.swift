@@ -7,9 +7,11 @@ import RedisCluster
 /// Stops that follow each other within ten minutes form one episode, which is counted when it is over.
 package struct EventCounter: Sendable {
     package struct Tally: Sendable, Equatable {
-        /// The observation time in µs, and the same time summed over the workers and over the servers.
+        /// The observation time, in µs.
         package var time: Int64 = 0
+        /// The observation time summed over all workers, in µs.
         package var workerTime: Int64 = 0
+        /// The observation time summed over all servers, in µs.
         package var serverTime: Int64 = 0
         package var workerFailures = 0
         package var drains = 0
@@ -35,7 +37,9 @@ package struct EventCounter: Sendable {
         let worker: String
         let since: Int64
         var stopKind: StopKind
+        /// Nil while the server is down.
         var until: Int64?
+        /// The server came back with a new run ID.
         var hasRestarted = false
     }
 
@@ -68,7 +72,8 @@ package struct EventCounter: Sendable {
         }
     }
 
-    /// - Parameter liveState: time is counted only while some server answers.
+    /// Adds the observation time since the last call, and counts the episode if it is over. No time is added while the
+    /// recorder is cut off from all servers.
     package mutating func advance(to now: Int64, _ liveState: LiveClusterState) {
         defer { lastTick = now }
         guard !liveState.isBlind else {
@@ -77,14 +82,15 @@ package struct EventCounter: Sendable {
             return
         }
         servers = servers.filter { liveState.servers[$0.key] != nil }
-        // A server that answers again may not have restarted. If it has, that is known within a poll.
+        // Removal is delayed until now, so that the new run ID of a returning server doesn't count as another stop.
         stillAway.subtract(returning)
         returning = []
         let elapsed = max(0, now - (lastTick ?? now))
         tally.time += elapsed
         tally.workerTime += elapsed * Int64(Set(servers.values.map(Self.worker)).count)
         tally.serverTime += elapsed * Int64(servers.count)
-        if now - lastChange > Self.episodeGap || now - (episode.first?.since ?? now) > Self.longestEpisode {
+        let episodeStart = episode.first?.since ?? now
+        if now - lastChange > Self.episodeGap || now - episodeStart > Self.longestEpisode {
             endEpisode(at: now)
         }
     }
@@ -103,6 +109,7 @@ package struct EventCounter: Sendable {
 
     // MARK: Stops
 
+    /// The index in `episode` of the server's ongoing stop, if any.
     private func openStop(of server: NodeName) -> Int? { episode.lastIndex { $0.server == server && $0.until == nil } }
 
     private mutating func beginStop(of server: ObservedServer, at time: Int64, _ stopKind: Stop.StopKind) {
@@ -120,7 +127,8 @@ package struct EventCounter: Sendable {
             if server.runID != before.runID { stillAway.remove(server.id) }
         } else if server.runID != before.runID {
             // A restart can be quicker than the polling.
-            if episode.last(where: { $0.server == server.id })?.hasRestarted ?? true {
+            let wasStopMissed = episode.last(where: { $0.server == server.id })?.hasRestarted ?? true
+            if wasStopMissed {
                 beginStop(of: before, at: server.at, .exited)
             }
             guard let index = episode.lastIndex(where: { $0.server == server.id }) else { return }
@@ -158,6 +166,7 @@ package struct EventCounter: Sendable {
 
     // MARK: Episodes
 
+    /// Counts the episode's worker failures, and then either one rolling restart or its crashes and drains.
     private mutating func endEpisode(at now: Int64) {
         let failures = episode.filter {
             $0.stopKind == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure

@@ -4,6 +4,9 @@ import RedisCluster
 /// Decides what to record: from before an incident until the cluster is quiet again.
 ///
 /// A value without I/O. Timestamped observations go in, and the writes to perform come out.
+///
+/// The caller passes new entries to `take`, periodic full views to `takeSnapshot`, and the time to `observe`. Recent
+/// entries stay in `memory`, so that a recording can begin before its trigger. Times are in µs.
 package struct FlightRecorder: Sendable {
     package enum Write: Sendable, Equatable {
         /// Starts a recording at `start`, µs on the recorder's clock, with the buffered entries.
@@ -25,14 +28,14 @@ package struct FlightRecorder: Sendable {
 
         /// A recording of this age is split as soon as the cluster is healthy for a moment, µs.
         package var splitAfter: Int64 = 300_000_000
-        /// It is split regardless after this much time with changes, µs.
+        /// A recording is split, healthy or not, once its periods with changes add up to this time, in µs.
         package var longestActivity: Int64 = 600_000_000
 
         package init() {}
     }
 
     private struct Incident: Sendable {
-        var began: Int64
+        var triggeredAt: Int64
         var lastChange: Int64
         /// The origin of the recording's times.
         var start: Int64
@@ -44,6 +47,7 @@ package struct FlightRecorder: Sendable {
     private let limits: Limits
     package private(set) var history = ClusterHistory()
     package private(set) var memory: FlightBuffer
+    /// Nil unless a recording is in progress.
     private var incident: Incident?
     /// A closed connection. It is not yet known whether the server died or only the connection.
     private var closedConnection: (server: NodeName, description: String, time: Int64)?
@@ -68,7 +72,7 @@ package struct FlightRecorder: Sendable {
         current.lastSnapshot = now
         incident = current
         let isPause = isHealthy && now - current.lastChange >= Self.shortestPause
-        let isLong = now - current.began >= limits.splitAfter
+        let isLong = now - current.triggeredAt >= limits.splitAfter
         let isTooActive = current.activity >= limits.longestActivity
         guard (isLong && isPause) || isTooActive else { return [] }
         memory.forgetEarlierParts()
@@ -88,8 +92,8 @@ package struct FlightRecorder: Sendable {
         for entry in entries {
             // Until every node has been seen once, all entries look new.
             if hasSnapshot, trigger == nil, incident == nil { trigger = self.trigger(entry) }
-            let earlier = entry.observer.flatMap { history.liveState.servers[$0]?.view }
-            if entry.isUnusualActivity(since: earlier) { incident?.lastChange = entry.time }
+            let previousView = entry.observer.flatMap { history.liveState.servers[$0]?.view }
+            if entry.isUnusualActivity(since: previousView) { incident?.lastChange = entry.time }
             history.add(entry)
             memory.add(entry)
         }
@@ -124,18 +128,18 @@ package struct FlightRecorder: Sendable {
     private mutating func begin(_ phrase: String, at time: Int64) -> Write {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
         closedConnection = nil
-        incident = Incident(began: time, lastChange: time, start: start, lastSnapshot: time)
+        incident = Incident(triggeredAt: time, lastChange: time, start: start, lastSnapshot: time)
         return .begin(start: start, trigger: phrase, entries.map { $0.relative(to: start) })
     }
 
-    /// Checks whether an incident is over.
+    /// Handles the passage of time: starts a recording if a connection has stayed closed, or ends one that is over.
     package mutating func observe(at now: Int64) -> [Write] {
         guard let incident else {
             guard let closedConnection, now - closedConnection.time >= ClusterHistory.shortest else { return [] }
             return [begin(closedConnection.description, at: closedConnection.time)]
         }
         let isQuiet = now - incident.lastChange >= limits.quietPeriod
-        let isTooLong = now - incident.began >= limits.longest
+        let isTooLong = now - incident.triggeredAt >= limits.longest
         guard (isQuiet && isHealthy) || isTooLong else { return [] }
         return finish()
     }
@@ -149,7 +153,7 @@ package struct FlightRecorder: Sendable {
 }
 
 extension Recording.Entry {
-    /// The entry with times relative to `start`; no poll is dated earlier.
+    /// The entry with times relative to `start`. Negative poll times are clamped to 0.
     fileprivate func relative(to start: Int64) -> Recording.Entry {
         switch shifted(by: -start) {
         case .view(var view):

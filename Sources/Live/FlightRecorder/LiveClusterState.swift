@@ -20,6 +20,7 @@ package struct LiveClusterState: Sendable {
         var firstSeen: Int64 = 0
         /// The line with the `myself` flag in its CLUSTER NODES.
         var ownLine: ClusterView.Node?
+        /// The slot ownership in `view`.
         var slotView: SlotView?
         /// The hash of `slotView`, used to count equal ones.
         var slotViewHash = 0
@@ -41,7 +42,7 @@ package struct LiveClusterState: Sendable {
         case unknown
     }
 
-    /// Slots that move together, and their owner.
+    /// A master and the slots that it owns.
     package struct Shard: Sendable, Equatable {
         /// One-based, in the order of the shards' lowest slots.
         package var number: Int
@@ -127,18 +128,18 @@ package struct LiveClusterState: Sendable {
 
     /// Derives the shards from the view of slot ownership that most answering servers share.
     private mutating func updateShards() {
-        var votes: [Int: (holders: [NodeName], slotView: SlotView)] = [:]
-        var replicas: [NodeName: Int] = [:]
+        var votesByViewHash: [Int: (holders: [NodeName], slotView: SlotView)] = [:]
+        var replicaCountByMaster: [NodeName: Int] = [:]
         for (id, server) in servers where server.answers {
             if let master = server.ownLine?.master, server.isInSync, server.mayFailOver {
-                replicas[master, default: 0] += 1
+                replicaCountByMaster[master, default: 0] += 1
             }
             guard let slotView = server.slotView, !slotView.claims.isEmpty else { continue }
-            votes[server.slotViewHash, default: ([], slotView)].holders.append(id)
+            votesByViewHash[server.slotViewHash, default: ([], slotView)].holders.append(id)
         }
-        views = votes.count
+        views = votesByViewHash.count
         // Without any view, the last one is kept and its shards accept no writes. On a tie the newer view wins.
-        let majority = votes.values.max {
+        let majority = votesByViewHash.values.max {
             ($0.holders.count, $0.slotView.epoch) < ($1.holders.count, $1.slotView.epoch)
         }
         if let majority { majorityObservers = Array(majority.holders.sorted().prefix(2)) }
@@ -146,10 +147,11 @@ package struct LiveClusterState: Sendable {
         shards = claims.enumerated().map { index, claim in
             Shard(
                 number: index + 1, master: claim.owner, slots: claim.slots, writes: writes(to: claim),
-                replicasInSync: replicas[claim.owner] ?? 0)
+                replicasInSync: replicaCountByMaster[claim.owner] ?? 0)
         }
     }
 
+    /// The write status of the slots that the majority assigns to one master.
     private func writes(to claim: SlotView.Claim) -> Writes {
         let owner = servers[claim.owner]
         if let owner, owner.answers, owner.ownLine?.slots == claim.slots {
@@ -169,6 +171,7 @@ package struct LiveClusterState: Sendable {
         return isOwnerUnobserved && !isSuspected(claim.owner) ? .unknown : .unavailable
     }
 
+    /// The write status according to the master's own CLUSTER INFO and INFO.
     private static func writes(to master: Server) -> Writes {
         switch (master.fields["cluster_state"], master.writeError) {
         case ("fail", _): .unavailable
@@ -185,7 +188,11 @@ package struct LiveClusterState: Sendable {
 
     /// The slots that no master owns.
     var unassignedSlots: Int {
-        SlotLayout.slotCount - shards.reduce(0) { sum, shard in shard.slots.reduce(sum) { $0 + $1.count } }
+        var assignedSlots = 0
+        for shard in shards {
+            for range in shard.slots { assignedSlots += range.count }
+        }
+        return SlotLayout.slotCount - assignedSlots
     }
 
     // MARK: Members
@@ -212,8 +219,8 @@ package struct LiveClusterState: Sendable {
 
     /// `host:port`, as the other servers list it. A seed's name may resolve to any server, so it is the last resort.
     package func address(of id: NodeName) -> String? {
-        let known = [peerLine(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
-        guard let address = known.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }
+        let candidates = [peerLine(of: id)?.address, servers[id]?.found?.address].compactMap(\.self)
+        guard let address = candidates.first(where: { !$0.ip.isEmpty && $0.port > 0 }) else { return nil }
         return address.ip.contains(":") ? "[\(address.ip)]:\(address.port)" : "\(address.ip):\(address.port)"
     }
 }

@@ -22,9 +22,10 @@ package struct Metric: Sendable, Equatable {
         }
     }
 
-    /// The name without `_total` and `_info`. A unit is its last word.
+    /// The name without the suffix `_total` or `_info`.
     package var name: String
     package var kind: Kind
+    /// The OpenMetrics unit, such as "seconds". `name` must end with it.
     package var unit: String?
     package var help: String
     package var samples: [Sample]
@@ -65,12 +66,12 @@ package enum MetricText: Sendable {
 
     private func text(of metric: Metric) -> String {
         let sampleName = metric.name + suffix(metric.kind)
-        let name = self == .openMetrics ? metric.name : sampleName
+        let familyName = self == .openMetrics ? metric.name : sampleName
         // The plain format has no info type.
         let kind = self == .plain && metric.kind == .info ? .gauge : metric.kind
-        var lines = ["# TYPE \(name) \(kind.rawValue)"]
-        if self == .openMetrics, let unit = metric.unit { lines.append("# UNIT \(name) \(unit)") }
-        lines.append("# HELP \(name) \(escaped(metric.help, quotes: self == .openMetrics))")
+        var lines = ["# TYPE \(familyName) \(kind.rawValue)"]
+        if self == .openMetrics, let unit = metric.unit { lines.append("# UNIT \(familyName) \(unit)") }
+        lines.append("# HELP \(familyName) \(escaped(metric.help, quotes: self == .openMetrics))")
         lines += metric.samples.map { sample in
             let labels = sample.labels.map { "\($0.name)=\"\(escaped($0.value, quotes: true))\"" }
             let labelSet = labels.isEmpty ? "" : "{\(labels.joined(separator: ","))}"
@@ -104,6 +105,7 @@ package enum MetricText: Sendable {
         if value == .infinity { return "+Inf" }
         if value == -.infinity { return "-Inf" }
         if value.isNaN { return "NaN" }
+        // Print whole numbers without ".0", within the range in which a Double is exact.
         if value == value.rounded(), abs(value) < 1e15 { return String(Int64(value)) }
         return String(value)
     }

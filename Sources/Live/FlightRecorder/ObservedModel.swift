@@ -4,7 +4,8 @@ import RedisCluster
 import RedisText
 import SystemModel
 
-/// The cluster that the recorder sees now, as a model for the survival rule. It has no latencies or workload.
+/// The cluster that the recorder sees now, as a model from which `LiveSurvival` decides which losses of a worker or
+/// zone it survives. It has no latencies or workload. Servers are numbered with the masters first, in shard order.
 struct ObservedModel {
     /// Why no model can be made.
     struct Unknown: Error { let reason: String }
@@ -102,30 +103,34 @@ struct ObservedModel {
 
     // MARK: Placement
 
+    /// Sets the model's workers and zones. `ids` lists the servers in the model's order.
     private mutating func place(_ ids: [NodeName], _ placement: LiveSurvival.Placement) throws(Unknown) {
-        let workers: [String?]
-        var zones: [String: String] = [:]
+        let workerOfServer: [String?]
+        var zoneByWorker: [String: String] = [:]
         switch placement {
-        case .addresses: workers = try hosts(of: ids)
-        case .pods(let listedAt, let known):
-            workers = try self.workers(of: ids, listedAt: listedAt)
-            zones = known
+        case .addresses: workerOfServer = try hosts(of: ids)
+        case .pods(let listedAt, let listedZones):
+            workerOfServer = try self.workers(of: ids, listedAt: listedAt)
+            zoneByWorker = listedZones
         }
-        let names = Set(workers.compactMap(\.self)).sorted()
-        guard !names.isEmpty else { throw Unknown(reason: "no server answers") }
-        let numbers = Dictionary(uniqueKeysWithValues: names.enumerated().map { ($0.element, $0.offset) })
-        // Only a master that is down has no worker, and then it does not matter.
+        let workerNames = Set(workerOfServer.compactMap(\.self)).sorted()
+        guard !workerNames.isEmpty else { throw Unknown(reason: "no server answers") }
+        let indexByWorker = Dictionary(uniqueKeysWithValues: workerNames.enumerated().map { ($0.element, $0.offset) })
+        // Only a master that is down can lack a worker. Its placement has no effect, so it gets worker 0.
         var deployment = ProcessDeployment(
-            hosts: names, placement: workers.map { $0.flatMap { numbers[$0] } ?? 0 }, storage: .local)
-        deployment.domains = Set(names.compactMap { zones[$0] }).sorted().map { zone in
-            FaultDomain(key: KubernetesNode.zoneKeys[0], name: zone, workers: names.filter { zones[$0] == zone })
+            hosts: workerNames, placement: workerOfServer.map { $0.flatMap { indexByWorker[$0] } ?? 0 }, storage: .local
+        )
+        deployment.domains = Set(workerNames.compactMap { zoneByWorker[$0] }).sorted().map { zone in
+            FaultDomain(
+                key: KubernetesNode.zoneKeys[0], name: zone, workers: workerNames.filter { zoneByWorker[$0] == zone })
         }
         model.deployment = .processes(deployment)
         model.evidence.placement = .server
         // A worker without a zone may be in any of them.
-        model.evidence.workers = names.allSatisfy { zones[$0] != nil } ? .manifest : .unknown
+        model.evidence.workers = workerNames.allSatisfy { zoneByWorker[$0] != nil } ? .manifest : .unknown
     }
 
+    /// The host of each server, derived from its address. Nil only for a server that does not answer.
     private func hosts(of ids: [NodeName]) throws(Unknown) -> [String?] {
         let members = liveState.members.filter { !$0.address.ip.isEmpty }
         let addresses = ListedAddresses(members)

@@ -12,9 +12,11 @@ package struct RecorderStatus: Sendable {
     package var cluster: String?
     /// The recorder has fallen so far behind that its picture of the cluster may be out of date.
     package var isBehind = false
-    /// Why the last attempt to reach a server, to list the pods or to import the cluster failed.
+    /// Why the last attempt to reach a server failed.
     package var contactProblem: String?
+    /// Why the last attempt to list the pods failed.
     package var podProblem: String?
+    /// Why the last attempt to import the cluster as a model failed.
     package var importProblem: String?
     package var cpuSeconds: Double?
     package var residentBytes: Double?
@@ -33,7 +35,7 @@ package struct RecorderStatus: Sendable {
         return forecast
     }
 
-    /// The survival of each loss, as metrics and the status page show it.
+    /// The probability of surviving the loss of each worker and zone, lowered if the current forecast is worse.
     package var shownSurvival: LiveSurvival {
         if isBehind { return LiveSurvival(unknownReason: Self.behindReason) }
         return currentForecast.map(survival.lowered) ?? survival
@@ -75,6 +77,7 @@ package struct RecorderStatus: Sendable {
 
 /// The results of simulating one state of the cluster.
 package struct SimulatedForecast: Sendable {
+    /// The time at which a resource will be full at its recent growth rate.
     package struct Exhaustion: Sendable, Equatable {
         package var resource: String
         /// Seconds since 1970; infinite if never.
@@ -90,8 +93,9 @@ package struct SimulatedForecast: Sendable {
     package var madeAt: Double
     /// The `modelText` of the state that was simulated.
     package var cluster: String
-    /// The losses that were not survived.
+    /// The workers whose simulated loss was not survived.
     package var workers: [LossSurvival] = []
+    /// The zones whose simulated loss was not survived.
     package var zones: [LossSurvival] = []
     /// The write downtime when a master dies, in seconds: the 5th and 95th percentiles.
     package var failover: (low: Double, high: Double)?

@@ -7,6 +7,9 @@ import Synchronization
 package import SystemModel
 
 /// Runs trials of one scenario on real clusters. Each trial gets a fresh cluster, and several run in parallel.
+///
+/// A trial is a set of nested steps, each of which cleans up its own resource: `attemptTrial` owns the cluster,
+/// `runTrial` the user's application, and `record` the recorder that watches the `Trial`.
 package struct Lab: Sendable {
     package let binary: ServerBinary
     package let model: SystemModel
@@ -66,7 +69,8 @@ package struct Lab: Sendable {
         func take() -> Int { next.add(1, ordering: .relaxed).oldValue }
     }
 
-    /// Runs one trial, retrying if the cluster is at fault. Throws if its results can't be written.
+    /// Runs one trial, with retries, and returns whether it completed. Throws if the user's application fails or the
+    /// results can't be written, because a retry would not help.
     private func runWithRetries(
         _ number: Int, _ writer: TrialWriter, _ onProgress: @Sendable (Progress) -> Void
     ) async throws -> Bool {
@@ -93,13 +97,13 @@ package struct Lab: Sendable {
 
     /// Runs a trial on its own cluster, which is removed before this returns or throws.
     private func attemptTrial(_ number: Int, _ writer: TrialWriter) async throws -> TrialLine {
-        // Addresses differ each time, so that two labs with the same seed don't collide.
-        var random = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
-        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, rng: &random)
+        // Seed the addresses from the clock, so that two labs with the same seed don't collide.
+        var addressRandom = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
+        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, rng: &addressRandom)
         do {
             let outcome = try await runTrial(number, on: cluster, writer)
             await cluster.close()
-            return line(number, writer.name(of: number), outcome)
+            return resultLine(number, writer.name(of: number), outcome)
         } catch {
             await cluster.close()
             throw error
@@ -136,14 +140,14 @@ package struct Lab: Sendable {
         do {
             // Wait a random fraction of the node timeout (converted from ms to ns), so that the fault is not in phase
             // with any periodic activity of the servers.
-            let phase = rng.uniform() * Double(model.conf.nodeTimeout) * 1e6
-            try await Task.sleep(for: .nanoseconds(Lab.recordedBefore + Int64(phase)))
-            let trial = Trial(scenario, on: cluster, rng: rng) { action in
-                try await application?.markFault(at: action.moment.monotonic)
+            let extraWait = rng.uniform() * Double(model.conf.nodeTimeout) * 1e6
+            try await Task.sleep(for: .nanoseconds(Lab.recordedBefore + Int64(extraWait)))
+            let trial = Trial(scenario, on: cluster, rng: rng) { event in
+                try await application?.markFault(at: event.moment.monotonic)
                 try await application?.follow(cluster)
                 try await recorder.note(
-                    action.displayName, action: action.action.rawValue, targets: action.names + action.partnerNames,
-                    mode: action.mode == .plain ? nil : action.mode.rawValue, at: action.moment.monotonic)
+                    event.displayName, action: event.action.rawValue, targets: event.names + event.partnerNames,
+                    mode: event.mode == .plain ? nil : event.mode.rawValue, at: event.moment.monotonic)
             }
             let outcome = try await trial.run()
             try await recorder.stop()
@@ -157,11 +161,11 @@ package struct Lab: Sendable {
     /// How long the healthy cluster is recorded before the fault, ns, plus a random part of the node timeout.
     private static let recordedBefore: Int64 = 1_000_000_000
 
-    private func line(_ number: Int, _ recording: String, _ outcome: TrialOutcome) -> TrialLine {
+    private func resultLine(_ number: Int, _ recordingName: String, _ outcome: TrialOutcome) -> TrialLine {
         TrialLine(
             number: number, seed: options.seed, scenario: scenario.name,
             parameters: scenario.parameters.map { "\($0.name)=\($0.value)" }, binary: binary,
             nodeTimeout: model.conf.nodeTimeout, masters: model.shape.masters,
-            replicasPerMaster: model.shape.replicasPerMaster, recording: recording, outcome: outcome)
+            replicasPerMaster: model.shape.replicasPerMaster, recording: recordingName, outcome: outcome)
     }
 }

@@ -64,13 +64,14 @@ package struct ClusterReading: Sendable {
     }
 
     /// Reads INFO from every server twice, `watch` apart, and then its directives and a sample of its keys. A server
-    /// that fails is added to `problems`. `owners` are the addresses of the slot owners, if they are known.
+    /// that fails is added to `problems`. `slotOwners` is nil for a standalone server.
     private mutating func readServers(
-        _ nodes: [ServerAddress], _ owners: Set<ServerAddress>?, _ directives: [String], options: ConnectionOptions,
+        _ addresses: [ServerAddress], _ slotOwners: Set<ServerAddress>?, _ directives: [String],
+        options: ConnectionOptions,
         watch: Duration, sample: Int
     ) async throws {
         var openServers: [OpenServer] = []
-        for address in nodes {
+        for address in addresses {
             do {
                 let queries = ServerQueries(
                     connection: try await RedisConnection.connect(to: address, options: options))
@@ -83,41 +84,42 @@ package struct ClusterReading: Sendable {
         guard !openServers.isEmpty else { throw Failure.noAnswer(problems) }
         try await Task.sleep(for: watch)
         // All counters are read before any sample is taken, so that the servers are watched over the same time.
-        var watched: [(entry: OpenServer, after: InfoReply, seconds: Double)] = []
-        for entry in openServers {
+        var secondReadings: [(openServer: OpenServer, after: InfoReply, seconds: Double)] = []
+        for openServer in openServers {
             do {
-                watched.append(
-                    (entry, try await entry.queries.info(), (ContinuousClock.now - entry.start) / .seconds(1)))
+                let info = try await openServer.queries.info()
+                let seconds: Double = (ContinuousClock.now - openServer.start) / .seconds(1)
+                secondReadings.append((openServer, info, seconds))
             } catch {
-                problems.append("\(entry.address): \(error)")
-                await entry.queries.connection.close()
+                problems.append("\(openServer.address): \(error)")
+                await openServer.queries.connection.close()
             }
         }
-        for (entry, after, seconds) in watched {
+        for (openServer, after, seconds) in secondReadings {
             do {
                 var server = ServerReading(
-                    address: entry.address, before: entry.before, after: after, seconds: seconds,
-                    configuration: try await entry.queries.configuration(directives), keys: [])
+                    address: openServer.address, before: openServer.before, after: after, seconds: seconds,
+                    configuration: try await openServer.queries.configuration(directives), keys: [])
                 if server.configuration.isEmpty {
-                    problems.append("\(entry.address): CONFIG GET is not allowed")
+                    problems.append("\(openServer.address): CONFIG GET is not allowed")
                 }
-                server.ownLine = try await entry.queries.ownLine()
-                server.ownsSlots = owners?.contains(entry.address)
-                if server.isMaster { try await sampleKeys(into: &server, entry.queries, sample) }
-                // All servers are assumed to be the same build.
-                if servers.isEmpty { server.hasBundledAllocator = try await entry.queries.hasBundledAllocator() }
+                server.ownLine = try await openServer.queries.ownLine()
+                server.ownsSlots = slotOwners?.contains(openServer.address)
+                if server.isMaster { try await sampleKeys(into: &server, openServer.queries, sample) }
+                // Only the first server is asked, because all are assumed to be the same build.
+                if servers.isEmpty { server.hasBundledAllocator = try await openServer.queries.hasBundledAllocator() }
                 servers.append(server)
             } catch {
-                problems.append("\(entry.address): \(error)")
+                problems.append("\(openServer.address): \(error)")
             }
-            await entry.queries.connection.close()
+            await openServer.queries.connection.close()
         }
         guard !servers.isEmpty else { throw Failure.noAnswer(problems) }
     }
 
-    /// Samples a master's keys.
+    /// Adds random keys to a master's reading, unless the master is still loading its data.
     private mutating func sampleKeys(
-        into server: inout ServerReading, _ queries: ServerQueries, _ sample: Int
+        into server: inout ServerReading, _ queries: ServerQueries, _ keyCount: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {
             let progress = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
@@ -126,8 +128,8 @@ package struct ClusterReading: Sendable {
                     + "when it has finished")
             return
         }
-        guard sample > 0 else { return }
-        let (keys, refusal) = try await queries.sample(sample, of: server.after.databases)
+        guard keyCount > 0 else { return }
+        let (keys, refusal) = try await queries.sample(keyCount, of: server.after.databases)
         server.keys = keys
         if let refusal { problems.append("\(server.address): \(refusal)") }
     }

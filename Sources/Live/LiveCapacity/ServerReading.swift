@@ -6,7 +6,9 @@ package import RedisCluster
 /// Two readings of one server, and a sample of its keys.
 package struct ServerReading: Sendable {
     package var address: ServerAddress
+    /// INFO at the start of the observation.
     package var before: InfoReply
+    /// INFO at the end of the observation.
     package var after: InfoReply
     /// Seconds between the two readings.
     package var seconds: Double
@@ -21,6 +23,7 @@ package struct ServerReading: Sendable {
     /// Whether the cluster lists it as a slot owner; nil without a cluster.
     package var ownsSlots: Bool?
 
+    /// A master without slots does not count.
     package var isMaster: Bool { after["role"] == "master" && ownsSlots != false }
 
     var sample: ServerSample {
@@ -33,6 +36,9 @@ package struct ServerReading: Sendable {
 }
 
 /// The read-only queries to one server.
+///
+/// Commands that an ACL may forbid use `pipeline`, which returns error replies instead of throwing them. A `refusal`
+/// describes the error reply that ended the sampling.
 struct ServerQueries {
     /// Keys per pipeline: a server needs less than a millisecond for one batch.
     private static let batch = 20
@@ -58,12 +64,12 @@ struct ServerQueries {
 
     /// Directives that the user may not read are omitted.
     func configuration(_ directives: [String]) async throws(RedisError) -> [String: String] {
-        var found: [String: String] = [:]
+        var values: [String: String] = [:]
         let replies = try await connection.pipeline(directives.map { ["CONFIG", "GET", $0] })
         for (name, reply) in zip(directives, replies) {
-            if let value = reply[name]?.text { found[name] = value }
+            if let value = reply[name]?.text { values[name] = value }
         }
-        return found
+        return values
     }
 
     /// Whether the allocator has the size classes of the jemalloc bundled with Redis, which is configured with a
@@ -86,8 +92,9 @@ struct ServerQueries {
                 let reply = try await connection.pipeline([["SELECT", "\(database.number)"]])[0]
                 if let failure = reply.failure { return (keys, "SELECT \(database.number): \(failure.message)") }
             }
-            let (found, refusal) = try await sample(Int((Double(count) * database.keys / total).rounded(.up)))
-            keys += found
+            let countInDatabase = Int((Double(count) * database.keys / total).rounded(.up))
+            let (databaseKeys, refusal) = try await sample(countInDatabase)
+            keys += databaseKeys
             if let refusal { return (keys, refusal) }
         }
         return (keys, nil)
@@ -99,30 +106,33 @@ struct ServerQueries {
         var remaining = count
         var dumpBudget = Self.maxDumpBytesPerServer
         while remaining > 0 {
-            let batch = min(remaining, Self.batch)
-            remaining -= batch
-            let replies = try await connection.pipeline([[String]](repeating: ["RANDOMKEY"], count: batch))
-            if let failure = replies.lazy.compactMap(\.failure).first { return (keys, "RANDOMKEY: \(failure.message)") }
-            let names = replies.compactMap { $0.bytes.flatMap { String(validating: $0, as: UTF8.self) } }
+            let batchSize = min(remaining, Self.batch)
+            remaining -= batchSize
+            let randomKeyReplies = try await connection.pipeline([[String]](repeating: ["RANDOMKEY"], count: batchSize))
+            if let failure = randomKeyReplies.lazy.compactMap(\.failure).first {
+                return (keys, "RANDOMKEY: \(failure.message)")
+            }
+            let names = randomKeyReplies.compactMap { $0.bytes.flatMap { String(validating: $0, as: UTF8.self) } }
             if names.isEmpty { break }
-            let answers = try await connection.pipeline(
+            let detailReplies = try await connection.pipeline(
                 names.flatMap { [["TYPE", $0], ["MEMORY", "USAGE", $0], ["STRLEN", $0]] })
-            var found: [(name: String, key: SampledKey)] = []
+            var namedKeys: [(name: String, key: SampledKey)] = []
             for (index, name) in names.enumerated() {
                 // Each key has three replies: TYPE, MEMORY USAGE and STRLEN.
-                let answer = Array(answers[(index * 3)..<(index * 3 + 3)])
+                let keyReplies = Array(detailReplies[(index * 3)..<(index * 3 + 3)])
                 // If one command is refused, the sample is incomplete and must not be reported as measured.
-                for (question, reply) in zip(["TYPE", "MEMORY USAGE", "STRLEN"], answer) {
+                for (command, reply) in zip(["TYPE", "MEMORY USAGE", "STRLEN"], keyReplies) {
+                    // WRONGTYPE is the expected reply to STRLEN for a value that is not a string.
                     guard let failure = reply.failure, failure.code != "WRONGTYPE" else { continue }
-                    return ([], "\(question): \(failure.message); key and value sizes are estimated")
+                    return ([], "\(command): \(failure.message); key and value sizes are estimated")
                 }
-                guard let type = answer[0].text, let bytes = answer[1].integer else { continue }
-                let length = type == "string" ? answer[2].integer.map(Double.init) : nil
+                guard let type = keyReplies[0].text, let bytes = keyReplies[1].integer else { continue }
+                let length = type == "string" ? keyReplies[2].integer.map(Double.init) : nil
                 let key = SampledKey(
                     nameLength: Double(name.utf8.count), type: type, bytes: Double(bytes), length: length)
-                found.append((name, key))
+                namedKeys.append((name, key))
             }
-            keys += try await measureValues(into: found, &dumpBudget)
+            keys += try await measureValues(into: namedKeys, &dumpBudget)
         }
         return (keys, nil)
     }
@@ -139,13 +149,14 @@ struct ServerQueries {
 
     /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.
     private func measureValues(
-        into found: [(name: String, key: SampledKey)], _ dumpBudget: inout Double
+        into namedKeys: [(name: String, key: SampledKey)], _ dumpBudget: inout Double
     ) async throws(RedisError) -> [SampledKey] {
         var queries: [[String]] = []
+        // For each query: the key's index, and whether the query is an element count or a DUMP.
         var purposes: [(index: Int, isCount: Bool)] = []
-        for (index, entry) in found.enumerated() {
-            if let count = Self.countCommands[entry.key.type] {
-                queries.append([count, entry.name])
+        for (index, entry) in namedKeys.enumerated() {
+            if let countCommand = Self.countCommands[entry.key.type] {
+                queries.append([countCommand, entry.name])
                 purposes.append((index, true))
             }
             if entry.key.bytes <= Self.maxDumpBytesPerValue, entry.key.bytes <= dumpBudget {
@@ -154,13 +165,13 @@ struct ServerQueries {
                 purposes.append((index, false))
             }
         }
-        var keys = found.map(\.key)
+        var keys = namedKeys.map(\.key)
         guard !queries.isEmpty else { return keys }
-        for (question, reply) in zip(purposes, try await connection.pipeline(queries)) {
-            if question.isCount {
-                keys[question.index].elements = reply.integer.map(Double.init)
+        for (purpose, reply) in zip(purposes, try await connection.pipeline(queries)) {
+            if purpose.isCount {
+                keys[purpose.index].elements = reply.integer.map(Double.init)
             } else if let bytes = reply.bytes {
-                keys[question.index].saved = Double(bytes.count - Self.dumpTrailerBytes)
+                keys[purpose.index].saved = Double(bytes.count - Self.dumpTrailerBytes)
             } else if reply.failure != nil {
                 // Servers log refused commands, so do not try again.
                 dumpBudget = 0

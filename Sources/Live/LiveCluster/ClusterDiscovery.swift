@@ -33,8 +33,8 @@ struct ClusterDiscovery {
     init(_ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool) async {
         self.options = options
         self.asksEpoch = asksEpoch
-        let first = await ask(seeds.map { (nil, $0) })
-        for (position, result) in first.enumerated() {
+        let seedResults = await ask(seeds.map { (nil, $0) })
+        for (position, result) in seedResults.enumerated() {
             switch result {
             case .success(let answer): add(answer)
             case .failure(let error): failures.append((position, error))
@@ -42,9 +42,9 @@ struct ClusterDiscovery {
         }
         // Query in rounds: a cut-off seed may list stale addresses, and later replies then lead to the other nodes.
         while answers.count < Self.maxViews {
-            let next = unqueriedNodes { _ in true }.prefix(Self.maxViews - answers.count)
-            if next.isEmpty { break }
-            for case .success(let answer) in await ask(Array(next)) { add(answer) }
+            let nextRound = unqueriedNodes { _ in true }.prefix(Self.maxViews - answers.count)
+            if nextRound.isEmpty { break }
+            for case .success(let answer) in await ask(Array(nextRound)) { add(answer) }
         }
         // A master without slots may have just become a replica, which only that node knows yet. Query it even if there
         // are enough views.
@@ -52,6 +52,7 @@ struct ClusterDiscovery {
         for case .success(let answer) in await ask(emptyMasters) { add(answer) }
     }
 
+    /// Ignores a second answer from the same node, which two seeds may both reach.
     private mutating func add(_ answer: Answer) {
         if let name = answer.view.myself, !answeredIDs.insert(name).inserted { return }
         answers.append(answer)
@@ -61,7 +62,7 @@ struct ClusterDiscovery {
     private func unqueriedNodes(
         _ isWanted: (ClusterView.Node) -> Bool
     ) -> [(id: NodeName?, address: ServerAddress)] {
-        var found: [NodeName: ServerAddress] = [:]
+        var addressByID: [NodeName: ServerAddress] = [:]
         for answer in answers {
             var excludedFlags: NodeFlags = [.myself, .handshake, .noAddress]
             // A loading node's FAIL flags date from before its restart, so they are ignored.
@@ -70,13 +71,15 @@ struct ClusterDiscovery {
                 guard isWanted(node), let address = ServerAddress(of: node), !queriedAddresses.contains(address) else {
                     continue
                 }
-                found[node.id] = address
+                addressByID[node.id] = address
             }
         }
-        return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        return addressByID.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }
 
     /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
+    ///
+    /// A node's `id` is the one expected at the address; it is nil for a seed.
     private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)]) async -> [Result<Answer, any Error>] {
         queriedAddresses.formUnion(nodes.map(\.address))
         return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
@@ -102,10 +105,10 @@ struct ClusterDiscovery {
         of address: ServerAddress, _ options: ConnectionOptions, asksEpoch: Bool
     ) async throws -> Answer {
         let connection = try await RedisConnection.connect(to: address, options: options)
-        var questions = [["CLUSTER", "NODES"], ["INFO"]]
-        if asksEpoch { questions.append(["CLUSTER", "INFO"]) }
+        var commands = [["CLUSTER", "NODES"], ["INFO"]]
+        if asksEpoch { commands.append(["CLUSTER", "INFO"]) }
         let replies: [RESPValue]
-        do { replies = try await connection.pipeline(questions) } catch {
+        do { replies = try await connection.pipeline(commands) } catch {
             await connection.close()
             throw error
         }

@@ -44,6 +44,7 @@ struct ClusterFollower {
     private(set) var addresses: [AddressID: PolledAddress] = [:]
     private(set) var nodes: [NodeName: FollowedNode] = [:]
     private(set) var pods: [PodObservation] = []
+    /// The IDs of the members that an earlier recorder knew.
     private var formerIDs: Set<NodeName> = []
     private var nextAddressID: AddressID = 0
     /// When something was last recorded.
@@ -103,7 +104,7 @@ struct ClusterFollower {
     ) {
         // The common case needs no parsing: the same node gave the same reply as last time.
         if let id = addresses[addressID]?.id, addresses[addressID]?.answers == true, nodes[id]?.addressID == addressID,
-            let known = nodes[id]?.reply, ClusterNodesReply.areSame(known, bytes)
+            let previousReply = nodes[id]?.reply, ClusterNodesReply.areSame(previousReply, bytes)
         {
             nodes[id]?.lastPoll = poll
             nodes[id]?.reply = bytes
@@ -132,15 +133,15 @@ struct ClusterFollower {
         guard assign(id, at: addressID, &output) else { return }
         var node = nodes[id] ?? FollowedNode()
         if let silence = node.silence {
-            let end = ObservedInterval(after: max(node.lastFailure, silence.before), before: poll.before)
-            output.entries.append(.silence(ObservedSilence(interval: end.ordered, observer: id, kind: .answers)))
+            let silenceEnd = ObservedInterval(after: max(node.lastFailure, silence.before), before: poll.before)
+            output.entries.append(.silence(ObservedSilence(interval: silenceEnd.ordered, observer: id, kind: .answers)))
         }
-        let since = ObservedInterval(after: node.lastPoll?.after ?? poll.after, before: poll.before)
+        let sinceLastPoll = ObservedInterval(after: node.lastPoll?.after ?? poll.after, before: poll.before)
         if node.silence != nil || node.view == nil {
-            output.entries.append(.view(ObservedView(interval: since, observer: id, view: view)))
+            output.entries.append(.view(ObservedView(interval: sinceLastPoll, observer: id, view: view)))
         } else if let change = node.view.flatMap({ view.change(since: $0) }) {
             let entry = Recording.Entry.change(
-                ObservedChange(interval: since, observer: id, lines: change.lines, gone: change.gone))
+                ObservedChange(interval: sinceLastPoll, observer: id, lines: change.lines, gone: change.gone))
             output.isUnusualActivity = entry.isUnusualActivity(since: node.view)
             output.entries.append(entry)
         }
@@ -154,21 +155,20 @@ struct ClusterFollower {
         updatePolledAddresses(&output)
     }
 
-    /// Records that node `id` responds there. Returns false if it is already polled at another of its addresses.
+    /// Records that node `id` answers at this address. Returns false if it is already polled at another one.
     private mutating func assign(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
-        if let other = nodes[id]?.addressID, other != addressID, let otherAddress = addresses[other],
-            otherAddress.answers,
-            otherAddress.id == id
+        if let otherAddressID = nodes[id]?.addressID, otherAddressID != addressID,
+            let otherAddress = addresses[otherAddressID], otherAddress.answers, otherAddress.id == id
         {
             if otherAddress.identity?.runID == addresses[addressID]?.identity?.runID {
                 stop(addressID, &output)
                 return false
             }
             // A new process with the same id answered before the old one's death was detected.
-            stop(other, &output)
+            stop(otherAddressID, &output)
         }
-        if let before = addresses[addressID]?.id, before != id, nodes[before]?.addressID == addressID {
-            nodes[before]?.addressID = nil
+        if let previousID = addresses[addressID]?.id, previousID != id, nodes[previousID]?.addressID == addressID {
+            nodes[previousID]?.addressID = nil
         }
         addresses[addressID]?.id = id
         addresses[addressID]?.answers = true
@@ -238,19 +238,21 @@ struct ClusterFollower {
         return output
     }
 
+    /// Records a new or changed silence. `isRefusal` means that the server rejects the recorder, not a closed port.
     private mutating func recordSilence(
         _ addressID: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
         _ output: inout Output
     ) {
         guard let id = addresses[addressID]?.id, var node = nodes[id], node.addressID == addressID else { return }
-        if node.silenceKind != kind || isRefusal && node.silence?.isRefusal == false {
-            var after = node.lastFailure
-            if node.silence == nil { after = node.lastPoll?.after ?? attempt.after }
+        let isNewRefusal = isRefusal && node.silence?.isRefusal == false
+        if node.silenceKind != kind || isNewRefusal {
+            var earliestStart = node.lastFailure
+            if node.silence == nil { earliestStart = node.lastPoll?.after ?? attempt.after }
             // A closed connection is detected at once, however long ago the last poll was.
             if kind == .refused, node.silence == nil {
-                after = max(after, attempt.before - max(interval, ClusterFollower.maxAnswerTime))
+                earliestStart = max(earliestStart, attempt.before - max(interval, ClusterFollower.maxAnswerTime))
             }
-            let interval = ObservedInterval(after: after, before: attempt.before).ordered
+            let interval = ObservedInterval(after: earliestStart, before: attempt.before).ordered
             output.entries.append(
                 .silence(ObservedSilence(interval: interval, observer: id, kind: kind, isRefusal: isRefusal)))
             node.silence = (kind, isRefusal, attempt.before)
@@ -308,30 +310,30 @@ struct ClusterFollower {
 
     // MARK: Polled addresses
 
-    /// Starts and stops polling after a change.
+    /// Polls silent nodes at the addresses that answering nodes list, and drops obsolete addresses and forgotten nodes.
     private mutating func updatePolledAddresses(_ output: inout Output) {
-        var wanted: Set<ServerAddress> = []
-        var known: Set<NodeName> = []
+        var addressesToTry: Set<ServerAddress> = []
+        var listedIDs: Set<NodeName> = []
         for id in nodes.keys.sorted() {
-            guard let node = nodes[id], let addressID = node.addressID, addresses[addressID]?.answers == true else {
-                continue
-            }
+            guard let node = nodes[id], let addressID = node.addressID, addresses[addressID]?.answers == true
+            else { continue }
             for line in node.view?.nodes ?? [] where !line.flags.has([.handshake, .noAddress]) {
-                known.insert(line.id)
+                listedIDs.insert(line.id)
                 guard line.id != id, !isAnswering(line.id), let address = ServerAddress(of: line) else { continue }
-                if wanted.insert(address).inserted { start(address, isSeed: false, &output) }
+                if addressesToTry.insert(address).inserted { start(address, isSeed: false, &output) }
             }
         }
         // If no node reports the membership, keep polling all last known addresses.
-        guard !known.isEmpty else { return }
+        guard !listedIDs.isEmpty else { return }
         for addressID in addresses.keys.sorted() {
-            guard let polled = addresses[addressID], !polled.answers, !wanted.contains(polled.address) else { continue }
+            guard let polled = addresses[addressID], !polled.answers, !addressesToTry.contains(polled.address)
+            else { continue }
             let isLastKnownAddress =
-                polled.id.map { known.contains($0) && nodes[$0]?.addressID == addressID } ?? polled.isSeed
+                polled.id.map { listedIDs.contains($0) && nodes[$0]?.addressID == addressID } ?? polled.isSeed
             if !isLastKnownAddress { stop(addressID, &output) }
         }
         for id in nodes.keys.sorted()
-        where !known.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
+        where !listedIDs.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
             nodes[id] = nil
         }
     }
@@ -354,10 +356,10 @@ struct ClusterFollower {
     }
 
     private mutating func start(_ address: ServerAddress, isSeed: Bool, _ output: inout Output) {
-        if let (addressID, known) = addresses.first(where: { $0.value.address == address }) {
-            guard let name = address.announcedName, name != known.address.announcedName else { return }
-            // A joining node is known before its host name, which may be needed to accept its certificate.
-            guard known.id == nil, !known.isSeed else {
+        if let (addressID, existing) = addresses.first(where: { $0.value.address == address }) {
+            guard let name = address.announcedName, name != existing.address.announcedName else { return }
+            // Reconnect to a joining node once its host name is known, because TLS may need the name.
+            guard existing.id == nil, !existing.isSeed else {
                 addresses[addressID]?.address.announcedName = name
                 return
             }

@@ -4,7 +4,7 @@ package import RedisCluster
 
 /// Why a cluster can't be recorded.
 package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
-    /// The reply of each given address.
+    /// No server answered. Carries the reason for each address.
     case noAnswer([String])
     /// Recording was stopped before any node answered.
     case stopped
@@ -52,8 +52,10 @@ package struct RecordingSummary: Sendable, Equatable {
     package var missing = 0
     /// The number of replies to CLUSTER NODES.
     package var polls = 0
+    /// The number of recorded changes in the nodes' views.
     package var changes = 0
     package var notes = 0
+    /// The size of the recording's file.
     package var bytes: Int64 = 0
 
     mutating func count(_ entries: [Recording.Entry]) {
@@ -69,7 +71,10 @@ package struct RecordingSummary: Sendable, Equatable {
     }
 }
 
-/// Records a live cluster until it is stopped. Everything happens on one queue.
+/// Records a live cluster until it is stopped.
+///
+/// This is the thread-safe interface of `RecorderCore`, which holds all state. Each method forwards its call to the
+/// core's queue; `Bound` pairs a value with the only queue that may use it.
 package final class LiveRecorder: Sendable {
     /// The origin of the recording's times, on CLOCK_MONOTONIC in ns.
     package let origin: UInt64

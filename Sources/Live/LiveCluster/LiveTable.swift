@@ -1,17 +1,21 @@
 package import Recording
 import RedisCluster
 
-/// The summary of a growing recording: every server, and the last transitions.
+/// The terminal display of a running recording: a table of the servers, followed by the latest events. `add` takes the
+/// new entries, and `lines` renders the current state.
 package struct LiveTable {
+    /// Each node's latest CLUSTER NODES.
     private var views: [NodeName: ClusterView] = [:]
     private var servers: [NodeName: ObservedServer] = [:]
+    /// Why a node does not answer; no entry if it does.
     private var silences: [NodeName: ObservedSilence.Kind] = [:]
     private var clusterStates: [NodeName: String] = [:]
-    /// In the order in which they were found.
-    private var order: [NodeName] = []
+    /// The table's nodes, in the order of their discovery.
+    private var nodesInOrder: [NodeName] = []
     private var events: [String] = []
     private var now: Int64 = 0
 
+    /// The number of events that are shown.
     package static let eventCount = 12
 
     package init() {}
@@ -22,7 +26,7 @@ package struct LiveTable {
 
     private mutating func add(_ entry: Recording.Entry) {
         now = max(now, entry.time)
-        if let observer = entry.observer, !order.contains(observer) { order.append(observer) }
+        if let observer = entry.observer, !nodesInOrder.contains(observer) { nodesInOrder.append(observer) }
         switch entry {
         case .server(let server):
             servers[server.id] = server
@@ -48,14 +52,15 @@ package struct LiveTable {
     private mutating func updateView(_ view: ClusterView, by observer: NodeName, at time: Int64) {
         let earlier = views[observer]
         views[observer] = view
-        for id in view.nodes.map(\.id) where !order.contains(id) && view[id]?.flags.has(.handshake) == false {
-            order.append(id)
+        for id in view.nodes.map(\.id) where !nodesInOrder.contains(id) && view[id]?.flags.has(.handshake) == false {
+            nodesInOrder.append(id)
         }
         guard let earlier else { return }
         for transition in view.transitions(since: earlier) {
             addEvent(time, "\(name(observer)) sees \(name(transition.subject)): \(LiveTable.phrase(transition.change))")
         }
-        order.removeAll { id in servers[id] == nil && !views.values.contains { $0[id] != nil } }
+        // Drop the nodes that never answered and that no view lists any more.
+        nodesInOrder.removeAll { id in servers[id] == nil && !views.values.contains { $0[id] != nil } }
     }
 
     private mutating func addEvent(_ time: Int64, _ text: String) {
@@ -94,7 +99,7 @@ package struct LiveTable {
         case .address(let from, let to): "\(from.text) -> \(to.text)"
         case .configEpoch(let from, let to): "epoch \(from) -> \(to)"
         case .slots(let from, let to): "\(count(from)) slots -> \(count(to))"
-        case .link(_, let to): to ? "link is up" : "link is down"
+        case .link(_, let isUp): isUp ? "link is up" : "link is down"
         }
     }
 
@@ -102,7 +107,7 @@ package struct LiveTable {
 
     private static func count(_ slots: [ClosedRange<Int>]) -> Int { slots.reduce(0) { $0 + $1.count } }
 
-    /// `01:02:03.456` after the start.
+    /// Formats µs since the start as `01:02:03.456`.
     private static func timestamp(_ time: Int64) -> String {
         func padded(_ number: Int64, _ width: Int) -> String {
             let digits = String(number)
@@ -118,12 +123,14 @@ package struct LiveTable {
     /// The current table, with no line longer than `width` characters.
     package func lines(width: Int) -> [String] {
         var rows = [["NODE", "ID", "ROLE", "SLOTS", "EPOCH", "ANSWERS", "STATE", "OTHERS SAY", "WORKER"]]
-        rows += order.map(row)
+        rows += nodesInOrder.map(row)
         let hasWorkers = rows.dropFirst().contains { $0.last != "" }
         if !hasWorkers { rows = rows.map { Array($0.dropLast()) } }
         let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
         var lines = rows.map { row in
-            zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(separator: "  ")
+            zip(row, widths).map { cell, columnWidth in
+                cell + String(repeating: " ", count: columnWidth - cell.count)
+            }.joined(separator: "  ")
         }
         lines += [""] + events
         return lines.map { String($0.prefix(max(1, width))) }
@@ -131,7 +138,7 @@ package struct LiveTable {
 
     /// A node's line of CLUSTER NODES. For a silent node, an answering node's view is preferred to its own last one.
     private func currentLine(of id: NodeName) -> ClusterView.Node? {
-        for observer in [id] + order where silences[observer] == nil {
+        for observer in [id] + nodesInOrder where silences[observer] == nil {
             if let line = views[observer]?[id] { return line }
         }
         return views[id]?[id]
@@ -159,9 +166,9 @@ package struct LiveTable {
         ]
     }
 
-    /// How many answering nodes mark it as fail? or fail.
+    /// How many answering nodes flag this node FAIL or PFAIL (`fail?`), or don't know it.
     private func failureReports(of id: NodeName) -> String {
-        let observers = order.filter { $0 != id && silences[$0] == nil && views[$0] != nil }
+        let observers = nodesInOrder.filter { $0 != id && silences[$0] == nil && views[$0] != nil }
         let lines = observers.compactMap { views[$0]?[id] }
         let failed = lines.count { $0.flags.has(.fail) }
         let suspected = lines.count { $0.flags.has(.pfail) }

@@ -5,12 +5,15 @@ import RedisCluster
 
 /// Polls one address on its own connection, at fixed instants that do not drift, independently of other pollers. Use
 /// only on its queue.
+///
+/// Each tick sends CLUSTER NODES, and the less frequent queries that are due. Replies and failures go to
+/// `RecorderCore`. Callbacks capture the poller in a `Bound`, which confines it to the queue.
 final class NodePoller {
     private let addressID: ClusterFollower.AddressID
     private unowned let core: RecorderCore
     private let queue: EventQueue
     private var connection: RedisConnection?
-    /// When the connection attempt started.
+    /// When the current connection attempt started; nil if there is none.
     private var connectingSince: Instant?
     /// When the outstanding poll was sent.
     private var pollSentAt: Instant?
@@ -25,6 +28,7 @@ final class NodePoller {
     /// The server has been loading since its start. Valkey 8 and later still answers CLUSTER NODES, with its view from
     /// before the restart.
     private var isLoading = false
+    /// Derives from INFO and the settings whether the server would refuse writes.
     private var writeCheck = WriteCheck()
     /// CONFIG GET has been answered or refused on this connection.
     private var hasSettings = false
@@ -124,6 +128,7 @@ final class NodePoller {
         awaitedSince = nil
         let failure = PollFailure(error)
         core.failed(addressID, failure, error, asked: asked)
+        // The core may have stopped this poller in response.
         guard !isStopped else { return }
         let bound = Bound(self, to: queue)
         // A server logs every rejected attempt, so retry slowly.
@@ -137,13 +142,14 @@ final class NodePoller {
 
     private func beginWaiting() { if awaitedSince == nil { awaitedSince = core.runningTime } }
 
+    /// How long the recorder has been running while it awaited the current reply.
     private var waited: Duration { awaitedSince.map { core.runningTime - $0 } ?? .zero }
 
     private func tick() {
         guard !isStopped else { return }
         let now = Instant.now
-        if let waiting = pollSentAt ?? connectingSince {
-            if waited > core.silenceAfter { core.overdue(addressID, asked: waiting) }
+        if let pendingSince = pollSentAt ?? connectingSince {
+            if waited > core.silenceAfter { core.overdue(addressID, asked: pendingSince) }
         } else if connection != nil {
             poll(now)
             if now >= configurationDue { askConfiguration() }
@@ -159,6 +165,7 @@ final class NodePoller {
         pollSentAt = now
         beginWaiting()
         if core.isAtRest { watchForLateAnswer(to: now) }
+        // INFO goes first, because it shows whether the view that follows is still the stale one.
         guard !isLoading else { return ask([.info, .nodes]) }
         var queries = [PollQuery.nodes]
         if now >= clusterInfoDue {
@@ -173,13 +180,13 @@ final class NodePoller {
         ask(queries)
     }
 
-    /// The next poll is far off, so a late answer is treated as an early sign of trouble.
-    private func watchForLateAnswer(to query: Instant) {
+    /// At the slow polling rate, switches to the fast rate if this poll is not answered within `lateAfter`.
+    private func watchForLateAnswer(to sentAt: Instant) {
         let bound = Bound(self, to: queue)
-        queue.execute(at: query + NodePoller.lateAfter) {
+        queue.execute(at: sentAt + NodePoller.lateAfter) {
             let poller = bound.value
             // Blame the server only if the recorder itself was running for at least 80 % of the wait.
-            guard !poller.isStopped, poller.pollSentAt == query, poller.waited > NodePoller.lateAfter * 0.8 else {
+            guard !poller.isStopped, poller.pollSentAt == sentAt, poller.waited > NodePoller.lateAfter * 0.8 else {
                 return
             }
             poller.core.noteActivity(isCertain: false)
@@ -204,7 +211,9 @@ final class NodePoller {
             (
                 command,
                 { @Sendable (result: Result<TimedReply, RedisError>) in
-                    guard case .success(let reply) = result, answers.value.isComplete(with: reply.value) else { return }
+                    guard case .success(let reply) = result else { return }
+                    answers.value.add(reply.value)
+                    guard answers.value.isComplete else { return }
                     bound.value.handle(answers.value.settings, reply)
                 }
             )
@@ -233,7 +242,7 @@ final class NodePoller {
             }
             handle(reply, to: query)
         case .failure(let error):
-            // The other queries on this connection fail too.
+            // All pending queries fail together. Only the first counts, because `failed` clears the connection.
             if connection != nil, error != .closed { failed(error, asked: pollSentAt ?? .now) }
         }
     }
@@ -303,6 +312,7 @@ private enum PollQuery {
 
 /// Collects the answers to CONFIG GET.
 private final class ConfigurationAnswers {
+    /// The number of replies that are still missing.
     private var awaited: Int
     private var values: [String: String] = [:]
 
@@ -313,15 +323,15 @@ private final class ConfigurationAnswers {
 
     init(awaited: Int) { self.awaited = awaited }
 
-    /// Takes the next reply. Returns true if it was the last.
-    func isComplete(with reply: RESPValue) -> Bool {
+    var isComplete: Bool { awaited == 0 }
+
+    func add(_ reply: RESPValue) {
         awaited -= 1
         if reply.failure == nil, let pairs = reply.pairs {
             for pair in pairs {
                 if let name = pair.key.text { values[name] = pair.value.text }
             }
         }
-        return awaited == 0
     }
 }
 

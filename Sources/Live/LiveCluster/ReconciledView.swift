@@ -31,9 +31,9 @@ struct ReconciledView {
             guard viewIndex != best, let ownLine = views[viewIndex].myself.flatMap({ views[viewIndex][$0] }) else {
                 return false
             }
-            guard let known = view[ownLine.id] else { return true }
-            let wasReplaced = !ownLine.slots.isEmpty && known.slots.isEmpty
-            return known.flags.has(.fail) || wasReplaced
+            guard let reconciledLine = view[ownLine.id] else { return true }
+            let wasReplaced = !ownLine.slots.isEmpty && reconciledLine.slots.isEmpty
+            return reconciledLine.flags.has(.fail) || wasReplaced
         }
     }
 
@@ -54,7 +54,8 @@ struct ReconciledView {
         view.nodes[index].address.ip = commonest
     }
 
-    /// How much of the cluster a node is in contact with.
+    /// The number of masters and nodes that a node is in contact with: neither side flags the other as failing. The
+    /// highest config epoch in the node's view breaks ties.
     private struct Connectivity: Comparable {
         var masters = 0
         var nodes = 0
@@ -65,8 +66,8 @@ struct ReconciledView {
             epoch = view.nodes.map(\.configEpoch).max() ?? 0
             guard let id = view.myself else { return }
             for other in views {
-                guard let name = other.myself, let ownLine = other[name] else { continue }
-                let isConnected = name == id || view.isHealthy(name) && other.isHealthy(id)
+                guard let otherID = other.myself, let ownLine = other[otherID] else { continue }
+                let isConnected = otherID == id || (view.isHealthy(otherID) && other.isHealthy(id))
                 guard isConnected else { continue }
                 nodes += 1
                 if ownLine.flags.has(.master), !ownLine.slots.isEmpty { masters += 1 }
@@ -81,19 +82,19 @@ struct ReconciledView {
     /// Gives each slot to the claimant with the latest epoch.
     private mutating func resolveSlots() {
         var owners = [Int?](repeating: nil, count: SlotLayout.slotCount)
-        let masters = view.nodes.indices.filter { view.nodes[$0].flags.has(.master) }
+        let mastersNewestFirst = view.nodes.indices.filter { view.nodes[$0].flags.has(.master) }
             .sorted { view.nodes[$0].configEpoch > view.nodes[$1].configEpoch }
-        for index in masters {
-            var kept: [ClosedRange<Int>] = []
+        for index in mastersNewestFirst {
+            var wonRanges: [ClosedRange<Int>] = []
             for slot in view.nodes[index].slots.joined() where owners[slot] == nil {
                 owners[slot] = index
-                if let last = kept.last, last.upperBound + 1 == slot {
-                    kept[kept.count - 1] = last.lowerBound...slot
+                if let last = wonRanges.last, last.upperBound + 1 == slot {
+                    wonRanges[wonRanges.count - 1] = last.lowerBound...slot
                 } else {
-                    kept.append(slot...slot)
+                    wonRanges.append(slot...slot)
                 }
             }
-            view.nodes[index].slots = kept
+            view.nodes[index].slots = wonRanges
         }
     }
 }
@@ -107,7 +108,7 @@ extension ClusterView.Node {
     fileprivate mutating func takeRole(of ownLine: ClusterView.Node) -> Bool {
         let roles: NodeFlags = [.master, .replica]
         let role = ownLine.flags.intersection(roles)
-        // The epoch in a replica's line is its master's.
+        // A replica reports its master's epoch, so a new replica's line may look older than it is.
         let hasJustBecomeReplica = flags.has(.master) && slots.isEmpty && ownLine.flags.has(.replica)
         let isCurrent = ownLine.configEpoch >= configEpoch || hasJustBecomeReplica
         let differs = role != flags.intersection(roles) || ownLine.master != master || ownLine.slots != slots

@@ -8,8 +8,11 @@ final class RecorderCore {
     let queue: EventQueue
     private(set) var connectionOptions: ConnectionOptions
     private var pollingRate: PollingRate
+    /// The interval of ROLE and INFO.
     let statusInterval: Duration
+    /// The interval of CONFIG GET.
     let configurationInterval: Duration
+    /// A server counts as silent once a reply has taken this long.
     let silenceAfter: Duration
     private let origin: Instant
     /// The number of addresses that are tried first. They have the lowest address IDs.
@@ -21,23 +24,24 @@ final class RecorderCore {
     private var pollers: [ClusterFollower.AddressID: NodePoller] = [:]
     private var redactor: Redactor?
     private var writer: RecordingWriter?
-    /// Entries that were recorded before the file was opened.
-    private var pending: [Recording.Entry]? = []
+    /// Entries that wait for the file to be opened; nil after `open`.
+    private var entriesBeforeOpen: [Recording.Entry]? = []
     private let observer: LiveObserver
     private var reportedProblems: Set<String> = []
     /// The latest failure of each seed, by address.
     private var seedFailures: [ClusterFollower.AddressID: String] = [:]
-    /// Why an address has not answered yet, and since when.
-    private var missing: [ClusterFollower.AddressID: (since: Instant, error: RedisError)] = [:]
-    /// The missing addresses that were already reported.
+    /// The latest error of each address that has failed, and the time of its first failure.
+    private var failedAddresses: [ClusterFollower.AddressID: (since: Instant, error: RedisError)] = [:]
+    /// The addresses that were reported as never having answered.
     private var reportedMissing: Set<ClusterFollower.AddressID> = []
     /// Addresses whose certificate was not accepted.
-    private var distrusted: Set<ClusterFollower.AddressID> = []
+    private var addressesWithTLSFailure: Set<ClusterFollower.AddressID> = []
     /// Succeeds with the first view, and fails if no seed gives one. It is nil once it has been settled.
     private var contact: Promise?
     /// Fails when the file can't be written.
     private let end: Promise
     private var isClosed = false
+    /// Writing the file has failed.
     private var hasFailed = false
     private var summary = RecordingSummary()
 
@@ -65,6 +69,7 @@ final class RecorderCore {
     /// The interval between two polls of a node.
     var interval: Duration { pollingRate.interval }
 
+    /// Whether the cluster is quiet, so that it is polled at the slow rate.
     var isAtRest: Bool { pollingRate.isAtRest }
 
     /// Switches all pollers to the fast rate, after activity or a late answer.
@@ -100,8 +105,8 @@ final class RecorderCore {
         if let destination {
             writer = try RecordingWriter(path: destination.path, mode: destination.mode, header: header)
         }
-        let entries = pending ?? []
-        pending = nil
+        let entries = entriesBeforeOpen ?? []
+        entriesBeforeOpen = nil
         try writer?.append(entries)
     }
 
@@ -110,7 +115,7 @@ final class RecorderCore {
         guard !isClosed else { return summary }
         record(follower.heartbeats())
         if !summary.nodes.isEmpty {
-            missing.keys.sorted().forEach(reportMissing)
+            failedAddresses.keys.sorted().forEach(reportMissing)
             summary.missing = reportedMissing.count(where: follower.isMissing)
         }
         isClosed = true
@@ -150,17 +155,18 @@ final class RecorderCore {
 
     func failed(_ addressID: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
         let address = address(of: addressID)
-        // Before the first contact, the failure is reported as a reason for the missing contact. A TLS failure may be
-        // temporary: a joining node's name may still arrive and make its certificate acceptable.
-        let isFirstTLSFailure = if case .tls = error { distrusted.insert(addressID).inserted } else { false }
+        // The first TLS failure is not reported: a joining node's host name may still arrive and match its certificate.
+        let isFirstTLSFailure =
+            if case .tls = error { addressesWithTLSFailure.insert(addressID).inserted } else { false }
+        // Until the first contact, failures are reported through `contact` instead.
         if contact == nil, !isFirstTLSFailure, case .unusable(let phrase) = failure, let address {
             report("\(address): \(phrase)")
         }
         let mayStillAnswer = if case .timeout = error { .now - origin < Self.seedPatience } else { false }
         if !mayStillAnswer { noteFailureOfSeed(addressID, error.description) }
         handle(follower.failed(addressID, failure, asked: time(asked), failed: time(.now)), from: addressID)
-        let since = missing[addressID]?.since ?? asked
-        missing[addressID] = (since, error)
+        let since = failedAddresses[addressID]?.since ?? asked
+        failedAddresses[addressID] = (since, error)
         if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(addressID) }
     }
 
@@ -187,10 +193,11 @@ final class RecorderCore {
     /// Reports that a node's view is not recorded because it never answered.
     private func reportMissing(_ addressID: ClusterFollower.AddressID) {
         guard reportedMissing.insert(addressID).inserted else { return }
-        guard follower.isMissing(addressID), let error = missing[addressID]?.error, let address = address(of: addressID)
+        guard follower.isMissing(addressID), let error = failedAddresses[addressID]?.error,
+            let address = address(of: addressID)
         else {
             reportedMissing.remove(addressID)
-            missing[addressID] = nil
+            failedAddresses[addressID] = nil
             return
         }
         if case .unusable(let phrase) = PollFailure(error) { return report("\(address): \(phrase)") }
@@ -251,8 +258,8 @@ final class RecorderCore {
         summary.count(entries)
         observer.entries(entries)
         let redacted = entries.map { redactor?.redact($0) ?? $0 }
-        if pending != nil {
-            pending?.append(contentsOf: redacted)
+        if entriesBeforeOpen != nil {
+            entriesBeforeOpen?.append(contentsOf: redacted)
             return
         }
         do {

@@ -57,6 +57,7 @@ enum KeptFields {
     private static let scheduledStatus: AllowList = "name resources allocatedResources"
     private static let conditions: AllowList = "type status reason lastTransitionTime"
 
+    /// A pod that runs no server matters only for scheduling.
     private static let otherPod: AllowList = [
         "spec": scheduling + [
             "containers": scheduledContainer, "initContainers": scheduledContainer,
@@ -82,6 +83,7 @@ enum KeptFields {
             "lifecycle": ["preStop": handler, "postStart": handler],
         ]
 
+    /// The action of a probe or a lifecycle hook.
     private static let handler: AllowList = "exec sleep tcpSocket grpc" + ["httpGet": "path port scheme"]
     private static let probe: AllowList =
         handler + """
@@ -125,7 +127,7 @@ enum KeptFields {
         "spec": "accessModes resources storageClassName volumeMode selector volumeName", "status": "phase",
     ]
 
-    /// Of other volume sources only the kind is kept.
+    /// A PersistentVolume. Volume sources other than NFS and CSI keep their key, but lose their content.
     private static let volume: AllowList = [
         "spec": """
         capacity accessModes storageClassName volumeMode persistentVolumeReclaimPolicy mountOptions nodeAffinity nfs
@@ -135,8 +137,8 @@ enum KeptFields {
         "status": "phase",
     ]
 
-    /// Some drivers take credentials as parameters, so only those for the protocol, the export and the replication are
-    /// kept.
+    /// StorageClass parameters and CSI volume attributes. They may contain credentials, so only those that describe the
+    /// protocol, the export and the replication are kept.
     private static let parameters = AllowList.entries { key in
         [
             "protocol", "type", "backend", "backendtype", "storagetype", "nfsresources", "csi.storage.k8s.io/fstype",

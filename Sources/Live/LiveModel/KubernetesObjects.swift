@@ -15,10 +15,10 @@ package struct KubernetesObjects: @unchecked Sendable {
     private let items: [JSONObject]
     /// The names of the pods that the selector matches.
     private let selected: Set<String>
-    /// Describes the kinds that kubectl may not list.
+    /// One message for each kind that kubectl failed to list.
     package let problems: [String]
 
-    /// packaging/watch/kubernetes.yaml grants `list` on these kinds and on CronJobs.
+    /// The kinds to list in the servers' namespace. packaging/watch/kubernetes.yaml must grant `list` on them.
     static let namespacedKinds = [
         "pods", "persistentvolumeclaims", "services", "statefulsets.apps", "deployments.apps", "replicasets.apps",
         "poddisruptionbudgets.policy",
@@ -65,7 +65,8 @@ package struct KubernetesObjects: @unchecked Sendable {
         // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
         items += (try? list(["cronjobs.batch"], namespaceOption + ["--selector", component])) ?? []
-        // Older installations may not list these. The running servers show that no policy separates them.
+        // The Role of an older Rehearse installation may not allow this. That is harmless, because the running cluster
+        // proves that no policy separates its servers.
         items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? []
         add(clusterKinds, [])
         return KubernetesObjects(items, selected: Set(servers.map(\.name)), problems: problems)
@@ -98,11 +99,12 @@ package struct KubernetesObjects: @unchecked Sendable {
     ///
     /// - Parameters:
     ///   - members: the servers' IP addresses. Their pods count even if the selector misses them.
-    ///   - password: the password that the servers accept.
+    ///   - password: the servers' password, which is removed from the text.
     func text(members: Set<String>, password: String?) -> String? {
-        let missed = members.subtracting(pods.filter { selected.contains($0.name) }.flatMap(\.addresses))
-        let others = pods.filter { $0.addresses.contains(where: missed.contains) }.map(\.name)
-        let filter = ObjectFilter(items, serverPods: selected.union(others))
+        let selectedAddresses = pods.filter { selected.contains($0.name) }.flatMap(\.addresses)
+        let unselectedAddresses = members.subtracting(selectedAddresses)
+        let unselectedPods = pods.filter { $0.addresses.contains(where: unselectedAddresses.contains) }.map(\.name)
+        let filter = ObjectFilter(items, serverPods: selected.union(unselectedPods))
         guard filter.hasController else { return nil }
         let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": filter.objects(without: password)]
         return try? UntypedJSON(list).text() + "\n"

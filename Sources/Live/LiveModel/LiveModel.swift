@@ -24,6 +24,8 @@ package struct ImportOptions: Sendable {
 }
 
 /// A live cluster as the files of a model. Reading it does not change the cluster.
+///
+/// `read` collects the `ServerReplies`, and `buildFiles` turns them into texts. `ModelFolder` writes those to disk.
 package struct LiveModel: Sendable {
     package struct File: Sendable, Equatable {
         package var name: String
@@ -76,7 +78,7 @@ package struct LiveModel: Sendable {
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
             host: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
-        try model.write(replies, name)
+        try model.buildFiles(replies, name)
         return model
     }
 
@@ -96,8 +98,8 @@ package struct LiveModel: Sendable {
 
     /// Builds the model's files in memory: environment.yaml, demand.yaml, CLUSTER NODES, the servers' reports, and
     /// either the Kubernetes objects or redis.conf.
-    private mutating func write(_ replies: ServerReplies, _ name: String) throws(ModelError) {
-        let (engine, version) = engine(of: replies)
+    private mutating func buildFiles(_ replies: ServerReplies, _ name: String) throws(ModelError) {
+        let (engine, versionSentence) = engine(of: replies)
         var cluster = DiscoveredCluster(
             name: name, engine: engine, view: replies.contact.view, observer: replies.contact.observer.description)
         let members = Set(replies.contact.members.map(\.ip))
@@ -115,11 +117,12 @@ package struct LiveModel: Sendable {
         cluster.environment = settings.environment
         measured = settings.environment.provenance
         var heading = [
-            "The cluster of \(replies.contact.observer), as rehearse import found it on \(replies.day). \(version)",
+            "The cluster of \(replies.contact.observer), as rehearse import found it on \(replies.day). "
+                + versionSentence,
             "Settings that are missing here use estimates. To list them, run rehearse check --verbose.",
         ]
-        if let slow = replies.slow.text {
-            let text = "LATENCY LATEST: \(slow); it records only slow events, so disk.sync remains an estimate"
+        if let slowWrites = replies.slow.text {
+            let text = "LATENCY LATEST: \(slowWrites); it records only slow events, so disk.sync remains an estimate"
             heading.append(text)
             remarks.append(text)
         }
@@ -129,18 +132,18 @@ package struct LiveModel: Sendable {
         if let demand { files.append(File(name: "demand.yaml", text: demand.text)) }
         if let objects = replies.objects, let objectsFile {
             files.append(File(name: KubernetesObjects.fileName, text: objectsFile))
-            write(objects, replies.contact)
-            writeReports(replies, differingFrom: nil)
+            addNodeListing(objects, replies.contact)
+            addReports(replies, differingFrom: nil)
         } else {
             files.append(File(name: ModelFolder.listing, text: replies.contact.view.text))
-            writeReports(replies, differingFrom: writeConfiguration(replies, engine))
+            addReports(replies, differingFrom: addConfiguration(replies, engine))
         }
     }
 
-    /// Writes a report for each member, including those that did not respond.
+    /// Adds a report for each member, including those that did not respond.
     ///
     /// - Parameter common: the model's redis.conf. Reports leave out its values, so that editing it has an effect.
-    private mutating func writeReports(_ replies: ServerReplies, differingFrom common: MajorityConfiguration?) {
+    private mutating func addReports(_ replies: ServerReplies, differingFrom common: MajorityConfiguration?) {
         let reports = replies.contact.members.map { member in
             var report = ServerReport()
             report.id = member.id
@@ -155,7 +158,7 @@ package struct LiveModel: Sendable {
             }
             report.node = server.ownLine
             report.clients = replies.clients.byServer[member.id]
-            // demand.yaml has the rates of the commands.
+            // Command statistics are left out, because demand.yaml already has their rates.
             report.setInfo(server.after.names.filter { !$0.hasPrefix("cmdstat_") }.map { ($0, server.after[$0] ?? "") })
             guard !server.configuration.isEmpty else { return report }
             report.setConfig(server.configuration.map { ($0.key, $0.value) })
@@ -191,6 +194,7 @@ package struct LiveModel: Sendable {
         return (engine, "Its servers are \(versionText) (\(source)).")
     }
 
+    /// Parses a product and a version, such as "redis 7.2.4".
     private static func version(_ versionText: String) -> ServerVersion? {
         let parts = versionText.split(separator: " ").map(String.init)
         return parts.count == 2 ? ServerVersion(product: parts[0], version: parts[1]) : nil
@@ -211,7 +215,7 @@ package struct LiveModel: Sendable {
     }
 
     /// Adds CLUSTER NODES next to the pods, and a remark for each server that has no pod.
-    private mutating func write(_ objects: KubernetesObjects, _ contact: ClusterContact) {
+    private mutating func addNodeListing(_ objects: KubernetesObjects, _ contact: ClusterContact) {
         files.append(File(name: KubernetesObjects.listingName, text: contact.view.text))
         remarks += objects.problems
         let addresses = objects.addresses
@@ -221,7 +225,7 @@ package struct LiveModel: Sendable {
     }
 
     /// Adds a redis.conf with the most common values, and returns them; nil if none is known.
-    private mutating func writeConfiguration(_ replies: ServerReplies, _ engine: Engine) -> MajorityConfiguration? {
+    private mutating func addConfiguration(_ replies: ServerReplies, _ engine: Engine) -> MajorityConfiguration? {
         guard !replies.servers.isEmpty else { return nil }
         let configuration = MajorityConfiguration(replies.servers, engine: engine)
         remarks += configuration.remarks

@@ -2,7 +2,10 @@ import FoundationEssentials
 import Glibc
 import OperatingSystem
 
-/// The directory that an imported model is written to. It is created atomically with all its files.
+/// The directory that an imported model is written to.
+///
+/// The files are first written to a staging directory. That is renamed as a whole if the target is missing or empty.
+/// Otherwise the files are moved one by one, and leftovers of the earlier import are removed.
 package struct ModelFolder: Sendable {
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
@@ -10,7 +13,7 @@ package struct ModelFolder: Sendable {
         package var isOccupied = false
     }
 
-    /// CLUSTER NODES of bare servers.
+    /// The file for CLUSTER NODES in a model without Kubernetes.
     static let listing = "nodes.txt"
     static let reports = "servers.yaml"
 
@@ -19,7 +22,7 @@ package struct ModelFolder: Sendable {
         KubernetesObjects.listingName,
     ]
 
-    /// The files that an import may replace. Earlier releases wrote one for each replica without a link.
+    /// The files that an import may replace or remove. Earlier releases also wrote unsynced-N.txt files.
     private static let replaceableNames = writtenNames + (1...50).map { "unsynced-\($0).txt" }
 
     private let path: String
@@ -30,7 +33,7 @@ package struct ModelFolder: Sendable {
     package init(_ path: String, replaces: Bool) throws(Failure) {
         self.path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         self.replaces = replaces
-        try check()
+        try checkOverwrite()
     }
 
     /// The model's name.
@@ -38,15 +41,17 @@ package struct ModelFolder: Sendable {
 
     private var existingEntries: [String] { (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] }
 
-    private func check() throws(Failure) {
+    private func checkOverwrite() throws(Failure) {
         let kind = FileKind(at: path)
         guard kind != .missing else { return }
         guard kind == .folder else {
             throw Failure(description: "\(path): is a file; specify a directory for the model", isOccupied: true)
         }
-        if let others = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(KubernetesObjects.folder)"),
-            others.isEmpty
-                || others.contains(where: { !Self.replaceableNames.contains("\(KubernetesObjects.folder)/\($0)") })
+        let manifestFolder = KubernetesObjects.folder
+        func isForeign(_ name: String) -> Bool { !Self.replaceableNames.contains("\(manifestFolder)/\(name)") }
+        // An import leaves no empty manifests folder and no other files in it, so such a folder is the user's.
+        if let manifestNames = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(manifestFolder)"),
+            manifestNames.isEmpty || manifestNames.contains(where: isForeign)
         {
             throw Failure(
                 description: "\(path): contains a model with manifests; choose another directory", isOccupied: true)
@@ -60,29 +65,29 @@ package struct ModelFolder: Sendable {
     }
 
     package func write(_ files: [LiveModel.File]) throws(Failure) {
-        try check()
+        try checkOverwrite()
         let manager = FileManager.default
-        let staged = "\(path).import-\(getpid())"
-        defer { try? manager.removeItem(atPath: staged) }
+        let stagingPath = "\(path).import-\(getpid())"
+        defer { try? manager.removeItem(atPath: stagingPath) }
         do {
-            try manager.createDirectory(atPath: staged, withIntermediateDirectories: true)
+            try manager.createDirectory(atPath: stagingPath, withIntermediateDirectories: true)
             // Scripts and variables may hold a secret that was not recognized.
             let isPrivate = files.contains { $0.name == KubernetesObjects.fileName }
             for file in files {
-                let url = URL(filePath: "\(staged)/\(file.name)")
+                let url = URL(filePath: "\(stagingPath)/\(file.name)")
                 try manager.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
                 try Self.create(url, file.text, mode: isPrivate ? 0o600 : 0o666)
             }
         } catch {
             throw Failure(description: "\(path): can't be written: \(error.systemMessage)")
         }
-        if existingEntries.isEmpty { return try move(staged, to: path) }
+        if existingEntries.isEmpty { return try move(stagingPath, to: path) }
         // The user's other files are kept.
         if files.contains(where: { $0.name.hasPrefix(KubernetesObjects.folder + "/") }) {
             try? manager.createDirectory(
                 atPath: "\(path)/\(KubernetesObjects.folder)", withIntermediateDirectories: true)
         }
-        for file in files { try move("\(staged)/\(file.name)", to: "\(path)/\(file.name)") }
+        for file in files { try move("\(stagingPath)/\(file.name)", to: "\(path)/\(file.name)") }
         for name in Self.replaceableNames where !files.contains(where: { $0.name == name }) {
             try? manager.removeItem(atPath: "\(path)/\(name)")
         }

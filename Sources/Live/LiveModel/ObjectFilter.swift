@@ -44,6 +44,8 @@ struct ObjectFilter {
     }
 
     /// - Parameter password: the password that the servers accept. It is removed wherever it appears.
+    ///
+    /// - Returns: the filtered objects, without PersistentVolumes that are claimed from other namespaces.
     func objects(without password: String?) -> [JSONObject] {
         let namespace = items.first { $0.kind == "Pod" }?.object("metadata").string("namespace")
         let kept = items.compactMap { item -> JSONObject? in
@@ -59,6 +61,7 @@ struct ObjectFilter {
 
     // MARK: Ownership
 
+    /// Whether the object has all these labels. An empty set matches nothing.
     private static func has(_ labels: [String: String], _ object: JSONObject) -> Bool {
         let objectLabels = object.object("metadata", "labels")
         return !labels.isEmpty && labels.allSatisfy { objectLabels[$0.key] as? String == $0.value }
@@ -68,6 +71,7 @@ struct ObjectFilter {
         has(workload.object("spec", "selector", "matchLabels").compactMapValues { $0 as? String }, pod)
     }
 
+    /// The labels that the pod templates of all these workloads have in common.
     private static func sharedLabels(of workloads: [JSONObject]) -> [String: String] {
         let labels = workloads.map { $0.pod.object("metadata", "labels").compactMapValues { $0 as? String } }
         return (labels.first ?? [:]).filter { label in labels.allSatisfy { $0[label.key] == label.value } }
@@ -89,10 +93,11 @@ struct ObjectFilter {
                 container.merging(hints) { _, new in new }
             }
         } else {
-            let named = zip(containers, containerHints).map { container, hints in
+            // `KeptFields` has dropped this workload's pod template, so build a minimal one.
+            let namedHints = zip(containers, containerHints).map { container, hints in
                 hints.merging(["name": container.string("name")]) { _, new in new }
             }
-            spec["template"] = ["spec": ["containers": named]]
+            spec["template"] = ["spec": ["containers": namedHints]]
         }
         object["spec"] = spec
         return object
@@ -106,11 +111,11 @@ struct ObjectFilter {
         if image.split(separator: "/").last?.contains("-operator") == true { hints["image"] = image }
         guard item.kind != "Pod" else { return hints }
         let command = container.strings("command") + container.strings("args")
-        let mounted = Set(item.pod.all("configMap").map { $0.string("name") })
-        let files = items.filter { $0.kind == "ConfigMap" && mounted.contains($0.name) }.flatMap { $0.object("data") }
-        let scripts = files.filter { file in command.contains { $0.contains(file.key) } }.compactMap {
-            $0.value as? String
-        }
+        let mountedMapNames = Set(item.pod.all("configMap").map { $0.string("name") })
+        let mountedMaps = items.filter { $0.kind == "ConfigMap" && mountedMapNames.contains($0.name) }
+        let mountedFiles = mountedMaps.flatMap { $0.object("data") }
+        let filesInCommand = mountedFiles.filter { file in command.contains { $0.contains(file.key) } }
+        let scripts = filesInCommand.compactMap { $0.value as? String }
         if let subcommand = ImportedText.repeatedClusterCommand(in: command + scripts) {
             hints["command"] = [
                 "sh", "-c", "while \(ImportedText.placeholder); do redis-cli cluster \(subcommand); done",

@@ -1,6 +1,10 @@
 /// Finds the places in one line of a script or a configuration file where a password may be written.
+///
+/// `all` combines three searches: ACL rules, URLs, and values that follow a word such as `requirepass` or `-a`.
+/// Positions are indices of Unicode scalars. Reading outside the line is safe, and gives a line feed.
 struct PasswordLocator {
     private let line: QuotedLine
+    /// The variables that are known to hold a password, whatever their names.
     private let secretVariables: Set<String>
     private let lowercased: String
     private let isComment: Bool
@@ -30,6 +34,7 @@ struct PasswordLocator {
         return ranges.filter { !$0.isEmpty }.sorted { $0.lowerBound < $1.lowerBound }
     }
 
+    /// Whether the line seems to run a program such as redis-cli or valkey-benchmark.
     private var callsClient: Bool { ["cli", "-benchmark"].contains(where: lowercased.contains) }
 
     /// The passwords that a word introduces, if it is a directive, a login option or the name of a secret.
@@ -59,18 +64,21 @@ struct PasswordLocator {
         var end = word.upperBound
         if line.isQuote(end), line.isQuote(word.lowerBound - 1) { end = line.skip(",", from: end + 1) }
         let start = line.skipBlanks(from: end)
-        return start > end || line[end - 1] == "," ? line.word(at: start) : nil
+        let isSeparated = start > end || line[end - 1] == ","
+        return isSeparated ? line.word(at: start) : nil
     }
 
     /// `requirepass VALUE`, as a line of a file or as a part of a command.
     private func directiveValue(after word: Range<Int>) -> Range<Int>? {
         let start = line.skipBlanks(from: word.upperBound)
-        if word.lowerBound == firstWord, line[firstWord] != "-", start > word.upperBound {
+        let isConfigurationLine = word.lowerBound == firstWord && line[firstWord] != "-" && start > word.upperBound
+        if isConfigurationLine {
             let value = line.configurationValue(at: start)
             // The stock redis.conf has examples and explanations in its comments.
             let isExample = ["foobared", "<"].contains(where: line.text(value).hasPrefix)
             return isComment && isExample ? nil : value
         }
+        // The part of the current shell command that precedes the word.
         let command = line.text(0..<word.lowerBound).lowercased().split { "|;&(".contains($0) }.last ?? ""
         let isSearch = command.split(separator: " ").contains { ["grep", "awk", "get"].contains($0) }
         let isProse = isComment && line[word.lowerBound] != "-" && !callsClient
@@ -85,6 +93,7 @@ struct PasswordLocator {
         if isCredentialOption(name, at: word.lowerBound) { return argument(after: word).map { [$0] } }
         let isAuthCommand = name == "AUTH" || (name == "auth" && callsClient)
         guard isAuthCommand, let first = argument(after: word) else { return nil }
+        // `2>` begins a redirection, not a second argument.
         guard let second = argument(after: first), !line.text(second).hasPrefix("2>") else { return [first] }
         return [first, second]
     }
@@ -92,6 +101,7 @@ struct PasswordLocator {
     /// Whether the argument after this word is a password or a token.
     private func isCredentialOption(_ name: String, at position: Int) -> Bool {
         switch name {
+        // A quoted "-a" may be in a list of arguments whose command is on another line.
         case "-a": (callsClient && !line.isInTest(position)) || line.isQuote(position - 1)
         case "-u": lowercased.contains("curl ") && lowercased.contains(":")
         case "--user": lowercased.contains("curl ")
@@ -102,41 +112,46 @@ struct PasswordLocator {
 
     /// `NAME=VALUE`, `--name VALUE`, `name: VALUE`, `"name": "VALUE"` and `name = VALUE`.
     private func settingValue(after word: Range<Int>) -> Range<Int>? {
-        let end = word.upperBound
-        if line[end] == "=" {
-            let isComparison = line[end + 1] == "=" && line[end + 2] == " "
-            return isComparison ? nil : line.word(at: end + 1)
+        let nameEnd = word.upperBound
+        if line[nameEnd] == "=" {
+            let isComparison = line[nameEnd + 1] == "=" && line[nameEnd + 2] == " "
+            return isComparison ? nil : line.word(at: nameEnd + 1)
         }
         if line[word.lowerBound] == "-" { return argument(after: word) }
-        let sign = line.skipBlanks(from: line.isQuote(end) ? end + 1 : end)
-        let start = line.skipBlanks(from: sign + 1)
-        let hasGapAfterName = sign > end
-        let hasGapAfterSign = start > sign + 1
-        let isColonPair = line[sign] == ":" && (hasGapAfterSign || hasGapAfterName)
-        let isPair = isColonPair || (line[sign] == "=" && hasGapAfterName)
-        guard word.lowerBound == firstWord else { return isPair ? line.word(at: start) : nil }
+        let separator = line.skipBlanks(from: line.isQuote(nameEnd) ? nameEnd + 1 : nameEnd)
+        let valueStart = line.skipBlanks(from: separator + 1)
+        let hasGapAfterName = separator > nameEnd
+        let hasGapAfterSeparator = valueStart > separator + 1
+        let isColonPair = line[separator] == ":" && (hasGapAfterSeparator || hasGapAfterName)
+        let isPair = isColonPair || (line[separator] == "=" && hasGapAfterName)
+        guard word.lowerBound == firstWord else { return isPair ? line.word(at: valueStart) : nil }
         // If the name begins the line, as in YAML, an unquoted value extends to the end of the line.
-        if isPair { return line.isQuote(start) ? line.word(at: start) : start..<max(start, line.count) }
+        if isPair {
+            return line.isQuote(valueStart) ? line.word(at: valueStart) : valueStart..<max(valueStart, line.count)
+        }
         // `name VALUE` in a configuration file, but not the definition of a function, `name ()`.
-        guard hasGapAfterName, !isComment, line[sign] != "(" else { return nil }
-        return line.configurationValue(at: sign)
+        guard hasGapAfterName, !isComment, line[separator] != "(" else { return nil }
+        return line.configurationValue(at: separator)
     }
 
     /// `${NAME:-VALUE}`.
     private func defaultValue(after word: Range<Int>) -> [Range<Int>] {
-        var end = word.lowerBound
-        while ShellNames.isOfName(line[end]) { end += 1 }
-        let name = line.text(word.lowerBound..<end)
-        let sign = line.skip(":", from: end)
-        guard line[sign] == "-" || line[sign] == "=", let close = line.closing(of: word.lowerBound - 1) else {
+        var nameEnd = word.lowerBound
+        while ShellNames.isOfName(line[nameEnd]) { nameEnd += 1 }
+        let name = line.text(word.lowerBound..<nameEnd)
+        let operatorPosition = line.skip(":", from: nameEnd)
+        guard line[operatorPosition] == "-" || line[operatorPosition] == "=",
+            let closingBrace = line.closing(of: word.lowerBound - 1)
+        else {
             return []
         }
-        let value = sign + 1..<close
+        let value = operatorPosition + 1..<closingBrace
         return isSecret(name, value: value) ? [value] : []
     }
 
     /// The passwords in an ACL rule, such as `user NAME on >VALUE`. `#` adds a hash, and `<` and `!` remove them.
     private var aclPasswords: [Range<Int>] {
+        // A rule follows SETUSER, `user` at the start of a line, or `user NAME` with a later `on` or `off`.
         guard lowercased.contains("user"), !isComment || lowercased.contains(" >"),
             let rule = lowercased.firstMatch(of: /setuser\s|^[\s#]*user\s|user\s+\S+\s(?=(.*\s)?(on|off)\b)/)
         else { return [] }
@@ -150,8 +165,9 @@ struct PasswordLocator {
             }
             guard before == " " || before == "\t" || before == "\\" else { return nil }
             if isFileLine { return line.configurationValue(at: position + 1) }
-            // Outside quotes, the shell treats it as a redirection.
-            return before == "\\" || line.enclosingQuote(at: position) != nil ? line.word(at: position + 1) : nil
+            // Unless it is escaped or quoted, the character is shell syntax, such as a redirection.
+            let isLiteral = before == "\\" || line.enclosingQuote(at: position) != nil
+            return isLiteral ? line.word(at: position + 1) : nil
         }
     }
 

@@ -1,4 +1,6 @@
 /// One line of a script or a configuration file. It finds the end of a word, given the quotes around it.
+///
+/// `PasswordLocator` uses it to find the extent of a password. Positions are indices of Unicode scalars.
 struct QuotedLine {
     private let scalars: [Unicode.Scalar]
 
@@ -17,13 +19,14 @@ struct QuotedLine {
 
     func isQuote(_ position: Int) -> Bool { self[position] == "\"" || self[position] == "'" }
 
+    /// The first position at or after `start` that has none of these characters.
     func skip(_ characters: String, from start: Int) -> Int {
         var position = start
         while position < count, characters.unicodeScalars.contains(scalars[position]) { position += 1 }
         return position
     }
 
-    /// Also skips the break of a continued line.
+    /// Skips spaces, tabs and one backslash line continuation.
     func skipBlanks(from start: Int) -> Int {
         let position = skip(" \t", from: start)
         return self[position] == "\\" && self[position + 1] == "\n" ? skip(" \t", from: position + 2) : position
@@ -38,24 +41,24 @@ struct QuotedLine {
     /// The innermost quote that is open at a position. Inside `$(...)`, the quotes around it don't count.
     func enclosingQuote(at end: Int) -> Unicode.Scalar? {
         // A stack of the characters that would close the open quotes and substitutions.
-        var open: [Unicode.Scalar] = []
+        var expectedClosers: [Unicode.Scalar] = []
         var position = 0
         while position < min(end, count) {
             let scalar = scalars[position]
-            if open.last == "'" {
-                if scalar == "'" { open.removeLast() }
+            if expectedClosers.last == "'" {
+                if scalar == "'" { expectedClosers.removeLast() }
             } else if scalar == "\\" {
                 position += 1
             } else if scalar == "(", self[position - 1] == "$" {
-                open.append(")")
-            } else if scalar == open.last {
-                open.removeLast()
-            } else if isQuote(position), open.last != "\"" {
-                open.append(scalar)
+                expectedClosers.append(")")
+            } else if scalar == expectedClosers.last {
+                expectedClosers.removeLast()
+            } else if isQuote(position), expectedClosers.last != "\"" {
+                expectedClosers.append(scalar)
             }
             position += 1
         }
-        return open.last == ")" ? nil : open.last
+        return expectedClosers.last == ")" ? nil : expectedClosers.last
     }
 
     /// The position of the quote or the bracket that closes the one at `start`.
@@ -102,7 +105,8 @@ struct QuotedLine {
         }
         let delimiter = sedDelimiter(before: start)
         // Characters such as `;` and `&` may be part of a literal password. They end the word only if it looks like
-        // shell syntax: it begins with `$`, or has a quoted part or an expansion.
+        // shell syntax: it begins with `$`, or has a quoted part or an expansion. Outside quotes, a word also can't
+        // begin with one.
         var endsAtOperator = quote == nil
         var end = start
         while !self[end].properties.isWhitespace, self[end] != quote, self[end] != delimiter {
@@ -137,13 +141,15 @@ struct QuotedLine {
         case ("$", "("), ("$", "{"): return closing(of: start + 1).map { $0 + 1 }
         case ("\\", "\"") where quote == "\"":
             // Text between escaped quotes, inside a double-quoted string.
-            return (start + 2..<max(count, start + 2)).first { self[$0] == "\\" && self[$0 + 1] == "\"" }.map { $0 + 2 }
+            let rest = start + 2..<max(count, start + 2)
+            let closingEscape = rest.first { self[$0] == "\\" && self[$0 + 1] == "\"" }
+            return closingEscape.map { $0 + 2 }
         case ("\"", _), ("'", _), ("`", _), ("{", "{"): return closing(of: start).map { $0 + 1 }
         default: return nil
         }
     }
 
-    /// The `/` of `sed 's/OLD/NEW/'`.
+    /// The delimiter of the last sed substitution before `end`, such as the `/` of `sed 's/OLD/NEW/'`; nil if none.
     private func sedDelimiter(before end: Int) -> Unicode.Scalar? {
         guard text(0..<end).contains("sed ") else { return nil }
         let start = (0..<min(end, count)).last { position in

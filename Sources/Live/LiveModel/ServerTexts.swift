@@ -4,6 +4,8 @@ import RedisCluster
 /// Cleans the free text of the servers' own objects: commands, variables, and the ConfigMaps that their pods use.
 ///
 /// It keeps only the variables' values and the files that the model can use, and removes the passwords from those.
+///
+/// The initializer finds out which variables and ConfigMaps are in use. `cleaned` then rewrites the objects.
 struct ServerTexts {
     private let objects: [JSONObject]
     private let isOfServers: (JSONObject) -> Bool
@@ -60,6 +62,7 @@ struct ServerTexts {
         return commands + container.objects("env").map { $0.string("value") }
     }
 
+    /// The names of the environment variables that get their value from this key of a ConfigMap.
     private func variables(of key: String, in map: JSONObject) -> [String] {
         (prefixes[map.name] ?? []).map { $0 + key } + (variablesOfKeys["\(map.name)/\(key)"] ?? [])
     }
@@ -68,9 +71,9 @@ struct ServerTexts {
     /// found.
     mutating func cleaned() -> [JSONObject] {
         while true {
-            let known = redactor.findingCount
+            let earlierFindings = redactor.findingCount
             let result = objects.compactMap { clean($0) }
-            if redactor.findingCount == known { return result }
+            if redactor.findingCount == earlierFindings { return result }
         }
     }
 
@@ -84,6 +87,7 @@ struct ServerTexts {
 
     // MARK: Containers
 
+    /// Redacts the commands, paths, mount options and variables at any depth of a spec.
     private mutating func clean(fields original: JSONObject) -> JSONObject {
         var fields = original
         for (key, value) in original where key != "env" {
@@ -94,6 +98,7 @@ struct ServerTexts {
             }
         }
         let command = original.strings("command")
+        // `command` and `args` are redacted together, because an option and its value may be split between them.
         let words = redactor.redact(arguments: command + original.strings("args"))
         if original["command"] is [String] { fields["command"] = Array(words.prefix(command.count)) }
         if original["args"] is [String] { fields["args"] = Array(words.dropFirst(command.count)) }
@@ -129,7 +134,8 @@ struct ServerTexts {
 
     // MARK: ConfigMaps
 
-    /// Nil if the servers' pods don't use it.
+    /// The ConfigMap with only the scripts, configuration files and variables that the servers use; nil if it is
+    /// unused.
     private mutating func clean(configMap map: JSONObject) -> JSONObject? {
         let isMounted = mountedMaps.contains(map.name)
         var data: [String: String] = [:]
@@ -161,7 +167,9 @@ struct ServerTexts {
             return trimmed.split(maxSplits: 1, whereSeparator: \.isWhitespace)
         }
         guard !lines.isEmpty else { return name.hasSuffix(".conf") }
-        let directives = lines.count { $0.count > 1 && RedisDirective.named($0[0].lowercased()) != nil }
-        return 2 * directives >= lines.count
+        let directiveCount = lines.count { words in
+            words.count > 1 && RedisDirective.named(words[0].lowercased()) != nil
+        }
+        return 2 * directiveCount >= lines.count
     }
 }

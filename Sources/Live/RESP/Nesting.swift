@@ -1,5 +1,7 @@
-/// The aggregates that were opened and not finished, outermost first. A list instead of recursion: the peer controls
-/// the depth.
+/// The stack of unfinished aggregates (arrays, maps and so on) of a `RESPDecoder`, outermost first.
+///
+/// It replaces recursion, so that deeply nested input can't overflow the call stack. Each `offset` parameter is the
+/// position in the stream, and is used only in errors.
 struct Nesting: Sendable {
     enum Kind: Sendable, Equatable {
         case array, set, push, map
@@ -16,12 +18,14 @@ struct Nesting: Sendable {
         /// The number of remaining elements, counting keys and values separately; nil if an end marker will be sent.
         var missing: Int?
         var elements: [RESPValue] = []
+        /// The chunks of a streamed string so far.
         var bytes: [UInt8] = []
     }
 
     private var levels: [Level] = []
-    /// The element count of the current value: announced elements count at once, streamed ones as they arrive.
-    private var elements = 0
+    /// The number of elements at all depths of the current top-level value, for `limits.elements`. Announced elements
+    /// count at once, and streamed ones as they arrive.
+    private var totalElements = 0
     private let limits: RESPLimits
 
     init(limits: RESPLimits) { self.limits = limits }
@@ -39,17 +43,18 @@ struct Nesting: Sendable {
         guard levels.count < limits.depth else { throw RESPError(.tooDeep(limit: limits.depth), at: offset) }
         var missing = count
         if let count {
-            let isPairs = kind == .map || kind == .attribute
-            guard count <= (limits.elements - elements) / (isPairs ? 2 : 1) else {
+            let elementsPerEntry = (kind == .map || kind == .attribute) ? 2 : 1
+            guard count <= (limits.elements - totalElements) / elementsPerEntry else {
                 throw RESPError(.tooManyElements(limit: limits.elements), at: offset)
             }
-            missing = isPairs ? 2 * count : count
-            elements += missing ?? 0
+            missing = elementsPerEntry * count
+            totalElements += missing ?? 0
         }
         levels.append(Level(kind: kind, missing: missing))
         return missing == 0 ? closeTop() : nil
     }
 
+    /// Adds a chunk to the streamed string.
     mutating func append(_ piece: [UInt8]) { levels[levels.count - 1].bytes += piece }
 
     /// Ends the streamed string and returns it.
@@ -72,16 +77,16 @@ struct Nesting: Sendable {
             if let missing = levels[top].missing {
                 levels[top].missing = missing - 1
             } else {
-                guard elements < limits.elements else {
+                guard totalElements < limits.elements else {
                     throw RESPError(.tooManyElements(limit: limits.elements), at: offset)
                 }
-                elements += 1
+                totalElements += 1
             }
             levels[top].elements.append(value)
-            guard levels[top].missing == 0, let closed = closeTop() else { return nil }
-            value = closed
+            guard levels[top].missing == 0, let completedAggregate = closeTop() else { return nil }
+            value = completedAggregate
         }
-        elements = 0
+        totalElements = 0
         return value
     }
 

@@ -13,7 +13,7 @@ package struct RESPDecoder: Sendable {
     private var buffer = ReceiveBuffer()
     /// Bytes of the buffer's first line that are known to hold no line end.
     private var scanned = 0
-    /// The bulk string whose header was read.
+    /// The bulk string whose header was read, but whose content was not.
     private var bulk: Bulk?
     private var nesting: Nesting
     /// The offset at which the current value began.
@@ -60,6 +60,7 @@ package struct RESPDecoder: Sendable {
         }
     }
 
+    /// Consumes lines and bulk strings until a top-level value is complete; nil if the buffer runs out first.
     private mutating func advance() throws(RESPError) -> RESPValue? {
         while true {
             var value: RESPValue?
@@ -68,13 +69,19 @@ package struct RESPDecoder: Sendable {
                 value = try interpret(bulk, bytes)
             } else {
                 guard let length = try lineLength() else { return nil }
-                value = try interpret(length)
+                value = try consumeLine(ofLength: length)
             }
             if let leaf = value, let whole = try nesting.add(leaf, at: buffer.offset) { return whole }
         }
     }
 
     // MARK: Lines
+
+    /// The length of CR LF.
+    private static let lineEndBytes: Int = 2
+
+    /// The bytes of the current top-level value that have been consumed.
+    private var consumedValueBytes: Int { buffer.offset - valueStart }
 
     /// The length of the first line including its type byte and excluding CR LF; nil until the line is complete.
     private mutating func lineLength() throws(RESPError) -> Int? {
@@ -85,7 +92,7 @@ package struct RESPDecoder: Sendable {
                 guard buffer[scanned + 1] == UInt8(ascii: "\n") else { throw fault(.brokenLine, after: scanned) }
                 let length = scanned
                 guard length > 0 else { throw fault(.unknownType(byte)) }
-                guard buffer.offset - valueStart + length + 2 <= limits.valueBytes else {
+                guard consumedValueBytes + length + Self.lineEndBytes <= limits.valueBytes else {
                     throw fault(.valueTooLong(limit: limits.valueBytes))
                 }
                 scanned = 0
@@ -103,10 +110,11 @@ package struct RESPDecoder: Sendable {
         RESPError(fault, at: buffer.offset + distance)
     }
 
-    /// A value without elements, or nil if the line only opens, continues or closes a value.
-    private mutating func interpret(_ length: Int) throws(RESPError) -> RESPValue? {
+    /// Consumes the first line. Returns the value that it completes, or nil if it only opens or continues one.
+    private mutating func consumeLine(ofLength length: Int) throws(RESPError) -> RESPValue? {
         let type = buffer[0]
         let text = Line(buffer.bytes(1..<length))
+        // A streamed string consists only of chunks, and chunks occur nowhere else.
         if nesting.isInString != (type == LineType.chunk) { throw fault(.misplacedChunk) }
         var value: RESPValue?
         switch type {
@@ -131,7 +139,7 @@ package struct RESPDecoder: Sendable {
             value = try nesting.end(at: buffer.offset)
         default: value = try openAggregate(type, text)
         }
-        buffer.consume(length + 2)
+        buffer.consume(length + Self.lineEndBytes)
         return value
     }
 
@@ -144,10 +152,11 @@ package struct RESPDecoder: Sendable {
     private mutating func openBulk(_ kind: Bulk.Kind, _ text: Line) throws(RESPError) -> RESPValue? {
         if kind == .string, text.isNull { return .null }
         let length = try require(text.length, or: .badLength)
-        let joined = kind == .chunk ? nesting.stringBytes : 0
-        guard length <= limits.bulkBytes - joined else { throw fault(.bulkTooLong(limit: limits.bulkBytes)) }
-        // The header's own bytes are counted too: type, digits, CR LF.
-        guard buffer.offset - valueStart + text.count + 3 + length + 2 <= limits.valueBytes else {
+        let earlierChunkBytes = kind == .chunk ? nesting.stringBytes : 0
+        guard length <= limits.bulkBytes - earlierChunkBytes else { throw fault(.bulkTooLong(limit: limits.bulkBytes)) }
+        // The header (type byte, digits, CR LF) has not been consumed yet.
+        let headerBytes = 1 + text.count + Self.lineEndBytes
+        guard consumedValueBytes + headerBytes + length + Self.lineEndBytes <= limits.valueBytes else {
             throw fault(.valueTooLong(limit: limits.valueBytes))
         }
         if kind == .chunk, length == 0 { return nesting.endString() }
@@ -183,7 +192,7 @@ package struct RESPDecoder: Sendable {
         let bytes = Array(buffer.bytes(0..<end))
         // A verbatim string begins with a three-letter format and a colon, such as `txt:`.
         if bulk.kind == .verbatim, end < 4 || bytes[3] != UInt8(ascii: ":") { throw fault(.badVerbatim) }
-        buffer.consume(end + 2)
+        buffer.consume(end + Self.lineEndBytes)
         self.bulk = nil
         return bytes
     }

@@ -2,19 +2,23 @@ import Dispatch
 import Glibc
 
 /// The byte stream of one connection, in plain text or through TLS. Use only on its queue.
+///
+/// One dispatch source reads the non-blocking socket. A second one exists only while the kernel's send buffer is full.
+/// The socket is closed after the cancel handlers of all sources have run.
 final class ByteStream {
     private let socket: CInt
     private let queue: EventQueue
     private let session: TLSSession?
     /// Receives the server's bytes after decryption.
     private let onBytes: (UnsafeRawBufferPointer) -> Void
+    /// Called if the connection fails or the peer closes it, but not after `close` or `finish`.
     private let onEnd: (RedisError) -> Void
     /// Settled when the socket is closed.
     private let closed: Promise
     private var reader: (any DispatchSourceRead)?
     private var writer: (any DispatchSourceWrite)?
     /// Sources that still watch the socket.
-    private var watchers = 0
+    private var activeSourceCount = 0
     /// The bytes that the kernel has not accepted yet, from `sentCount` on.
     private var outgoing: [UInt8] = []
     private var sentCount = 0
@@ -54,7 +58,7 @@ final class ByteStream {
         let bound = Bound(self, to: queue)
         source.setEventHandler { action(bound.value) }
         source.setCancelHandler { bound.value.sourceWasCancelled() }
-        watchers += 1
+        activeSourceCount += 1
         source.activate()
     }
 
@@ -62,6 +66,7 @@ final class ByteStream {
     func close() {
         guard isOpen else { return }
         isOpen = false
+        // A suspended source would never run its cancel handler.
         resume()
         reader?.cancel()
         writer?.cancel()
@@ -79,6 +84,7 @@ final class ByteStream {
         reader = nil
     }
 
+    /// The number of bytes that the kernel has not accepted yet.
     var unsent: Int { outgoing.count - sentCount }
 
     /// Stops reading until `resume`, which applies backpressure to the server.
@@ -95,8 +101,8 @@ final class ByteStream {
     }
 
     private func sourceWasCancelled() {
-        watchers -= 1
-        guard watchers == 0, !isOpen else { return }
+        activeSourceCount -= 1
+        guard activeSourceCount == 0, !isOpen else { return }
         Glibc.close(socket)
         closed.settle()
     }
@@ -129,6 +135,7 @@ final class ByteStream {
             if count >= 0 {
                 sentCount += count
             } else if errno == EAGAIN {
+                // Compact only once most of the buffer is sent, so that copying stays linear.
                 if sentCount > outgoing.count / 2 {
                     outgoing.removeFirst(sentCount)
                     sentCount = 0
@@ -172,6 +179,7 @@ final class ByteStream {
         }
     }
 
+    /// Passes the first `count` bytes of `buffer` to `onBytes`, decrypting them if needed.
     private func deliver(_ count: Int) {
         guard let session else {
             return buffer.withUnsafeBytes { onBytes(UnsafeRawBufferPointer(rebasing: $0[..<count])) }

@@ -2,16 +2,22 @@ import Dispatch
 import Glibc
 
 /// Connects to the first of a host's addresses that answers (RFC 8305). Use only on its queue.
+///
+/// Attempts overlap: `tryNext` starts one whenever the previous one fails or takes `attemptDelay`. A socket becomes
+/// writable when its attempt ends. `finish` reports the first success and cancels the other attempts.
 final class Dialer {
     /// After this time the next address is tried as well (RFC 8305, 5).
     private static let attemptDelay = Duration.milliseconds(250)
 
     private let queue: EventQueue
     private let timeout: Duration
+    /// Nil once the result has been reported.
     private var completion: ((Result<CInt, RedisError>) -> Void)?
     private var untried: ArraySlice<SocketAddress> = []
+    /// The attempts in progress, by socket.
     private var attempts: [CInt: any DispatchSourceWrite] = [:]
-    private var connected: CInt?
+    /// The successful socket. It is handed over once its dispatch source is cancelled.
+    private var connectedSocket: CInt?
     private var timers: [QueueTimer] = []
     /// The failure to report if all addresses fail.
     private var firstFailure: RedisError?
@@ -42,13 +48,13 @@ final class Dialer {
         if let literal = try? SocketAddress.all(of: address, onlyLiteral: true) { return tryAll(literal) }
         // The system resolver blocks the calling thread.
         DispatchQueue(label: "rehearse.resolver").async { [queue] in
-            let found = Result { () throws(RedisError) in try SocketAddress.all(of: address) }
-            queue.execute { bound.value.resolved(found) }
+            let lookup = Result { () throws(RedisError) in try SocketAddress.all(of: address) }
+            queue.execute { bound.value.resolved(lookup) }
         }
     }
 
-    private func resolved(_ found: Result<[SocketAddress], RedisError>) {
-        switch found {
+    private func resolved(_ lookup: Result<[SocketAddress], RedisError>) {
+        switch lookup {
         case .success(let addresses): tryAll(addresses)
         case .failure(let error): finish(.failure(error))
         }
@@ -94,14 +100,14 @@ final class Dialer {
         var code: CInt = 0
         var length = socklen_t(MemoryLayout<CInt>.size)
         getsockopt(socket, SOL_SOCKET, SO_ERROR, &code, &length)
-        if code == 0 { connected = socket }
+        if code == 0 { connectedSocket = socket }
         source.cancel()
         if code != 0 { failed(code) }
     }
 
     /// Called when no source watches the socket any more, so that it can be closed or watched by another source.
     private func released(_ socket: CInt) {
-        if socket == connected { finish(.success(socket)) } else { close(socket) }
+        if socket == connectedSocket { finish(.success(socket)) } else { close(socket) }
     }
 
     private func failed(_ code: CInt) {
@@ -111,7 +117,7 @@ final class Dialer {
 
     private func finish(_ result: Result<CInt, RedisError>) {
         guard let completion else {
-            if case .success(let late) = result { close(late) }
+            if case .success(let surplusSocket) = result { close(surplusSocket) }
             return
         }
         self.completion = nil

@@ -7,12 +7,14 @@ package import RESP
 /// and `.auth` the connection stays closed, and the caller must connect again.
 package final class RedisConnection: Sendable {
     package let address: ServerAddress
+    /// The server's reply to HELLO.
     package let greeting: Greeting
     /// The round trip of the first packet in ns, as the system measured it, excluding the server's own work. Nil if the
     /// system does not report it.
     package let roundTrip: Double?
     private let transport: Transport
 
+    /// An open socket with its request queue. It exists before the login, and thus before the `RedisConnection`.
     private struct Transport: Sendable {
         var requests: Bound<RequestQueue>
         var closed: Promise
@@ -83,19 +85,20 @@ package final class RedisConnection: Sendable {
     /// Starts a task that closes a stalled TLS connection with a helpful error if the server does not use TLS. Such a
     /// server treats the handshake as the start of a long line and waits for its end, but it answers a plain-text PING
     /// on a second connection.
-    private static func probePlainText(_ tls: TLS, of requests: Bound<RequestQueue>, _ address: ServerAddress) -> Task<
-        Void, Never
-    > {
+    private static func probePlainText(_ tls: TLS, of tlsRequests: Bound<RequestQueue>, _ address: ServerAddress)
+        -> Task<Void, Never>
+    {
         Task {
-            guard (try? await Task.sleep(for: tlsProbeDelay)) != nil, !tls.context.hasWorked else { return }
+            let wasCancelled = (try? await Task.sleep(for: tlsProbeDelay)) == nil
+            guard !wasCancelled, !tls.context.hasWorked else { return }
             let options = ConnectionOptions(connectTimeout: .seconds(1), replyTimeout: .seconds(1))
-            guard let plain = try? await open(address, options, EventQueue(), { _ in }) else { return }
-            let answer = await send([RESPCommand("PING")], through: plain.requests)[0]
-            close(plain.requests)
+            guard let plainTransport = try? await open(address, options, EventQueue(), { _ in }) else { return }
+            let answer = await send([RESPCommand("PING")], through: plainTransport.requests)[0]
+            close(plainTransport.requests)
             guard !Task.isCancelled else { return }
             switch answer {
-            case .success: close(requests, .unexpectedPeer(UnexpectedPeer.withoutTLS))
-            case .failure(.unexpectedPeer(let message)): close(requests, .unexpectedPeer(message))
+            case .success: close(tlsRequests, .unexpectedPeer(UnexpectedPeer.withoutTLS))
+            case .failure(.unexpectedPeer(let message)): close(tlsRequests, .unexpectedPeer(message))
             case .failure: break
             }
         }
@@ -106,7 +109,8 @@ package final class RedisConnection: Sendable {
         return try TLSSession(tls, to: address)
     }
 
-    /// The round trip of the TCP handshake: nothing else has been sent yet.
+    /// The kernel's round-trip estimate, converted from µs to ns. Before any data is sent, it reflects only the TCP
+    /// handshake.
     private static func handshakeRoundTrip(of socket: CInt) -> Double? {
         var info = tcp_info()
         var length = socklen_t(MemoryLayout<tcp_info>.size)

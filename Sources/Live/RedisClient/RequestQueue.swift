@@ -24,9 +24,9 @@ final class RequestQueue {
     private let options: ConnectionOptions
     private let onPush: @Sendable (RESPValue) -> Void
     private var decoder: RESPDecoder
-    /// The pending requests, oldest first, starting at index `answered`.
-    private var waiting: [PendingRequest] = []
-    private var answered = 0
+    /// Oldest first. Those before `oldestPendingIndex` are answered, and are removed when no request is pending.
+    private var sentRequests: [PendingRequest] = []
+    private var oldestPendingIndex = 0
     private var stream: ByteStream?
     private var timer: QueueTimer?
     /// Why nothing can be sent any more.
@@ -41,6 +41,7 @@ final class RequestQueue {
         self.options = options
         self.onPush = onPush
         decoder = RESPDecoder(limits: options.limits)
+        // The callbacks keep this object alive until `close` releases the stream.
         stream = ByteStream(
             socket: socket, queue: queue, session: session, closed: closed,
             onBytes: { self.receive($0) }, onEnd: { self.close($0) })
@@ -60,7 +61,7 @@ final class RequestQueue {
         let now = Instant.now
         for request in requests {
             bytes += request.command.bytes
-            waiting.append(PendingRequest(name: request.command.name, sent: now, completion: request.completion))
+            sentRequests.append(PendingRequest(name: request.command.name, sent: now, completion: request.completion))
         }
         startTimeoutTimer()
         stream.send(bytes)
@@ -77,14 +78,16 @@ final class RequestQueue {
         while let request = popOldest() { request.completion(.failure(reason)) }
     }
 
-    private var oldest: PendingRequest? { answered < waiting.count ? waiting[answered] : nil }
+    private var oldest: PendingRequest? {
+        oldestPendingIndex < sentRequests.count ? sentRequests[oldestPendingIndex] : nil
+    }
 
     private func popOldest() -> PendingRequest? {
         guard let oldest else { return nil }
-        answered += 1
-        if answered == waiting.count {
-            waiting.removeAll(keepingCapacity: true)
-            answered = 0
+        oldestPendingIndex += 1
+        if oldestPendingIndex == sentRequests.count {
+            sentRequests.removeAll(keepingCapacity: true)
+            oldestPendingIndex = 0
         }
         return oldest
     }
@@ -116,6 +119,7 @@ final class RequestQueue {
                 receive(value, received: received, offset: start)
             }
         } catch {
+            // If the very first byte is not RESP, the peer may speak another protocol that can be named in the error.
             if error.offset == 0, let message = UnexpectedPeer.phrase(for: bytes) {
                 close(.unexpectedPeer(message))
             } else {

@@ -5,7 +5,7 @@ import Synchronization
 /// A connection's encryption and trust settings. The files are read once, at initialisation.
 package struct TLS: Sendable {
     let context: TLSContext
-    /// The name to request (SNI), which certificates may have; nil uses the name in the address.
+    /// The name to send as SNI and to expect in the certificate; nil uses the name in the address.
     let serverName: String?
     let verification: Verification
 
@@ -19,7 +19,7 @@ package struct TLS: Sendable {
 
     /// - Parameters:
     ///   - authority: a PEM file of the certificates to trust instead of the system's.
-    ///   - certificate: a PEM file, our own certificate first.
+    ///   - certificate: a PEM file with the client certificate, followed by its chain.
     ///   - key: the PEM file of its private key, not encrypted.
     package init(
         authority: String? = nil, certificate: String? = nil, key: String? = nil, serverName: String? = nil,
@@ -39,7 +39,8 @@ package struct TLS: Sendable {
 
     /// Whether the text can be a DNS name: at most 253 printable ASCII characters, and not an IP address.
     static func isName(_ text: String) -> Bool {
-        !text.isEmpty && text.utf8.count < 254 && text.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7F }
+        let printable = UInt8(ascii: "!")...UInt8(ascii: "~")
+        return (1...253).contains(text.utf8.count) && text.utf8.allSatisfy { printable.contains($0) }
             && !ServerAddress(host: text, port: 1).isLiteral
     }
 }
@@ -78,7 +79,7 @@ final class TLSContext: @unchecked Sendable {
     func trust(_ authority: String?) throws(ConnectionOptionsError) {
         guard let authority else {
             SSL_CTX_set_default_verify_paths(pointer)
-            // A statically linked OpenSSL looks for certificates in the build system's directory.
+            // A statically linked OpenSSL uses the directory of the host that built it, which may not exist here.
             if access(X509_get_default_cert_dir(), R_OK) != 0 {
                 for bundle in TLSContext.bundles where access(bundle, R_OK) == 0 {
                     SSL_CTX_load_verify_locations(pointer, bundle, nil)
@@ -89,6 +90,7 @@ final class TLSContext: @unchecked Sendable {
         try checkLoaded(authority, "certificate", SSL_CTX_load_verify_locations(pointer, authority, nil))
     }
 
+    /// Loads the client certificate and its key, and checks that they match.
     func identify(certificate: String, key: String) throws(ConnectionOptionsError) {
         try checkLoaded(certificate, "certificate", SSL_CTX_use_certificate_chain_file(pointer, certificate))
         try checkLoaded(key, "private key", SSL_CTX_use_PrivateKey_file(pointer, key, SSL_FILETYPE_PEM))
@@ -116,7 +118,7 @@ final class TLSContext: @unchecked Sendable {
         let code = ERR_get_error()
         ERR_clear_error()
         if let text = ERR_reason_error_string(code) { return String(cString: text) }
-        // ERR_SYSTEM_FLAG marks a system errno.
+        // If bit 31 (ERR_SYSTEM_FLAG) is set, the lower bits are an errno.
         guard code > UInt(CInt.max) else { return "the connection ended" }
         return String(cString: strerror(CInt(truncatingIfNeeded: code & UInt(CInt.max))))
     }

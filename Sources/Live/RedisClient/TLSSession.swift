@@ -1,14 +1,19 @@
 import COpenSSL
 
 /// The TLS layer of one connection. It only transforms bytes and opens no socket.
+///
+/// `ByteStream` passes plain text to `send` and the socket's bytes to `receive`. After either call, it writes the
+/// result of `takeEncrypted` to the socket. Both calls also advance the handshake.
 final class TLSSession {
     private let session: OpaquePointer
     /// Encrypted bytes from the server. The session owns the buffer.
     private let incoming: OpaquePointer
+    /// Encrypted bytes for the server. The session owns this buffer too.
     private let outgoing: OpaquePointer
     /// The bytes that wait for the end of the handshake.
     private var unsent: [UInt8] = []
-    private var plain = [UInt8](repeating: 0, count: 1 << 14)
+    /// A scratch buffer of 16 KiB, the maximum content of a TLS record.
+    private var decrypted = [UInt8](repeating: 0, count: 1 << 14)
     private let names: ServerNames
     private let context: TLSContext
     /// The handshake is complete, and the certificate matches the intended server.
@@ -39,30 +44,32 @@ final class TLSSession {
     }
 
     private func encrypt() throws(RedisError) {
-        guard try isReady() else { return }
+        guard try advanceHandshake() else { return }
         while !unsent.isEmpty {
             ERR_clear_error()
             let count = SSL_write(session, unsent, CInt(min(unsent.count, 1 << 30)))
-            guard count > 0 else { return try check(count) }
+            guard count > 0 else { return try throwUnlessWaiting(count) }
             unsent.removeFirst(Int(count))
         }
     }
 
-    /// Continues the handshake. No application data is sent before the certificate is verified.
-    private func isReady() throws(RedisError) -> Bool {
+    /// Returns true once the handshake is complete and the certificate is verified. No data is sent before that.
+    private func advanceHandshake() throws(RedisError) -> Bool {
         if isTrusted { return true }
         ERR_clear_error()
         let status = SSL_do_handshake(session)
         guard status == 1 else {
-            try check(status)
+            try throwUnlessWaiting(status)
             return false
         }
         if let accepted = names.accepted {
             guard let certificate = SSL_get0_peer_certificate(session) else {
                 throw .tls("the server has no certificate")
             }
-            let found = CertificateNames(certificate)
-            guard accepted.contains(where: found.include) else { throw .tls(found.refusal(of: accepted)) }
+            let certificateNames = CertificateNames(certificate)
+            guard accepted.contains(where: certificateNames.include) else {
+                throw .tls(certificateNames.refusal(of: accepted))
+            }
         }
         isTrusted = true
         context.noteHandshake()
@@ -81,33 +88,35 @@ final class TLSSession {
     /// Takes encrypted bytes from the server, and passes the decrypted bytes to `onBytes`.
     func receive(_ bytes: ArraySlice<UInt8>, _ onBytes: (UnsafeRawBufferPointer) -> Void) throws(RedisError) {
         _ = bytes.withUnsafeBytes { BIO_write(incoming, $0.baseAddress, CInt($0.count)) }
-        guard try isReady() else { return }
+        guard try advanceHandshake() else { return }
         while true {
             ERR_clear_error()
-            let count = SSL_read(session, &plain, CInt(plain.count))
+            let count = SSL_read(session, &decrypted, CInt(decrypted.count))
             guard count > 0 else {
-                try check(count)
+                try throwUnlessWaiting(count)
                 break
             }
-            plain.withUnsafeBytes { onBytes(UnsafeRawBufferPointer(rebasing: $0[..<Int(count)])) }
+            decrypted.withUnsafeBytes { onBytes(UnsafeRawBufferPointer(rebasing: $0[..<Int(count)])) }
         }
         try encrypt()
     }
 
     /// Throws, unless the status only means that more data from the server is needed.
-    private func check(_ status: CInt) throws(RedisError) {
+    private func throwUnlessWaiting(_ status: CInt) throws(RedisError) {
         switch SSL_get_error(session, status) {
         case SSL_ERROR_WANT_READ, SSL_ERROR_WANT_WRITE: return
         case SSL_ERROR_ZERO_RETURN: throw .reset
         default:
-            let verdict = SSL_get_verify_result(session)
+            let verifyResult = SSL_get_verify_result(session)
             let code = ERR_GET_REASON(ERR_peek_error())
-            if let what = TLSSession.plainTextReplyMessage(code) { throw .unexpectedPeer(what) }
-            if let refusal = context.hasIdentity ? TLSSession.refusal(of: code) : nil {
+            if let message = TLSSession.plainTextReplyMessage(code) { throw .unexpectedPeer(message) }
+            if context.hasIdentity, let refusal = TLSSession.refusal(of: code) {
                 throw .tls("the server does not accept our certificate (--cert): \(refusal)")
             }
-            guard code == SSL_R_CERTIFICATE_VERIFY_FAILED, verdict != X509_V_OK else { throw .tls(TLSContext.reason()) }
-            let why = String(cString: X509_verify_cert_error_string(Int(verdict)))
+            guard code == SSL_R_CERTIFICATE_VERIFY_FAILED, verifyResult != X509_V_OK else {
+                throw .tls(TLSContext.reason())
+            }
+            let why = String(cString: X509_verify_cert_error_string(Int(verifyResult)))
             throw .tls("the server's certificate is not accepted: \(why)")
         }
     }

@@ -16,11 +16,13 @@ struct ReplyScanner {
     }
 
     private let names: Names
+    /// The start of the current line, up to `maxLineBytes`.
     private var line: [UInt8] = []
     /// Values still missing from the current reply; 0 between replies.
     private var missingValues = 0
     /// Bytes still missing from the current string, including its line end.
     private var missingBytes = 0
+    /// The kind of the current reply.
     private var answer = Answer.value
     /// The start of a reply that may contain addresses. It is held back until it is complete, and then rewritten.
     private var heldReply: [UInt8]?
@@ -32,8 +34,10 @@ struct ReplyScanner {
 
     init(_ names: Names) { self.names = names }
 
+    /// Scans the next chunk of the stream, and calls `onReply` for each reply that ends in it.
+    ///
     /// - Parameters:
-    ///   - isAboutServers: called once at the start of each reply.
+    ///   - isAboutServers: whether the reply that is starting answers a command such as CLUSTER SLOTS.
     ///   - out: receives the bytes for the client.
     mutating func read(
         _ bytes: UnsafeRawBufferPointer, isAboutServers: () -> Bool, into out: inout [UInt8],
@@ -41,14 +45,14 @@ struct ReplyScanner {
     ) {
         var index = 0
         // The first byte that has been neither forwarded nor held back.
-        var start = 0
+        var unforwardedStart = 0
         while index < bytes.count, !isLost {
             if missingValues == 0 {
                 begin(bytes[index])
                 // Errors such as MOVED may contain addresses, and so may the replies to commands such as CLUSTER SLOTS.
                 if answer != .push, answer != .value || isAboutServers() {
-                    out.append(contentsOf: bytes[start..<index])
-                    start = index
+                    out.append(contentsOf: bytes[unforwardedStart..<index])
+                    unforwardedStart = index
                     heldReply = []
                 }
             }
@@ -67,9 +71,9 @@ struct ReplyScanner {
                 }
             }
             guard missingValues == 0 else { continue }
-            if let beginning = heldReply {
-                out += replacingAddresses(beginning + bytes[start..<index])
-                start = index
+            if let earlierBytes = heldReply {
+                out += replacingAddresses(earlierBytes + bytes[unforwardedStart..<index])
+                unforwardedStart = index
                 heldReply = nil
             }
             onReply(answer)
@@ -77,9 +81,9 @@ struct ReplyScanner {
         if heldReply == nil || isLost {
             out += heldReply ?? []
             heldReply = nil
-            out.append(contentsOf: bytes[start...])
+            out.append(contentsOf: bytes[unforwardedStart...])
         } else {
-            heldReply?.append(contentsOf: bytes[start...])
+            heldReply?.append(contentsOf: bytes[unforwardedStart...])
         }
     }
 
@@ -96,7 +100,7 @@ struct ReplyScanner {
     private mutating func endLine() {
         let text = line.last == UInt8(ascii: "\r") ? line.dropLast() : line[...]
         line.removeAll(keepingCapacity: true)
-        // Clamp the claimed length: no server sends more.
+        // A length or an element count. It is clamped far above any real value, so that adding to it can't overflow.
         let number = Int(String(decoding: text.dropFirst(), as: UTF8.self)).map { min($0, 1 << 40) }
         switch text.first {
         // Values of a single line.
@@ -129,11 +133,11 @@ struct ReplyScanner {
     private func replacingAddresses(_ text: [UInt8]) -> [UInt8] {
         var text = text
         var index = 0
-        while let found = text[index...].firstIndex(of: names.old[0]) {
-            if text[found...].starts(with: names.old) {
-                text.replaceSubrange(found..<found + names.old.count, with: names.new)
+        while let candidate = text[index...].firstIndex(of: names.old[0]) {
+            if text[candidate...].starts(with: names.old) {
+                text.replaceSubrange(candidate..<candidate + names.old.count, with: names.new)
             }
-            index = found + 1
+            index = candidate + 1
         }
         return text
     }

@@ -7,8 +7,9 @@ package struct RequestLedger: Sendable {
         /// Failure counts: error replies by code, and unanswered requests by cause.
         package fileprivate(set) var failures: [String: Int] = [:]
         package fileprivate(set) var lastAnswer: UInt64?
-        /// The longest time between two answers that ended before the fault, and the longest that ended after it.
+        /// The longest time between two answers before the fault.
         package fileprivate(set) var usualPause: UInt64 = 0
+        /// The longest gap between two answers that ended after the fault.
         package fileprivate(set) var pause: Pause?
     }
 
@@ -18,9 +19,11 @@ package struct RequestLedger: Sendable {
         package var length: UInt64 { end - begin }
     }
 
+    /// Indexed by shard.
     package private(set) var parts: [Part]
     /// Requests without a key, or whose key can't be determined.
     package private(set) var others = Part()
+    /// The time of the fault; nil before it.
     package private(set) var fault: UInt64?
     /// The shard of each slot; -1 for an unassigned slot.
     private let shards: [Int16]
@@ -58,15 +61,15 @@ package struct RequestLedger: Sendable {
         case .some(let code) where RequestLedger.unavailableErrors.contains(code): fail(slot, code)
         default:
             let fault = fault
-            change(slot) { $0.note(answerAt: time, fault: fault) }
+            updatePart(of: slot) { $0.note(answerAt: time, fault: fault) }
         }
     }
 
     mutating func fail(_ slot: Int?, _ reason: String) {
-        change(slot) { $0.failures[reason, default: 0] += 1 }
+        updatePart(of: slot) { $0.failures[reason, default: 0] += 1 }
     }
 
-    private mutating func change(_ slot: Int?, _ change: (inout Part) -> Void) {
+    private mutating func updatePart(of slot: Int?, _ change: (inout Part) -> Void) {
         if let slot, shards[slot] >= 0 { change(&parts[Int(shards[slot])]) } else { change(&others) }
     }
 
@@ -97,6 +100,6 @@ extension RequestLedger.Part {
     }
 
     fileprivate mutating func keepIfLongest(_ other: RequestLedger.Pause) {
-        if other.length > pause?.length ?? 0 { pause = other }
+        if other.length > (pause?.length ?? 0) { pause = other }
     }
 }

@@ -16,19 +16,21 @@ struct RequestScanner {
     }
 
     private let keys: CommandKeys
-    /// The relevant part of the current line.
+    /// The current line, up to `maxKeptBytes`.
     private var line: [UInt8] = []
-    /// Arguments still missing from the current command, and the index of the next.
+    /// The number of words that are still missing from the current command; 0 between commands.
     private var missingArguments = 0
+    /// The index of the current word in its command. The command's name is word 0.
     private var position = 0
     /// Bytes still missing from the current argument, including its line end.
     private var missingBytes = 0
     /// Whether the current argument is collected in `argument`. Irrelevant ones are skipped.
     private var isKept = false
     private var argument: [UInt8] = []
-    private var name = ""
+    private var commandName = ""
+    /// Where the current command has its first key; nil if it has none.
     private var keyPosition: CommandKeys.KeyPosition?
-    /// The next word is the key.
+    /// The previous word was STREAMS, as in XREAD, so the next one is the key.
     private var isAfterStreams = false
     private var request = Request()
 
@@ -39,6 +41,7 @@ struct RequestScanner {
 
     init(_ keys: CommandKeys) { self.keys = keys }
 
+    /// Scans the next chunk of the stream, and calls `onRequest` for each command that ends in it.
     mutating func read(_ bytes: UnsafeRawBufferPointer, _ onRequest: (Request) -> Void) {
         var index = 0
         while index < bytes.count {
@@ -85,10 +88,10 @@ struct RequestScanner {
 
     /// Whether the word at this position is needed to classify the command or to find its key.
     private func isRelevant(_ position: Int) -> Bool {
-        if position == 0 || position == 1 && name == "client" { return true }
+        if position == 0 || (position == 1 && commandName == "client") { return true }
         return switch keyPosition {
-        case .at(let key): position == key
-        case .counted(let key): position == key || position == key - 1
+        case .at(let keyIndex): position == keyIndex
+        case .counted(let keyIndex): position == keyIndex || position == keyIndex - 1
         case .afterStreams: request.slot == nil
         case nil: false
         }
@@ -105,10 +108,10 @@ struct RequestScanner {
 
     private mutating func take(_ word: ArraySlice<UInt8>, _ position: Int) {
         guard position == 0 else { return takeArgument(word, position) }
-        name = lowercase(word)
-        keyPosition = keys.keyPosition(of: name)
+        commandName = lowercase(word)
+        keyPosition = keys.keyPosition(of: commandName)
         isAfterStreams = false
-        switch name {
+        switch commandName {
         case "cluster", "info", "role": request.kind = .aboutServers
         case "subscribe", "psubscribe", "ssubscribe", "monitor", "sync", "psync": request.kind = .endsPairing
         default: break
@@ -118,8 +121,8 @@ struct RequestScanner {
     private mutating func takeArgument(_ word: ArraySlice<UInt8>, _ position: Int) {
         switch keyPosition {
         case .at: request.slot = KeySlot.slot(of: word)
-        case .counted(let key) where position == key - 1:
-            // A script without keys: the remaining words are arguments.
+        case .counted(let keyIndex) where position == keyIndex - 1:
+            // This word is the number of keys, as in EVAL. If it is 0, no key follows.
             if word.elementsEqual([UInt8(ascii: "0")]) { keyPosition = nil }
         case .counted: request.slot = KeySlot.slot(of: word)
         case .afterStreams where isAfterStreams: request.slot = KeySlot.slot(of: word)

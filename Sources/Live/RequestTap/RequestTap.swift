@@ -58,9 +58,11 @@ private final class Core {
     private let prefix: (server: String, tap: String)
     private let names: ReplyScanner.Names
     private let keys: CommandKeys
+    /// By the server's address.
     private var listeners: [String: TapListener] = [:]
+    /// By serial number.
     private var connections: [Int: TapConnection] = [:]
-    private var connectionCount = 0
+    private var lastConnectionNumber = 0
     private var isClosed = false
 
     init(
@@ -85,9 +87,10 @@ private final class Core {
         listener.watch()
     }
 
+    /// Starts relaying between the socket of a client and the socket to its server.
     private func connect(_ client: CInt, _ server: CInt) {
-        connectionCount += 1
-        let number = connectionCount
+        lastConnectionNumber += 1
+        let number = lastConnectionNumber
         connections[number] = TapConnection(client: client, server: server, queue, keys, names) {
             [unowned self] event in
             handle(event, from: number)
@@ -107,6 +110,7 @@ private final class Core {
     func close() {
         isClosed = true
         for listener in listeners.values { listener.close() }
+        // No reason is needed, because `handle` ignores all events by now.
         for connection in connections.values { connection.end("") }
         connections = [:]
         listeners = [:]

@@ -16,6 +16,7 @@ package struct StatusAccess: Sendable, Equatable {
         package var key: String
         /// The CA for client certificates; nil requests none.
         package var clientAuthority: String?
+        /// The minimum TLS version.
         package var oldest = Version.tls12
 
         package init(certificate: String, key: String) {
@@ -32,6 +33,7 @@ package struct StatusAccess: Sendable, Equatable {
 
     /// Whether a text is a whole password hash, such as bcrypt's `$2y$10$...`, and not a plain password.
     package static func isHash(_ text: String) -> Bool {
+        // The first alternative is bcrypt. The second covers MD5, SHA-256, SHA-512, scrypt and yescrypt.
         text.wholeMatch(of: /\$2[abxy]\$\d\d\$[.\/\w]{53}|\$(1|5|6|7|g?y)\$\S*\$[.\/\w]{22,}/) != nil
     }
 
@@ -71,7 +73,7 @@ final class ServerContext {
                 throw Self.unusable(authority, "CA certificate")
             }
             SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nil)
-            // Without it, OpenSSL aborts the handshake of a client that resumes a session.
+            // Without a session ID context, OpenSSL aborts the handshake of a client that resumes a session.
             let name = Array("rehearse".utf8)
             SSL_CTX_set_session_id_context(context, name, UInt32(name.count))
         }
@@ -105,9 +107,13 @@ struct PasswordCheck {
         if acceptedHeaders.contains(cacheKey) { return true }
         guard let data = Data(base64Encoded: String(header.dropFirst("Basic ".count))),
             let text = String(data: data, encoding: .utf8),
-            let colon = text.firstIndex(of: ":"), let hash = users[String(text[..<colon])],
-            let computedHash = crypt(String(text[text.index(after: colon)...]), hash),
-            String(cString: computedHash) == hash
+            let colon = text.firstIndex(of: ":")
+        else { return false }
+        let user = String(text[..<colon])
+        let password = String(text[text.index(after: colon)...])
+        // crypt(3) takes the algorithm and the salt from the stored hash.
+        guard let storedHash = users[user], let computedHash = crypt(password, storedHash),
+            String(cString: computedHash) == storedHash
         else { return false }
         if acceptedHeaders.count < PasswordCheck.maxCached { acceptedHeaders.insert(cacheKey) }
         return true

@@ -3,7 +3,10 @@ import COpenSSL
 import Glibc
 import Synchronization
 
-/// libevent's loop with its listeners. It is created on one thread, and run and freed on another.
+/// The libevent HTTP loop of a `StatusServer`. It is created on one thread, and run and freed on another.
+///
+/// libevent calls `makeStream` for each new connection and `reply` for each request. C callbacks can't capture values,
+/// so they get this object as an unretained pointer.
 final class StatusLoop {
     private let base: OpaquePointer
     private let http: OpaquePointer
@@ -11,18 +14,20 @@ final class StatusLoop {
     private var listeners: [OpaquePointer] = []
     /// The access settings for new connections and later requests. Any thread may set them.
     private let sharedAccess: SharedAccess
+    /// Nil without TLS.
     private var context: ServerContext?
     private var passwords = PasswordCheck([:])
+    /// The bound addresses, with the actual port if port 0 was requested.
     private(set) var addresses: [StatusServer.Address] = []
 
     /// Seconds after which a connection without a request is closed.
     private static let timeout: CInt = 10
-    private static let longestHeaders = 16 << 10
+    private static let maxHeaderBytes = 16 << 10
     /// The pause for a listener that is short of descriptors. Without it the listener would retry in a busy loop.
     private static let pause = timeval(tv_sec: 0, tv_usec: 200_000)
 
     init(
-        _ wanted: [StatusServer.Address], _ access: SharedAccess, stop: CInt,
+        _ listenAddresses: [StatusServer.Address], _ access: SharedAccess, stop: CInt,
         answer: @escaping (StatusRequest) -> StatusResponse
     ) throws(StatusServerError) {
         guard let base = event_base_new(), let http = evhttp_new(base) else {
@@ -34,10 +39,10 @@ final class StatusLoop {
         sharedAccess = access
         applyNewAccess()
         evhttp_set_timeout(http, StatusLoop.timeout)
-        evhttp_set_max_headers_size(http, StatusLoop.longestHeaders)
+        evhttp_set_max_headers_size(http, StatusLoop.maxHeaderBytes)
         evhttp_set_max_body_size(http, 0)
         evhttp_set_allowed_methods(http, UInt16(EVHTTP_REQ_GET.rawValue | EVHTTP_REQ_HEAD.rawValue))
-        for address in wanted { try listen(address) }
+        for address in listenAddresses { try listen(address) }
         evhttp_set_gencb(
             http,
             { request, loop in
@@ -47,7 +52,7 @@ final class StatusLoop {
         evhttp_set_bevcb(
             http,
             { base, loop in
-                loop.flatMap { Unmanaged<StatusLoop>.fromOpaque($0).takeUnretainedValue().stream(base) }
+                loop.flatMap { Unmanaged<StatusLoop>.fromOpaque($0).takeUnretainedValue().makeStream(base) }
             }, Unmanaged.passUnretained(self).toOpaque())
         // `stop` is the read end of a pipe. Closing its write end stops the loop.
         event_base_once(
@@ -99,15 +104,15 @@ final class StatusLoop {
         passwords = PasswordCheck(access.users)
     }
 
-    /// The stream through which a new connection reads and writes.
-    private func stream(_ base: OpaquePointer?) -> OpaquePointer? {
+    /// Creates the plain or TLS bufferevent of a new connection. Its descriptor is -1 until libevent sets the socket.
+    private func makeStream(_ base: OpaquePointer?) -> OpaquePointer? {
         if isLowOnDescriptors { for listener in listeners { StatusLoop.suspendBriefly(listener) } }
         applyNewAccess()
         guard let context else { return bufferevent_socket_new(base, -1, CInt(BEV_OPT_CLOSE_ON_FREE.rawValue)) }
         guard let session = SSL_new(context.pointer) else { return nil }
         let buffer = bufferevent_openssl_socket_new(
             base, -1, session, BUFFEREVENT_SSL_ACCEPTING, CInt(BEV_OPT_CLOSE_ON_FREE.rawValue))
-        // Many clients just hang up.
+        // Many clients close the connection without a TLS close_notify. Don't treat that as an error.
         bufferevent_openssl_set_allow_dirty_shutdown(buffer, 1)
         return buffer
     }
@@ -119,9 +124,9 @@ final class StatusLoop {
     private var isLowOnDescriptors: Bool {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return false }
-        let free = dup(STDERR_FILENO)
-        if free >= 0 { close(free) }
-        return free < 0 || rlim_t(free + StatusLoop.reservedDescriptors) > limit.rlim_cur
+        let lowestFree = dup(STDERR_FILENO)
+        if lowestFree >= 0 { close(lowestFree) }
+        return lowestFree < 0 || rlim_t(lowestFree + StatusLoop.reservedDescriptors) > limit.rlim_cur
     }
 
     private static func suspendBriefly(_ listener: OpaquePointer) {
@@ -180,11 +185,11 @@ final class SharedAccess: Sendable {
     }
 
     /// Nil once the loop has taken the settings.
-    private let next: Mutex<Checked?>
+    private let pending: Mutex<Checked?>
     private let current: Mutex<StatusAccess>
 
     init(_ access: StatusAccess) throws(StatusServerError) {
-        next = Mutex(try SharedAccess.check(access))
+        pending = Mutex(try SharedAccess.check(access))
         current = Mutex(access)
     }
 
@@ -194,13 +199,14 @@ final class SharedAccess: Sendable {
         }
         let checked = try SharedAccess.check(access)
         current.withLock { $0 = access }
-        next.withLock { $0 = checked }
+        pending.withLock { $0 = checked }
     }
 
+    /// The settings that were set since the last call; nil if there are none.
     func take() -> Checked? {
-        next.withLock { next in
-            defer { next = nil }
-            return next
+        pending.withLock { pending in
+            defer { pending = nil }
+            return pending
         }
     }
 

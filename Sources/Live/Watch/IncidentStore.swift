@@ -11,7 +11,9 @@ package final class IncidentStore: Sendable {
     package struct Failure: Error, CustomStringConvertible { package var description: String }
 
     struct Status: Sendable {
+        /// The total size of the stored incidents.
         var bytes: Int64 = 0
+        /// The number of failed writes.
         var errors = 0
         /// The name of the incident that is being recorded.
         var growing: String?
@@ -21,7 +23,7 @@ package final class IncidentStore: Sendable {
     private let retention: Retention
     private let log: WatchLog
     /// Called with the path of each completed recording.
-    private let isComplete: @Sendable (String) -> Void
+    private let onComplete: @Sendable (String) -> Void
     private let queue = DispatchQueue(label: "rehearse.incidents")
     private let status = Mutex(Status())
     private let writer: WriterState
@@ -31,9 +33,9 @@ package final class IncidentStore: Sendable {
         var file: IncidentFile?
         /// The ongoing recording that an earlier recorder left unfinished.
         var interrupted: String?
-        /// Text that could not be written because the disk was full.
+        /// The current incident's unwritten text: its header at first, and later any text whose write failed.
         var pending = ""
-        /// The same for incidents that are over.
+        /// The unwritten text of incidents that are over.
         var unwritten: [(name: String, text: String)] = []
         var hasLoggedError = false
     }
@@ -53,7 +55,7 @@ package final class IncidentStore: Sendable {
         self.folder = folder
         self.retention = retention
         self.log = log
-        self.isComplete = isComplete
+        self.onComplete = isComplete
         writer = WriterState()
     }
 
@@ -93,12 +95,13 @@ package final class IncidentStore: Sendable {
             write(entries)
         case .append(let entries): write(entries)
         case .end:
+            // Retry any pending text.
             write([])
             guard let name = current.growing else { return }
             log.say(.info, "incident ended", ("recording", name))
             status.withLock { $0.growing = nil }
             if writer.pending.isEmpty {
-                isComplete("\(folder)/\(name).jsonl")
+                onComplete("\(folder)/\(name).jsonl")
             } else {
                 writer.unwritten = writer.unwritten.suffix(IncidentStore.maxUnwritten) + [(name, writer.pending)]
             }
@@ -147,7 +150,7 @@ package final class IncidentStore: Sendable {
                 return
             }
             writer.unwritten.removeFirst()
-            isComplete("\(folder)/\(name).jsonl")
+            onComplete("\(folder)/\(name).jsonl")
         }
     }
 
@@ -156,21 +159,21 @@ package final class IncidentStore: Sendable {
     /// Applies the retention limits, and frees at least `bytesNeeded` if it can. Returns whether anything was removed.
     @discardableResult
     private func removeOldIncidents(bytesNeeded: Int64 = 0) -> Bool {
-        var kept = IncidentStore.kept(in: folder)
-        let bytes = kept.reduce(0) { $0 + $1.bytes }
-        var rule = retention
-        if bytesNeeded > 0 { rule.largest = min(rule.largest, bytes - bytesNeeded) }
-        let old = rule.outdated(kept, now: Int64(Date().timeIntervalSince1970), growing: current.growing)
-        for incident in old {
+        var stored = IncidentStore.kept(in: folder)
+        let bytes = stored.reduce(0) { $0 + $1.bytes }
+        var limits = retention
+        if bytesNeeded > 0 { limits.largest = min(limits.largest, bytes - bytesNeeded) }
+        let outdated = limits.outdated(stored, now: Int64(Date().timeIntervalSince1970), growing: current.growing)
+        for incident in outdated {
             for fileExtension in IncidentStore.fileExtensions { unlink("\(folder)/\(incident.name)\(fileExtension)") }
             log.say(.info, "old incident removed", ("recording", incident.name))
         }
-        kept.removeAll { old.contains($0) }
-        status.withLock { $0.bytes = kept.reduce(0) { $0 + $1.bytes } }
-        return !old.isEmpty
+        stored.removeAll { outdated.contains($0) }
+        status.withLock { $0.bytes = stored.reduce(0) { $0 + $1.bytes } }
+        return !outdated.isEmpty
     }
 
-    /// Called periodically.
+    /// Retries unwritten incidents and applies the retention limits. It is called periodically.
     func cleanUp() {
         queue.async { [self] in
             flushPending()
@@ -183,7 +186,7 @@ package final class IncidentStore: Sendable {
 
     /// The incidents in a folder, oldest first.
     static func kept(in folder: String) -> [Retention.StoredIncident] {
-        var found: [String: Retention.StoredIncident] = [:]
+        var incidentsByName: [String: Retention.StoredIncident] = [:]
         for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
             guard name.hasPrefix("incident-"), let fileExtension = fileExtensions.first(where: name.hasSuffix) else {
                 continue
@@ -191,15 +194,15 @@ package final class IncidentStore: Sendable {
             var file = stat()
             guard stat("\(folder)/\(name)", &file) == 0 else { continue }
             let stem = String(name.dropLast(fileExtension.count))
-            var kept = found[stem] ?? Retention.StoredIncident(name: stem, bytes: 0, time: 0)
-            kept.bytes += Int64(file.st_size)
-            kept.time = max(kept.time, Int64(file.st_mtim.tv_sec))
-            found[stem] = kept
+            var incident = incidentsByName[stem] ?? Retention.StoredIncident(name: stem, bytes: 0, time: 0)
+            incident.bytes += Int64(file.st_size)
+            incident.time = max(incident.time, Int64(file.st_mtim.tv_sec))
+            incidentsByName[stem] = incident
         }
-        return found.values.sorted { ($0.time, $0.name) < ($1.time, $1.name) }
+        return incidentsByName.values.sorted { ($0.time, $0.name) < ($1.time, $1.name) }
     }
 
-    /// `20261223T010203Z`.
+    /// A timestamp for file names, such as `20261223T010203Z`.
     private static func stamp(_ date: Date) -> String {
         WatchLog.time(date).filter { $0 != "-" && $0 != ":" }
     }

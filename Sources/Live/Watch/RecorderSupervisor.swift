@@ -14,9 +14,11 @@ final class RecorderSupervisor: Sendable {
 
     private let seeds: [ServerAddress]
     private let options: RecordingOptions
+    /// Returns the current connection options, whose password or certificates may have been rotated.
     private let connect: @Sendable () throws -> ConnectionOptions
     private let observer: LiveObserver
     private let members: MembersFile
+    /// Time zero for all successive recorders, so that their entries share one clock.
     private let origin: Instant
     private let log: WatchLog
     private let state = Mutex(State())
@@ -44,10 +46,8 @@ final class RecorderSupervisor: Sendable {
     /// per `podInterval`. A true result starts the next interval.
     func wantsPods(isQuiet: Bool) -> Bool {
         state.withLock { state in
-            guard !isQuiet || state.pods.isEmpty || Instant.now - state.podsListedAt >= RecorderSupervisor.podInterval
-            else {
-                return false
-            }
+            let isUrgent = !isQuiet || state.pods.isEmpty
+            guard isUrgent || Instant.now - state.podsListedAt >= RecorderSupervisor.podInterval else { return false }
             state.podsListedAt = .now
             return true
         }
@@ -55,7 +55,7 @@ final class RecorderSupervisor: Sendable {
 
     private static let podInterval = Duration.seconds(20)
 
-    /// Takes the pods that kubectl reports; their addresses are tried if no other server is found.
+    /// Passes the pods to the recorder, and keeps them as additional seeds for the next one.
     func show(_ pods: [PodObservation]) {
         state.withLock { $0.pods = pods }
         recorder?.show(pods)
@@ -66,16 +66,16 @@ final class RecorderSupervisor: Sendable {
     /// - Throws: LiveClusterError if no server responds.
     func start() async throws {
         let port = seeds.first?.port ?? ServerAddress.defaultPort
-        let running = state.withLock { $0.pods }.filter { $0.phase == "Running" }.flatMap(\.addresses)
-        let pods = running.map { ServerAddress(host: $0, port: port) }.filter { !seeds.contains($0) }
+        let runningPodIPs = state.withLock { $0.pods }.filter { $0.phase == "Running" }.flatMap(\.addresses)
+        let podAddresses = runningPodIPs.map { ServerAddress(host: $0, port: port) }.filter { !seeds.contains($0) }
         var options = options
-        if pods.isEmpty { options.formerMembers = members.members }
-        let new = try await LiveRecorder.start(
-            seeds: seeds + pods, options: options, connection: try connect(), observer: observer, from: origin)
+        if podAddresses.isEmpty { options.formerMembers = members.members }
+        let newRecorder = try await LiveRecorder.start(
+            seeds: seeds + podAddresses, options: options, connection: try connect(), observer: observer, from: origin)
         state.withLock { state in
-            state.recorder = new
+            state.recorder = newRecorder
             state.podsListedAt = .distantPast
-            new.show(state.pods)
+            newRecorder.show(state.pods)
         }
     }
 

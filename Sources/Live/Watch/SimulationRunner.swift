@@ -6,8 +6,13 @@ import Recording
 import RedisClient
 import Synchronization
 
-/// Runs the simulations on a dedicated thread: the forecast of the cluster, and the replay of each incident.
+/// Runs the simulations of `rehearse watch`: the forecast of the cluster, and the replay of each incident.
+///
+/// `SimulationSchedule` decides which job is due. The job runs `rehearse` commands as child processes from a background
+/// thread, and reports to the `Listener`. A `cluster` parameter is the fingerprint `LiveClusterState.modelText`.
 final class SimulationRunner: Sendable {
+    /// Whether an incident matched its simulation. Its .txt file has `word` on the first line and `sentence` on the
+    /// second.
     struct Verdict: Sendable {
         /// The file name without its folder and extension.
         var name: String
@@ -44,28 +49,30 @@ final class SimulationRunner: Sendable {
         self.origin = origin
         self.listener = listener
         try? FileManager.default.createDirectory(atPath: forecastFolder.folder, withIntermediateDirectories: true)
-        let earlier = forecastFolder.read()
-        let age = earlier.map { max(0, Date().timeIntervalSince1970 - $0.madeAt) } ?? 0
-        schedule = Mutex(SimulationSchedule(known: earlier?.cluster, age: Int64(age * 1e6)))
+        let savedForecast = forecastFolder.read()
+        let age = savedForecast.map { max(0, Date().timeIntervalSince1970 - $0.madeAt) } ?? 0
+        schedule = Mutex(SimulationSchedule(known: savedForecast?.cluster, age: Int64(age * 1e6)))
         listener.imported(.success(WorkerZones.read(model: folder + "/model")))
-        if let earlier { listener.forecast(earlier) }
+        if let savedForecast { listener.forecast(savedForecast) }
     }
 
+    /// In µs since `origin`.
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
 
     /// Verdicts on earlier incidents, the oldest first.
     static func judged(in folder: String) -> [Verdict] {
-        IncidentStore.kept(in: folder).compactMap { kept in
-            let text = try? String(contentsOfFile: "\(folder)/\(kept.name).txt", encoding: .utf8)
+        IncidentStore.kept(in: folder).compactMap { incident in
+            let text = try? String(contentsOfFile: "\(folder)/\(incident.name).txt", encoding: .utf8)
             let lines = text?.split(separator: "\n", omittingEmptySubsequences: false) ?? []
             guard lines.count >= 2 else { return nil }
-            return Verdict(name: kept.name, word: String(lines[0]), sentence: String(lines[1]))
+            return Verdict(name: incident.name, word: String(lines[0]), sentence: String(lines[1]))
         }
     }
 
+    /// Queues a recording for evaluation.
     func add(recording path: String) { schedule.withLock { $0.add(recording: path) } }
 
-    /// Called once a second.
+    /// Starts the next job if one is due. It is called once a second.
     ///
     /// - Parameters:
     ///   - cluster: the cluster's `modelText`; nil while it is down or can't be observed.
@@ -142,23 +149,24 @@ final class SimulationRunner: Sendable {
 
     private static let jsonOptions = ["--output", "json", "--quiet", "--jobs", "1"]
 
-    private var model: String { folder + "/model" }
+    private var modelFolder: String { folder + "/model" }
 
     /// Imports the live cluster as a model, and runs `rehearse overview` on it.
     private func forecast(of cluster: String, _ addresses: [String], _ usage: inout CPUUsage) throws {
         let discardedOutput = forecastFolder.folder + "/import.txt"
         do {
             try run(
-                ["import"] + addresses + ["-o", model, "--force"] + access, to: discardedOutput, &usage, limits: .short,
+                ["import"] + addresses + ["-o", modelFolder, "--force"] + access, to: discardedOutput, &usage,
+                limits: .short,
                 mayKnowSecrets: true)
         } catch  where !(error is CancellationError) {
             listener.imported(.failure(error as? Refusal ?? Refusal(description: error.systemMessage)))
             throw error
         }
         unlink(discardedOutput)
-        listener.imported(.success(WorkerZones.read(model: model)))
+        listener.imported(.success(WorkerZones.read(model: modelFolder)))
         updateKeyGrowth()
-        try run(["overview", model] + Self.jsonOptions, to: forecastFolder.overview, &usage)
+        try run(["overview", modelFolder] + Self.jsonOptions, to: forecastFolder.overview, &usage)
         forecastFolder.cluster = cluster
         guard var newForecast = forecastFolder.read() else { throw Refusal(description: "the overview can't be read") }
         newForecast.cluster = cluster
@@ -169,17 +177,17 @@ final class SimulationRunner: Sendable {
     /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
     /// reached.
     private func updateKeyGrowth() {
-        let demand = model + "/demand.yaml"
+        let demandFile = modelFolder + "/demand.yaml"
         let historyFile = forecastFolder.folder + "/keys.txt"
-        guard let text = try? String(contentsOfFile: demand, encoding: .utf8),
+        guard let text = try? String(contentsOfFile: demandFile, encoding: .utf8),
             let match = text.firstMatch(of: /keys: \{value: ([0-9.]+)/), let keys = Double(match.1)
         else { return }
         let now = Int64(Date().timeIntervalSince1970)
         var growth = KeyGrowth((try? String(contentsOfFile: historyFile, encoding: .utf8)) ?? "")
         if let rate = growth.perMonth(at: now, keys: keys) {
-            var grown = text
-            grown.replaceSubrange(match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
-            try? Data(grown.utf8).write(to: URL(filePath: demand))
+            var textWithGrowth = text
+            textWithGrowth.replaceSubrange(match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
+            try? Data(textWithGrowth.utf8).write(to: URL(filePath: demandFile))
         }
         growth.add(KeyGrowth.Day(time: now, keys: keys))
         try? Data(growth.text.utf8).write(to: URL(filePath: historyFile))
@@ -190,7 +198,8 @@ final class SimulationRunner: Sendable {
         let stem = String(path.dropLast(".jsonl".count))
         let name = String(stem.split(separator: "/").last ?? "")
         let summary = (try? RecordingReader.read(path: path)).map(IncidentSummary.init)
-        let modelArgument = FileManager.default.fileExists(atPath: model + "/environment.yaml") ? [model] : []
+        let modelArgument =
+            FileManager.default.fileExists(atPath: modelFolder + "/environment.yaml") ? [modelFolder] : []
         var verdict = Verdict(name: name, word: "undecided", sentence: summary?.sentence(forecast: nil) ?? "")
         do {
             // The exit statuses for a disagreement (2) and for too little data (3) are results too.
@@ -231,13 +240,13 @@ final class SimulationRunner: Sendable {
 
     /// Writes an incident's HTML report. If that fails, usually for lack of gnuplot, it is written without charts.
     private func writeReport(of stem: String, _ usage: inout CPUUsage) throws {
-        let page = ["report", stem + ".json", "-o", stem + ".html"]
+        let reportCommand = ["report", stem + ".json", "-o", stem + ".html"]
         let discardedOutput = forecastFolder.folder + "/report.txt"
         defer { unlink(discardedOutput) }
         do {
-            try run(page, to: discardedOutput, &usage, limits: .short)
+            try run(reportCommand, to: discardedOutput, &usage, limits: .short)
         } catch is Refusal {
-            try run(page + ["--no-figures"], to: discardedOutput, &usage, limits: .short)
+            try run(reportCommand + ["--no-figures"], to: discardedOutput, &usage, limits: .short)
         }
     }
 }

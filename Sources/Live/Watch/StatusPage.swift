@@ -26,7 +26,7 @@ struct StatusPage {
         padding: .2rem 1.2rem .2rem 0; vertical-align: top; } .bad { color: #c62828; font-weight: 600; }
         </style></head><body>
         <h1>\(escaped(headline))</h1>
-        \(readiness)\(forecastSection)\(shards)\(lossSection)\(incidentSection)
+        \(readiness)\(forecastSection)\(shardSection)\(lossSection)\(incidentSection)
         <p><a href="/metrics">metrics</a> <a href="/healthz">health</a> <a href="/readyz">readiness</a></p>
         </body></html>
 
@@ -40,14 +40,17 @@ struct StatusPage {
         if liveState.shards.isEmpty { return "No server has answered yet" }
         if liveState.isBlind { return "No server answers: is the recorder cut off?" }
         let shards = status.shownShards(of: liveState)
-        let down = shards.filter(\.isDown).map { "\($0.number)" }
-        let unknown = shards.count { $0.writes == .unknown }
-        if down.isEmpty, unknown > 0 { return "The state of \(unknown) of \(shards.count) shards is unknown" }
-        if down.isEmpty { return "All \(shards.count) shards accept writes" }
-        let list = down.prefix(10).joined(separator: ", ") + (down.count > 10 ? ", ..." : "")
-        return down.count == 1 ? "Shard \(list) is down for writes" : "Shards \(list) are down for writes"
+        let downNumbers = shards.filter(\.isDown).map { "\($0.number)" }
+        let unknownCount = shards.count { $0.writes == .unknown }
+        if downNumbers.isEmpty, unknownCount > 0 {
+            return "The state of \(unknownCount) of \(shards.count) shards is unknown"
+        }
+        if downNumbers.isEmpty { return "All \(shards.count) shards accept writes" }
+        let list = downNumbers.prefix(10).joined(separator: ", ") + (downNumbers.count > 10 ? ", ..." : "")
+        return downNumbers.count == 1 ? "Shard \(list) is down for writes" : "Shards \(list) are down for writes"
     }
 
+    /// A heading and a table; empty without rows. The cells must already be escaped.
     private func table(_ heading: String, _ header: [String], _ rows: [[String]]) -> String {
         guard !rows.isEmpty else { return "" }
         func line(_ cells: [String], _ tag: String) -> String {
@@ -87,17 +90,16 @@ struct StatusPage {
             + "<p><small>Simulated \(madeAt).</small></p>\n"
     }
 
-    private var shards: String {
-        let downtime = Dictionary(history.timeWithoutWrites(at: now).map { ($0.shard, $0.microseconds) }) { first, _ in
-            first
-        }
+    private var shardSection: String {
+        let downtimes = history.timeWithoutWrites(at: now).map { ($0.shard, $0.microseconds) }
+        let microsecondsByShard = Dictionary(downtimes) { first, _ in first }
         return table(
             "Shards", ["", "master", "accepts writes", "replicas in sync", "write downtime so far"],
             status.shownShards(of: history.liveState).map { shard in
                 [
                     "\(shard.number)", escaped(history.liveState.name(of: shard.master)),
                     cell(shard.writes), "\(shard.replicasInSync)",
-                    Phrase.duration(Double(downtime[shard.number] ?? 0) * 1000),
+                    Phrase.duration(Double(microsecondsByShard[shard.number] ?? 0) * 1000),
                 ]
             })
     }

@@ -8,6 +8,10 @@ import StatusServer
 import Synchronization
 
 /// One run of `watch`, from its first query to SIGTERM.
+///
+/// `RecorderSupervisor` polls the servers and feeds `WatchState`, which detects incidents and answers HTTP requests.
+/// `IncidentStore` writes the incidents, and `SimulationRunner` evaluates them and updates the forecast. `run` drives
+/// all of these once a second.
 package struct WatchSession: Sendable {
     private let seeds: [ServerAddress]
     private let connect: @Sendable () throws -> ConnectionOptions
@@ -17,7 +21,9 @@ package struct WatchSession: Sendable {
     private let textfile: Textfile?
     /// SIGUSR1 asks for a recording, even without an incident.
     private let saveSignal = SignalFlag(SIGUSR1)
+    /// The addresses on which the status server listens.
     private let addresses: [StatusServer.Address]
+    /// Nil without Kubernetes.
     private let pods: KubernetesPods?
     private let log: WatchLog
     private let store: IncidentStore
@@ -99,7 +105,7 @@ package struct WatchSession: Sendable {
             everySecond(seconds)
             if supervisor.recorder != nil {
                 secondsInContact += 1
-                record(secondsInContact, isResuming: &isResuming)
+                manageRecordings(secondsInContact, isResuming: &isResuming)
             }
             if seconds % WatchSession.reloadInterval == 0, credentialFiles.isDue() { reload(server) }
             try? await Task.sleep(for: .seconds(1))
@@ -112,6 +118,7 @@ package struct WatchSession: Sendable {
         log.say(.info, "ended")
     }
 
+    /// Starts listing the pods in the background. With `isOnce` (a `--once` run), the calls are not rate-limited.
     private func listPods(isOnce: Bool) {
         let reported = ReportedProblem()
         let fail: @Sendable (String) -> Void = { [watchState, log] problem in
@@ -193,17 +200,18 @@ package struct WatchSession: Sendable {
         runner.observe(watchState.importableCluster) { importAddresses(watchState.history.liveState) }
     }
 
-    /// Called once a second while there is a recorder.
+    /// Requests snapshots, and starts the recordings that no observed change would trigger. It is called once a second
+    /// while there is a recorder.
     ///
     /// - Parameter isResuming: whether an earlier recorder's recording must be continued.
-    private func record(_ seconds: Int, isResuming: inout Bool) {
+    private func manageRecordings(_ secondsInContact: Int, isResuming: inout Bool) {
         // An incident can start a recording as soon as the first snapshot is taken. Decide before that whether an
         // earlier recorder's file is continued.
-        if seconds == WatchSession.startupSeconds { isResuming = resumeRecordings() }
-        if seconds == WatchSession.startupSeconds || seconds % WatchSession.snapshotInterval == 0 {
+        if secondsInContact == WatchSession.startupSeconds { isResuming = resumeRecordings() }
+        if secondsInContact == WatchSession.startupSeconds || secondsInContact % WatchSession.snapshotInterval == 0 {
             supervisor.recorder?.sendSnapshot()
         }
-        if seconds == WatchSession.startupSeconds + 1 {
+        if secondsInContact == WatchSession.startupSeconds + 1 {
             log.say(.info, "recording incidents")
             if isResuming { watchState.save("the recorder was started again") }
             if let shard = watchState.history.liveState.shards.first(where: \.isDown) {

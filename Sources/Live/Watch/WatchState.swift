@@ -11,29 +11,29 @@ import Synchronization
 /// Shared state between the recorder, the clock and HTTP requests. No call waits for I/O.
 final class WatchState: Sendable {
     private struct State {
-        var flight: FlightRecorder
+        var flightRecorder: FlightRecorder
         var counter = EventCounter()
         var status: RecorderStatus
         /// When the session's loop last ran, and when the recorder last delivered an entry.
         var lastTick: Instant
         var lastEntry: Instant
-        /// False once `--once` has made its only observation.
+        /// False after `finish`, when a lack of ticks no longer means a stall.
         var isLive = true
         /// The zone of each worker, from the last import.
         var zones: [String: String] = [:]
-        /// In µs.
+        /// When kubectl last listed the pods, in µs since the origin.
         var podsListedAt: Int64?
         /// The inputs of `status.survival`.
         var survivalInputs: (revision: Int, placement: LiveSurvival.Placement)?
         /// The newest first.
         var incidents: [SimulationRunner.Verdict] = []
         /// The texts generated in the last second.
-        var cachedMetrics: [MetricText: (made: Instant, bytes: [UInt8])] = [:]
+        var cachedMetrics: [MetricText: (madeAt: Instant, bytes: [UInt8])] = [:]
 
         /// The status, with `isBehind` set if the recorder has stalled for 10 s. The loop ticks every second, and while
         /// any server responds, an entry arrives every second too.
         var currentStatus: RecorderStatus {
-            let expectsEntries = flight.history.liveState.servers.values.contains(where: \.answers)
+            let expectsEntries = flightRecorder.history.liveState.servers.values.contains(where: \.answers)
             let oldest = expectsEntries ? min(lastEntry, lastTick) : lastTick
             var current = status
             current.isBehind = isLive && Instant.now - oldest > .seconds(10)
@@ -59,20 +59,22 @@ final class WatchState: Sendable {
         var limits = FlightRecorder.Limits()
         limits.quietPeriod = options.quietAfter.nanoseconds / 1000
         state = Mutex(
-            State(flight: FlightRecorder(limits: limits), status: status, lastTick: origin, lastEntry: origin))
+            State(flightRecorder: FlightRecorder(limits: limits), status: status, lastTick: origin, lastEntry: origin))
     }
 
+    /// In µs since `origin`.
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
 
     /// The origin in µs since 1970, according to the current wall clock.
     private var wallClock: Int64 { Int64(Date().timeIntervalSince1970 * 1e6) - now }
 
-    private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
+    /// Applies a change to the flight recorder, and queues the writes that it returns.
+    private func updateFlightRecorder(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
         // Inside the lock, so that writes happen in the order in which they were decided.
         state.withLock { state in
-            let writes = change(&state.flight)
+            let writes = change(&state.flightRecorder)
             guard !writes.isEmpty else { return }
-            let interval = options.interval(forServers: state.flight.history.liveState.servers.count)
+            let interval = options.interval(forServers: state.flightRecorder.history.liveState.servers.count)
             store.perform(writes, wallClock: wallClock, interval: interval.nanoseconds / 1000)
         }
     }
@@ -80,14 +82,14 @@ final class WatchState: Sendable {
     // MARK: The recorder
 
     func record(_ entries: [Recording.Entry]) {
-        perform { $0.take(entries) }
+        updateFlightRecorder { $0.take(entries) }
         state.withLock { state in
             state.lastEntry = .now
             for entry in entries { state.counter.add(entry) }
         }
     }
 
-    func takeSnapshot(_ entries: [Recording.Entry]) { perform { $0.takeSnapshot(entries) } }
+    func takeSnapshot(_ entries: [Recording.Entry]) { updateFlightRecorder { $0.takeSnapshot(entries) } }
 
     /// - Parameter problem: nil if kubectl has listed the pods.
     func notePods(problem: String?) {
@@ -109,12 +111,13 @@ final class WatchState: Sendable {
         }
     }
 
-    /// Applies the survival rule again if anything has changed. Returns whether it did.
+    /// Recomputes which losses of a worker or zone the cluster would survive. Returns false if the inputs are
+    /// unchanged. The computation runs outside the lock.
     @discardableResult
     func judgeSurvival() -> Bool {
         let (liveState, placement, survivalInputs) = state.withLock { state in
             let pods = LiveSurvival.Placement.pods(listedAt: state.podsListedAt, zones: state.zones)
-            return (state.flight.history.liveState, hasPods ? pods : .addresses, state.survivalInputs)
+            return (state.flightRecorder.history.liveState, hasPods ? pods : .addresses, state.survivalInputs)
         }
         guard survivalInputs?.revision != liveState.revision || survivalInputs?.placement != placement else {
             return false
@@ -132,7 +135,7 @@ final class WatchState: Sendable {
     /// The cluster's `modelText`, if it is in a state that can be imported.
     var importableCluster: String? {
         state.withLock { state in
-            let liveState = state.flight.history.liveState
+            let liveState = state.flightRecorder.history.liveState
             let isUp =
                 !liveState.isBlind && !liveState.shards.isEmpty
                 && !liveState.shards.contains { $0.writes == .unavailable }
@@ -143,19 +146,20 @@ final class WatchState: Sendable {
     /// Called once a second by the session's loop.
     func tick() {
         let time = now
-        perform { $0.observe(at: time) }
+        updateFlightRecorder { $0.observe(at: time) }
         let storeStatus = store.current
         state.withLock { state in
             state.lastTick = .now
-            state.counter.advance(to: time, state.flight.history.liveState)
+            state.counter.advance(to: time, state.flightRecorder.history.liveState)
             state.status.recordingsBytes = storeStatus.bytes
             state.status.recordingErrors = storeStatus.errors
         }
     }
 
-    func save(_ phrase: String) { perform { $0.save(phrase) } }
+    /// Starts a recording with this reason, unless one is in progress.
+    func save(_ phrase: String) { updateFlightRecorder { $0.save(phrase) } }
 
-    /// Writes everything. An ongoing recording is valid as it is, and the next recorder continues it.
+    /// Waits for the queued writes. An ongoing recording is valid as it is, and the next recorder continues it.
     func finish() {
         state.withLock { $0.isLive = false }
         store.flush()
@@ -169,9 +173,9 @@ final class WatchState: Sendable {
 
     func updateStatus(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.status) } }
 
-    var history: ClusterHistory { state.withLock { $0.flight.history } }
+    var history: ClusterHistory { state.withLock { $0.flightRecorder.history } }
 
-    var isRecording: Bool { state.withLock { $0.flight.isRecording } }
+    var isRecording: Bool { state.withLock { $0.flightRecorder.isRecording } }
 
     private static let maxIncidents = 50
 
@@ -192,15 +196,15 @@ final class WatchState: Sendable {
     func answer(_ request: StatusRequest) -> StatusResponse {
         switch request.path {
         case "/metrics":
-            let text = MetricText(accepting: request.accept)
-            return StatusResponse(contentType: text.contentType, body: metrics(text))
+            let format = MetricText(accepting: request.accept)
+            return StatusResponse(contentType: format.contentType, body: metrics(format))
         case "/healthz", "/-/healthy":
             // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
             // incident.
             let isAlive = state.withLock { Instant.now - $0.lastTick < WatchState.maxTickGap }
             return isAlive ? StatusResponse("ok") : StatusResponse(status: 503, "the recorder is stalled")
         case "/readyz", "/-/ready":
-            let reason = state.withLock { $0.currentStatus.reasonNotReady($0.flight.history.liveState) }
+            let reason = state.withLock { $0.currentStatus.reasonNotReady($0.flightRecorder.history.liveState) }
             return reason.map { StatusResponse(status: 503, PrintableText.line(of: $0)) } ?? StatusResponse("ok")
         case "/": return StatusResponse(contentType: "text/html; charset=utf-8", body: Array(page.utf8))
         case let path where path.hasPrefix(WatchState.incidentsPath):
@@ -216,7 +220,8 @@ final class WatchState: Sendable {
         let growing = store.current.growing
         return state.withLock { state in
             StatusPage(
-                history: state.flight.history, now: time, status: state.currentStatus, incidents: state.incidents,
+                history: state.flightRecorder.history, now: time, status: state.currentStatus,
+                incidents: state.incidents,
                 growing: growing
             ).text
         }
@@ -228,26 +233,27 @@ final class WatchState: Sendable {
     func textfile(isOnce: Bool) -> String {
         let time = now
         return state.withLock { state in
-            let written = Metric(
+            let timestampMetric = Metric(
                 "rehearse_textfile_timestamp_seconds", unit: "seconds", "When these metrics were written.",
                 [Metric.Sample([], Date().timeIntervalSince1970.rounded())])
-            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.currentStatus) + [written]
+            let metrics =
+                ClusterMetrics.all(state.flightRecorder.history, at: time, state.currentStatus) + [timestampMetric]
             return MetricText.plain.text(
                 of: metrics.filter { !$0.name.hasPrefix("process_") && (!isOnce || $0.kind != .counter) })
         }
     }
 
     /// Generated at most once a second, regardless of the number of requests.
-    func metrics(_ text: MetricText) -> [UInt8] {
+    func metrics(_ format: MetricText) -> [UInt8] {
         let time = now
         return state.withLock { state in
-            if let known = state.cachedMetrics[text], Instant.now - known.made < .seconds(1) {
-                return known.bytes
+            if let cached = state.cachedMetrics[format], Instant.now - cached.madeAt < .seconds(1) {
+                return cached.bytes
             }
             var status = state.currentStatus
             status.measureProcess()
-            let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, status)).utf8)
-            state.cachedMetrics[text] = (.now, bytes)
+            let bytes = Array(format.text(of: ClusterMetrics.all(state.flightRecorder.history, at: time, status)).utf8)
+            state.cachedMetrics[format] = (.now, bytes)
             return bytes
         }
     }

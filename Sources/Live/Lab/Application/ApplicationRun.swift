@@ -12,14 +12,15 @@ final class ApplicationRun: Sendable {
     private let process: ChildProcess
     /// The server index of each shard's master, in the order of the ledger's `parts`.
     private let masters: [Int]
+    /// The path of the file that receives the application's output.
     private let output: String
 
     /// How long the program may take to send its first request.
     private static let firstRequestTimeout = Duration.seconds(60)
-    /// How long it is observed before the fault, to measure its usual pauses.
+    /// How long the application is observed before the fault, to measure its usual pauses.
     private static let baselinePeriod = Duration.seconds(3)
-    /// The time it gets to exit after SIGTERM.
-    private static let grace = Duration.seconds(5)
+    /// The time between SIGTERM and SIGKILL.
+    private static let terminationGracePeriod = Duration.seconds(5)
 
     /// Starts the application, and returns once it is using the cluster.
     ///
@@ -61,6 +62,7 @@ final class ApplicationRun: Sendable {
     private func awaitFirstRequest() async throws {
         var waitLimit = RetryLimit(ApplicationRun.firstRequestTimeout)
         while try await tap.ledger.parts.allSatisfy({ $0.answered == 0 }) {
+            // `reap` does not block. It returns whether the process has exited.
             if process.reap() { throw failure("it exited before the cluster answered it") }
             if waitLimit.isOver() { throw failure("it did not request any key within 60 s") }
             try await Task.sleep(for: .milliseconds(50))
@@ -80,7 +82,7 @@ final class ApplicationRun: Sendable {
     /// Records the time of the fault.
     func markFault(at time: UInt64) async throws { try await tap.markFault(at: time) }
 
-    /// Updates the servers' addresses, which may have changed.
+    /// Starts a proxy for any server address that is new.
     func follow(_ cluster: LabCluster) async throws {
         for address in await cluster.addresses { try await tap.startProxy(for: address.host) }
     }
@@ -104,7 +106,7 @@ final class ApplicationRun: Sendable {
         // children.
         if !process.reap() {
             process.send(SIGTERM)
-            var waitLimit = RetryLimit(ApplicationRun.grace)
+            var waitLimit = RetryLimit(ApplicationRun.terminationGracePeriod)
             while !process.reap() {
                 if waitLimit.isOver() { process.send(SIGKILL) }
                 // The wait is not cancelled if the lab is interrupted.
@@ -122,12 +124,12 @@ extension LabCluster {
         let roles = try await currentRoles()
         let masters = roles.indices.filter { roles[$0].isMaster && roles[$0].ownsSlots }
         // The shard of each slot, or -1 if no master owns it.
-        var shards = [Int16](repeating: -1, count: KeySlot.count)
-        for (part, master) in masters.enumerated() {
-            for slot in roles[master].slots.joined() { shards[slot] = Int16(part) }
+        var shardOfSlot = [Int16](repeating: -1, count: KeySlot.count)
+        for (shard, master) in masters.enumerated() {
+            for slot in roles[master].slots.joined() { shardOfSlot[slot] = Int16(shard) }
         }
         let keys = CommandKeys(try await ask(0, ["COMMAND"]))
-        let tap = RequestTap(port: port, prefix: prefix, keys, RequestLedger(shards: shards))
+        let tap = RequestTap(port: port, prefix: prefix, keys, RequestLedger(shards: shardOfSlot))
         for address in addresses { try await tap.startProxy(for: address.host) }
         return (tap, masters)
     }

@@ -14,12 +14,16 @@ package actor LabCluster {
     package let conf: RedisConf
     package let shape: ClusterShape
     let directory: LabDirectory
+    /// Every `index` in this actor is a position in this list.
     var servers: [LabServer]
+    /// The network in which the servers run. It hands out their addresses.
     private var site: LabSite
+    /// Nil unless the servers' disk access is slowed down.
     private let storage: SlowStorageSettings?
     private var directives: ServerDirectives
     /// Whether the server binary knows `bind-source-addr`.
     private var bindsSource = false
+    /// The lab's connection to each server; nil until it is needed.
     private var connections: [RedisConnection?]
     /// How long each server waits before its first start, ns.
     private let startDelays: [Int64]
@@ -69,6 +73,7 @@ package actor LabCluster {
 
     package var port: Int { site.port }
 
+    /// The address prefixes of the servers and of their `RequestTap` proxies; nil on two hosts.
     var tapPrefix: (server: String, tap: String)? { site.tapPrefix }
 
     package var addresses: [ServerAddress] { servers.map { ServerAddress(host: $0.address, port: site.port) } }
@@ -80,12 +85,12 @@ package actor LabCluster {
 
     /// Starts every server and waits until all answer.
     package func start() async throws {
-        let known = try await knownDirectives()
-        directives = ServerDirectives(conf) { known.contains($0) }
-        bindsSource = known.contains("bind-source-addr")
-        let begin = ContinuousClock.now
+        let supportedDirectives = try await knownDirectives()
+        directives = ServerDirectives(conf) { supportedDirectives.contains($0) }
+        bindsSource = supportedDirectives.contains("bind-source-addr")
+        let startTime = ContinuousClock.now
         for index in servers.indices.sorted(by: { startDelays[$0] < startDelays[$1] }) {
-            try await Task.sleep(until: begin + .nanoseconds(startDelays[index]), tolerance: .zero)
+            try await Task.sleep(until: startTime + .nanoseconds(startDelays[index]), tolerance: .zero)
             try launch(index)
         }
         for index in servers.indices { try await awaitAnswer(index) }
@@ -96,11 +101,11 @@ package actor LabCluster {
 
     /// The supported directive names, read from a briefly started standalone server.
     private func knownDirectives() async throws -> Set<String> {
-        var probe = ServerDirectives(conf) { _ in false }
-        probe.place(
+        var minimalDirectives = ServerDirectives(conf) { _ in false }
+        minimalDirectives.place(
             at: servers[0].address, port: site.port, directory: servers[0].directory, logLevel: "notice",
             bindsSource: false)
-        let process = try spawn(0, probe)
+        let process = try spawn(0, minimalDirectives)
         servers[0].process = process
         try await awaitAnswer(0)
         let reply = try await ask(0, ["CONFIG", "GET", "*"])
@@ -172,6 +177,7 @@ package actor LabCluster {
                 return try await connection.send(command)
             } catch {
                 await disconnect(index)
+                // An error reply is not a lost connection, so the command is not repeated.
                 if case .server = error { throw error }
             }
         }
@@ -180,9 +186,9 @@ package actor LabCluster {
 
     /// Pipelines commands to one server. Error replies do not throw.
     func sendCommands(_ index: Int, _ commands: [[String]]) async throws {
-        if let known = connections[index] {
+        if let connection = connections[index] {
             do {
-                _ = try await known.pipeline(commands)
+                _ = try await connection.pipeline(commands)
                 return
             } catch { await disconnect(index) }
         }
@@ -197,7 +203,7 @@ package actor LabCluster {
         return connection
     }
 
-    /// A reply that should be text.
+    /// Sends a command and returns its reply as text; empty if the reply has another type.
     func text(_ index: Int, _ command: String...) async throws -> String {
         try await ask(index, command).text ?? ""
     }
@@ -218,18 +224,19 @@ package actor LabCluster {
         var retries = RetryLimit(.seconds(30))
         while true {
             if (try? await text(index, "PING")) == "PONG" { return }
-            if servers[index].process?.reap() != false { throw startFailure(index, "exited immediately") }
+            let hasExited = servers[index].process?.reap() ?? true
+            if hasExited { throw startFailure(index, "exited immediately") }
             if retries.isOver() { throw startFailure(index, "did not answer within 30 s") }
             try await Task.sleep(for: .milliseconds(20))
         }
     }
 
-    private func startFailure(_ index: Int, _ what: String) -> LabError {
+    private func startFailure(_ index: Int, _ symptom: String) -> LabError {
         servers[index].process = nil
-        let last = LogTail.lastLines(of: servers[index].logPath, 3)
+        let lastOutput = LogTail.lastLines(of: servers[index].logPath, 3)
         return LabError(
-            "\(binary.displayName) on \(servers[index].address):\(site.port) \(what)",
-            "its last output was \"\(last)\"",
+            "\(binary.displayName) on \(servers[index].address):\(site.port) \(symptom)",
+            "its last output was \"\(lastOutput)\"",
             instead: "try it by hand: \(binary.path) --port \(site.port)")
     }
 }

@@ -10,11 +10,11 @@ import SystemModel
 /// still reaches both hosts. Links have Ethernet's MTU of 1500. Needs root.
 struct TwoHosts: Sendable {
     let port = 6379
-    private let names: [String]
-    /// The host of each server, as an index into `names`.
+    private let hostNames: [String]
+    /// The host of each server, as an index into `hostNames`.
     private let placement: [Int]
     /// A random suffix that keeps the interface names of concurrent labs apart.
-    private let tag: String
+    private let nameSuffix: String
     /// The first three octets of a random /24 network.
     private let network: String
     /// The path of `ip`.
@@ -26,9 +26,9 @@ struct TwoHosts: Sendable {
         _ deployment: ProcessDeployment, _ directory: LabDirectory, _ rng: inout RandomStream
     ) throws(LabError) {
         program = try TwoHosts.program(for: deployment)
-        names = deployment.hosts
+        hostNames = deployment.hosts
         placement = deployment.placement
-        tag = String(rng.next() & 0xFF_FFFF, radix: 36)
+        nameSuffix = String(rng.next() & 0xFF_FFFF, radix: 36)
         network = "10.\(64 + rng.below(64)).\(rng.below(256))"
         try build(directory)
     }
@@ -52,10 +52,12 @@ struct TwoHosts: Sendable {
         return program
     }
 
-    private var bridge: String { "rlab\(tag)" }
-    private func namespace(_ host: Int) -> String { "rlab\(tag)\(host)" }
-    private func bridgePort(_ host: Int) -> String { "rlab\(tag)p\(host)" }
+    private var bridge: String { "rlab\(nameSuffix)" }
+    private func namespace(_ host: Int) -> String { "rlab\(nameSuffix)\(host)" }
+    private func bridgePort(_ host: Int) -> String { "rlab\(nameSuffix)p\(host)" }
 
+    /// Creates the bridge, and for each host a namespace with a veth pair to the bridge. The cleanup is registered
+    /// first, so that a partial setup is removed too.
     private func build(_ directory: LabDirectory) throws(LabError) {
         for host in 0...1 { directory.runOnCleanup("\(program) netns delete \(namespace(host))") }
         directory.runOnCleanup("\(program) link delete \(bridge)")
@@ -82,6 +84,7 @@ struct TwoHosts: Sendable {
         }
     }
 
+    /// Adds an unused address to the host of the server with this index, and returns it.
     mutating func newAddress(of process: Int) throws(LabError) -> String {
         lastOctet += 1
         guard lastOctet < 255 else {
@@ -92,13 +95,15 @@ struct TwoHosts: Sendable {
         return address
     }
 
+    /// The command prefix that runs a program on the host of the server with this index.
     func prefix(of process: Int) -> [String] { [program, "netns", "exec", namespace(placement[process])] }
 
+    /// Each host with the indices of its servers.
     var hosts: [(name: String, processes: [Int])] {
-        names.indices.map { host in (names[host], placement.indices.filter { placement[$0] == host }) }
+        hostNames.indices.map { host in (hostNames[host], placement.indices.filter { placement[$0] == host }) }
     }
 
-    /// The change takes effect just before this returns.
+    /// Partitions the hosts, or heals the partition. The change takes effect just before this returns.
     func setLink(isCut: Bool) throws(LabError) { try isolate(0, isCut) }
 
     private func isolate(_ host: Int, _ isIsolated: Bool) throws(LabError) {

@@ -52,8 +52,10 @@ extension LogEvent {
         let words = Array(words)
         let clock = words[3].split(whereSeparator: { $0 == ":" || $0 == "." })
         guard let day = Int64(words[0]), let month = months.firstIndex(of: String(words[1])),
-            let year = Int64(words[2]),
-            (1...31).contains(day), (1970...9999).contains(year), clock.count == 4, clock[3].utf8.count == 3,
+            let year = Int64(words[2]), (1...31).contains(day), (1970...9999).contains(year)
+        else { return nil }
+        // The clock has hours, minutes, seconds (60 in a leap second) and three digits of milliseconds.
+        guard clock.count == 4, clock[3].utf8.count == 3,
             let hour = Int64(clock[0]), let minute = Int64(clock[1]), let second = Int64(clock[2]),
             let millisecond = Int64(clock[3]), (0...23).contains(hour), (0...59).contains(minute),
             (0...60).contains(second), millisecond >= 0
@@ -66,13 +68,13 @@ extension LogEvent {
 
     /// Days since 1 January 1970 in the Gregorian calendar. Years are counted from March, so that leap days come last.
     private static func daysSinceEpoch(year: Int64, month: Int64, day: Int64) -> Int64 {
-        let shifted = month > 2 ? year : year - 1
+        let yearFromMarch = month > 2 ? year : year - 1
         let monthFromMarch = (month + 9) % 12
         // From March on, every five months have 153 days.
         let dayOfYear = (153 * monthFromMarch + 2) / 5 + day - 1
-        let leapDays = shifted / 4 - shifted / 100 + shifted / 400
+        let leapDays = yearFromMarch / 4 - yearFromMarch / 100 + yearFromMarch / 400
         let daysFromYearZeroToEpoch: Int64 = 719_468
-        return 365 * shifted + leapDays + dayOfYear - daysFromYearZeroToEpoch
+        return 365 * yearFromMarch + leapDays + dayOfYear - daysFromYearZeroToEpoch
     }
 }
 
@@ -83,6 +85,7 @@ extension LogEvent.Kind {
         if let kind = Self.nodeEvent(text) ?? Self.serverEvent(text) { self = kind } else { return nil }
     }
 
+    /// Parses the messages that name another node.
     private static func nodeEvent(_ text: Substring) -> Self? {
         if text.hasPrefix("NODE "), text.contains(" possibly failing") { return name(in: text).map { .suspected($0) } }
         if text.hasPrefix("Marking node "), text.contains(" as failing") { return name(in: text).map { .failed($0) } }
@@ -93,6 +96,7 @@ extension LogEvent.Kind {
         return nil
     }
 
+    /// Parses the messages about the logging server itself.
     private static func serverEvent(_ text: Substring) -> Self? {
         switch true {
         case text.hasPrefix("Cluster state changed: ok"): .stateOk
@@ -108,8 +112,8 @@ extension LogEvent.Kind {
         }
     }
 
-    /// The first or last node ID in a message: a word of 40 hex digits, with or without a trailing colon. Node names
-    /// and shard IDs, in parentheses or after "shard", are skipped, because a name may look like anything.
+    /// The first or last node ID before any semicolon in a message: a word of 40 hex digits, which may be followed by a
+    /// colon or a full stop. Human-readable node names never match, because they are in parentheses.
     private static func name(in text: Substring, last: Bool = false) -> NodeName? {
         let ids = text.prefix { $0 != ";" }.split(separator: " ")
             .compactMap { NodeName($0.prefix { $0 != ":" && $0 != "." }) }

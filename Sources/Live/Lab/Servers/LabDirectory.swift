@@ -2,17 +2,14 @@ import Glibc
 import OperatingSystem
 import Synchronization
 
-/// The lab's temporary directory, with a guarantee that nothing in it survives the lab.
+/// The lab's temporary directory. Neither its files nor the lab's processes outlive the lab.
 ///
-/// A keeper (a shell in its own session) waits for EOF on a pipe whose other end only this process holds. EOF comes
-/// when the lab closes the pipe, exits or is killed. The keeper then kills every process of this server binary whose
-/// working directory is below the directory, and every process that has `mark` set. It runs the registered cleanup
-/// commands and removes the directory. This is the only cleanup path, so the worst-case path is the one that always
-/// runs.
+/// A cleanup process (a shell in its own session) waits for EOF on a pipe whose other end only this process holds. EOF
+/// comes when the lab closes the pipe, exits or is killed, so a normal exit and a crash use the same cleanup.
 package final class LabDirectory: Sendable {
     package let path: String
     private let cleanupProcess: ChildProcess
-    /// Nil once it is closed.
+    /// The write end of the pipe to the cleanup process; nil after `close`.
     private let pipe: Mutex<OpenFile?>
 
     /// The folder in which labs create their directories.
@@ -26,14 +23,16 @@ package final class LabDirectory: Sendable {
         guard mkdtemp(&template) != nil else {
             throw .system("can't create a directory in \(LabDirectory.parent)", errno)
         }
-        let made = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
+        let createdPath = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
         // /proc reports working directories with symbolic links resolved.
-        let path = ServerBinary.withoutLinks(made)
-        let keeper = ["/bin/sh", "-c", LabDirectory.script, "keeper", path, ServerBinary.withoutLinks(binary.path)]
+        let path = ServerBinary.withoutLinks(createdPath)
+        let cleanupCommand = [
+            "/bin/sh", "-c", LabDirectory.script, "keeper", path, ServerBinary.withoutLinks(binary.path),
+        ]
         let ends: (reader: OpenFile, writer: OpenFile)
         do {
             ends = try OpenFile.pipe()
-            cleanupProcess = try Invocation.inLab(keeper, directory: "/").start(input: ends.reader)
+            cleanupProcess = try Invocation.inLab(cleanupCommand, directory: "/").start(input: ends.reader)
         } catch {
             rmdir(path)
             throw .system("/bin/sh can't be started", error.code)
@@ -42,7 +41,11 @@ package final class LabDirectory: Sendable {
         pipe = Mutex(ends.writer)
     }
 
-    /// $1 is the directory and $2 the server's executable. Each line on the pipe is a cleanup command.
+    /// The script of the cleanup process. $1 is the directory and $2 the server's executable. The script:
+    /// - collects one cleanup command per line of its input, until EOF;
+    /// - kills the servers whose working directory is below $1, and all processes with `mark` in their environment;
+    /// - removes $1, and repeats the kill and the removal up to 20 times, until nothing is left;
+    /// - runs the collected commands.
     private static let script = """
         trap '' HUP INT QUIT TERM
         commands=''
@@ -71,10 +74,12 @@ package final class LabDirectory: Sendable {
     /// An environment entry for programs that must not outlive the lab; their children inherit it.
     var mark: String { "REHEARSE_LAB=\(path)" }
 
-    /// Has the keeper kill the process's group too, because a program that sets its process title overwrites its
-    /// environment, including `mark`. The start time is compared first, in case the pid has been reused.
+    /// Registers a command that kills the process's group. `mark` is not enough, because a program that sets its
+    /// process title overwrites its environment. The command compares the start time first, in case the pid has been
+    /// reused.
     func killOnCleanup(_ process: ChildProcess) {
         guard let start = process.startTime else { return }
+        // The start time is the 20th field after the parenthesized command name in /proc/PID/stat.
         let readStartTime = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
         runOnCleanup("[ \"$(\(readStartTime))\" = \(start) ] && kill -9 -- -\(process.pid)")
     }
@@ -86,11 +91,11 @@ package final class LabDirectory: Sendable {
 
     /// Creates a subdirectory.
     func make(_ name: String) throws(LabError) -> String {
-        let made = "\(path)/\(name)"
-        guard mkdir(made, 0o700) == 0 || errno == EEXIST else {
-            throw .system("can't create the directory \(made)", errno)
+        let subdirectory = "\(path)/\(name)"
+        guard mkdir(subdirectory, 0o700) == 0 || errno == EEXIST else {
+            throw .system("can't create the directory \(subdirectory)", errno)
         }
-        return made
+        return subdirectory
     }
 
     /// Removes everything. The lab's servers should be reaped first. Must be called once.

@@ -7,8 +7,9 @@ package import RedisCluster
 /// and resync are taken from nodes that it did hit.
 package struct Milestones: Sendable, Equatable {
     private var times: [Milestone: Int64] = [:]
-    /// The number of elections won and takeovers, and of elections started, on any node.
+    /// The number of elections won and takeovers, on any node.
     package var promotions = 0
+    /// The number of elections started, on any node.
     package var elections = 0
 
     package init() {}
@@ -21,6 +22,9 @@ package struct Milestones: Sendable, Equatable {
 }
 
 /// Follows a trial through the servers' logs, and decides whether more events are expected.
+///
+/// `Trial` reports its own actions with `hit` and `comeBack`, and passes each log event to `read`. A `process` is a
+/// server's index in the lab's cluster.
 package struct TrialProgress: Sendable {
     package private(set) var milestones = Milestones()
     /// The servers hit by the fault, in order.
@@ -29,11 +33,13 @@ package struct TrialProgress: Sendable {
     /// The victims whose PFAIL and FAIL count as milestones: the masters, or the replicas if no master was hit.
     private var trackedNodes: Set<NodeName> = []
     private var victimMasters: Set<Int> = []
-    private var returned: Set<Int> = []
-    private var synchronised: Set<Int> = []
-    private var downNodes: Set<Int> = []
-    /// Instants in µs after the fault.
+    private var returnedVictims: Set<Int> = []
+    private var resyncedVictims: Set<Int> = []
+    /// The servers, other than victims, that last logged cluster_state fail.
+    private var survivorsInFailState: Set<Int> = []
+    /// The time of the latest log event, in µs after the fault.
     private var lastEvent: Int64 = 0
+    /// When an election was last scheduled or started, in µs after the fault.
     private var lastElection: Int64?
     /// The time of the fault, in Unix µs.
     private var fault: Int64
@@ -55,6 +61,7 @@ package struct TrialProgress: Sendable {
     package mutating func hit(_ process: Int, _ name: NodeName?, isMaster: Bool) {
         guard !victims.contains(process) else { return }
         victims.append(process)
+        // The first master that is hit replaces any replicas that were tracked so far.
         if isMaster, victimMasters.isEmpty { trackedNodes = [] }
         if isMaster { victimMasters.insert(process) }
         guard let name else { return }
@@ -63,13 +70,13 @@ package struct TrialProgress: Sendable {
     }
 
     /// A victim has restarted or resumed.
-    package mutating func comeBack(_ process: Int) { returned.insert(process) }
+    package mutating func comeBack(_ process: Int) { returnedVictims.insert(process) }
 
     package mutating func read(_ event: LogEvent, of process: Int) {
-        let after = event.time - fault
+        let sinceFault = event.time - fault
         // Logs have a resolution of 1 ms, so an effect of the fault may be dated up to 1 ms before it.
-        guard after > -1000 else { return }
-        let time = max(0, after)
+        guard sinceFault > -1000 else { return }
+        let time = max(0, sinceFault)
         lastEvent = max(lastEvent, time)
         countElections(event.kind, time)
         if victims.contains(process) {
@@ -93,8 +100,8 @@ package struct TrialProgress: Sendable {
     private mutating func readVictim(_ kind: LogEvent.Kind, _ process: Int, _ time: Int64) {
         switch kind {
         case .follows where victimMasters.contains(process): recordEarliest(.demoted, time)
-        case .synchronised where returned.contains(process):
-            synchronised.insert(process)
+        case .synchronised where returnedVictims.contains(process):
+            resyncedVictims.insert(process)
             milestones[.resynchronised] = time
         default: break
         }
@@ -105,16 +112,17 @@ package struct TrialProgress: Sendable {
         case .suspected(let name) where trackedNodes.contains(name):
             recordEarliest(.firstSuspected, time)
             recordLatest(.lastSuspected, time)
+        // Any FAIL counts, except that of a victim that is not tracked.
         case .failed(let name) where trackedNodes.contains(name) || !victimNames.contains(name):
             recordEarliest(.failed, time)
         case .stateFail:
             recordEarliest(.stateDown, time)
-            downNodes.insert(process)
+            survivorsInFailState.insert(process)
             // A brief recovery does not count.
             milestones[.healed] = nil
         case .stateOk:
-            downNodes.remove(process)
-            if downNodes.isEmpty { recordLatest(.healed, time) }
+            survivorsInFailState.remove(process)
+            if survivorsInFailState.isEmpty { recordLatest(.healed, time) }
         case .electionScheduled: recordEarliest(.electionScheduled, time)
         case .electionStarted: recordEarliest(.electionStarted, time)
         case .electionWon, .takenOver: recordEarliest(.promoted, time)
@@ -145,7 +153,8 @@ package struct TrialProgress: Sendable {
     package func isSettled(at now: Int64, lastStep: Int64) -> Bool {
         guard now - max(lastEvent, lastStep) >= TrialProgress.minimumQuietTime else { return false }
         let isReplaced = milestones.promotions > 0 && milestones.promotions >= victimMasters.count
-        if isReplaced, downNodes.isEmpty, returned.isSubset(of: synchronised) { return true }
+        if isReplaced, survivorsInFailState.isEmpty, returnedVictims.isSubset(of: resyncedVictims) { return true }
+        // An election was started but not won, or none of the scheduled ones has started yet.
         let isElectionPending = milestones.elections > milestones.promotions || milestones.elections == 0
         if let lastElection, isElectionPending {
             if now - lastElection < 4 * nodeTimeout + TrialProgress.settlingMargin / 2 { return false }

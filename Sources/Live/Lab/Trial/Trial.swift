@@ -5,6 +5,10 @@ import RedisCluster
 package import SystemModel
 
 /// One run of a scenario on a healthy cluster.
+///
+/// `run` executes the entries of `schedule` as they become due: the scenario's steps, and follow-ups that the steps
+/// add, such as restarts. Meanwhile it feeds the servers' logs to `progress`, which decides when the trial is over. A
+/// `process` or target is a server's index in the cluster. Times are in ns after the first step unless noted.
 package actor Trial {
     private let cluster: LabCluster
     private let scenario: Scenario
@@ -13,7 +17,9 @@ package actor Trial {
     private let onAction: @Sendable (TrialEvent) async throws -> Void
     private var schedule: StepSchedule
     private var progress: TrialProgress
+    /// A reader for each server's log.
     private var tails: [LogTail] = []
+    /// Each server's role just before the latest step.
     private var roles: [LabCluster.Role] = []
     /// The servers that each step has hit, by step index.
     private var pastTargets: [[Int]] = []
@@ -24,6 +30,7 @@ package actor Trial {
     /// Servers that were asked to shut down, and that restart this many ns after they have exited.
     private var awaitingExit: [(process: Int, delay: Int64, newAddress: Bool)] = []
     private var actions: [TrialEvent] = []
+    /// The time of the first step, on the monotonic clock.
     private var start = ContinuousClock.now
     /// The time of the first step, in Unix µs; 0 until then.
     private var fault: Int64 = 0
@@ -47,48 +54,51 @@ package actor Trial {
 
     /// Injects the steps and observes until no more events are expected, or until the scenario's horizon.
     package func run() async throws -> TrialOutcome {
-        let before = try await cluster.currentRoles()
+        let initialRoles = try await cluster.currentRoles()
         let serverDescriptions = await cluster.serverDescriptions()
         for server in await cluster.servers {
             var tail = LogTail(path: server.logPath)
             tail.skipToEnd()
             tails.append(tail)
         }
-        var lastDone: Int64 = 0
+        var lastStepEnd: Int64 = 0
         while true {
             try Task.checkCancellation()
             while let (entry, due) = schedule.take(dueAt: elapsed) {
                 let firstNewAction = actions.count
                 try await execute(entry)
                 try checkTiming(of: actions[firstNewAction...], due)
-                lastDone = elapsed
+                lastStepEnd = elapsed
             }
             await restartExited()
             readLogs()
             let now = elapsed
-            let isDone = schedule.isEmpty && awaitingExit.isEmpty
-            if isDone, progress.isSettled(at: now / 1000, lastStep: lastDone / 1000) { break }
+            let areAllStepsDone = schedule.isEmpty && awaitingExit.isEmpty
+            // `TrialProgress` and `TrialOutcome` use µs.
+            if areAllStepsDone, progress.isSettled(at: now / 1000, lastStep: lastStepEnd / 1000) { break }
             if fault != 0, now >= scenario.horizon { break }
-            let wake = min(now + Trial.logInterval.nanoseconds, schedule.next ?? .max, scenario.horizon)
-            try await Task.sleep(until: start + .nanoseconds(wake), tolerance: .zero)
+            let wakeTime = min(now + Trial.logInterval.nanoseconds, schedule.next ?? .max, scenario.horizon)
+            try await Task.sleep(until: start + .nanoseconds(wakeTime), tolerance: .zero)
         }
         readLogs()
         let victims = await names(progress.victims)
         return TrialOutcome(
             fault: fault, end: elapsed / 1000, milestones: progress.milestones, victims: progress.victims,
-            victimNames: victims, roles: before.map(\.isMaster).map { $0 ? "master" : "replica" }, actions: actions,
+            victimNames: victims, roles: initialRoles.map(\.isMaster).map { $0 ? "master" : "replica" },
+            actions: actions,
             before: serverDescriptions, after: await cluster.serverDescriptions())
     }
 
     /// ns after the fault; 0 before it.
     private var elapsed: Int64 { fault == 0 ? 0 : (ContinuousClock.now - start).nanoseconds }
 
+    /// Throws if the first of a step's actions came more than `tolerance` after its due time.
     private func checkTiming(of actions: ArraySlice<TrialEvent>, _ due: Int64) throws(LabError) {
-        guard let action = actions.first, let first = self.actions.first else { return }
-        let late = Int64(clamping: action.moment.monotonic - first.moment.monotonic) - due
-        guard late > Trial.tolerance else { return }
+        guard let action = actions.first, let firstOfTrial = self.actions.first else { return }
+        let delay = Int64(clamping: action.moment.monotonic - firstOfTrial.moment.monotonic) - due
+        guard delay > Trial.tolerance else { return }
         throw LabError(
-            "\(action.displayName) came \(late / 1_000_000) ms late", "this host is too busy",
+            "\(action.displayName) came \(delay / 1_000_000) ms late", "this host is too busy",
             instead: "raise the lab's priority (nice -n -10) or use fewer --jobs")
     }
 
@@ -125,10 +135,12 @@ package actor Trial {
             guard case .moveSlots(_, _, let count, _) = scenario.timeline[step].action else { return }
             let roles = try await cluster.currentRoles()
             _ = await cluster.moveSlots(count, from: pastTargets[step], to: partners[step]?.first, roles)
+        // This entry only keeps the trial running until it is due.
         case .watch: break
         }
     }
 
+    /// Chooses the targets of the step at this index of the timeline, and performs its action.
     private func inject(_ index: Int) async throws {
         let step = scenario.timeline[index]
         let candidates = try await cluster.targets(pastTargets: pastTargets, slots: pastTargetSlots)
@@ -144,27 +156,27 @@ package actor Trial {
         pastTargetSlots[index] = targets.flatMap { candidates.roles[$0].slots }
         if fault == 0 { begin() }
         switch step.action {
-        case .kill(_, let restart, let newAddress):
+        case .kill(_, let restartDelay, let newAddress):
             await markVictims(targets)
             try await sendSignal(.kill, targets, SIGKILL)
-            if let restart { scheduleStart(of: targets, newAddress: newAddress, at: step.at + restart) }
-        case .outOfMemory(_, _, _, let restart):
+            if let restartDelay { scheduleStart(of: targets, newAddress: newAddress, at: step.at + restartDelay) }
+        case .outOfMemory(_, _, _, let restartDelay):
             await markVictims(targets)
             try await sendSignal(.kill, targets, SIGKILL)
-            if let restart { scheduleStart(of: targets, newAddress: false, at: step.at + restart) }
-        case .terminate(_, let restart, let newAddress):
+            if let restartDelay { scheduleStart(of: targets, newAddress: false, at: step.at + restartDelay) }
+        case .terminate(_, let restartDelay, let newAddress):
             await markVictims(targets)
             try await sendSignal(.terminate, targets, SIGTERM)
-            if let restart { awaitingExit += targets.map { ($0, restart, newAddress) } }
+            if let restartDelay { awaitingExit += targets.map { ($0, restartDelay, newAddress) } }
         case .freeze(_, let duration):
             await markVictims(targets)
             try await sendSignal(.freeze, targets, SIGSTOP)
             if let duration { schedule.add(.thaw(targets), at: step.at + duration) }
-        case .loseVolume(_, let restart):
+        case .loseVolume(_, let restartDelay):
             await markVictims(targets)
             try await sendSignal(.loseVolume, targets, SIGKILL)
             for process in targets { await loseFiles(process) }
-            scheduleStart(of: targets, newAddress: false, at: step.at + (restart ?? 0))
+            scheduleStart(of: targets, newAddress: false, at: step.at + (restartDelay ?? 0))
         case .failover(_, let mode):
             let time = await cluster.failOver(targets, mode)
             setFaultTimeIfFirst(time)
@@ -190,25 +202,25 @@ package actor Trial {
     private func sendClusterCommand(_ step: Scenario.Step, _ index: Int, _ targets: [Int], _ partners: [Int])
         async throws
     {
-        let name: RecordedAction
+        let action: RecordedAction
         let time: Moment
         switch step.action {
         case .replicate:
-            name = .replicate
+            action = .replicate
             time = await cluster.replicate(targets, of: partners.first)
         case .forget:
-            name = .forget
+            action = .forget
             time = await cluster.forget(targets, by: partners)
             // Gossip may re-add forgotten nodes once the ban expires, so observe until 5 s after that.
             schedule.add(.watch, at: step.at + (cluster.conf.forgettingSeconds + 5) * 1_000_000_000)
         case .reset(_, let isHard):
-            name = .reset
+            action = .reset
             time = await cluster.reset(targets, isHard: isHard, roles)
         case .meet:
-            name = .meet
+            action = .meet
             time = await cluster.meet(targets, with: partners.first)
         case .moveSlots(_, _, let count, let duration):
-            name = .moveSlots
+            action = .moveSlots
             if duration == 0 {
                 time = await cluster.moveSlots(count, from: targets, to: partners.first, roles)
             } else {
@@ -218,8 +230,11 @@ package actor Trial {
         default: return
         }
         setFaultTimeIfFirst(time)
-        guard name == .forget else { return try await noteAction(name, targets, time, with: partners) }
-        for gone in targets { try await noteAction(name, [gone], time, with: partners.filter { $0 != gone }) }
+        // CLUSTER FORGET is recorded once per forgotten node, because a node can't forget itself.
+        guard action == .forget else { return try await noteAction(action, targets, time, with: partners) }
+        for forgotten in targets {
+            try await noteAction(action, [forgotten], time, with: partners.filter { $0 != forgotten })
+        }
     }
 
     private func sendSignal(_ action: RecordedAction, _ targets: [Int], _ number: Int32) async throws {
@@ -255,6 +270,7 @@ package actor Trial {
         await cluster.loseFiles(of: process)
     }
 
+    /// Schedules the restart of each server in `awaitingExit` that has now exited.
     private func restartExited() async {
         for entry in awaitingExit where await cluster.hasEnded(entry.process) {
             schedule.add(.start(entry.process, newAddress: entry.newAddress), at: elapsed + entry.delay)

@@ -8,6 +8,9 @@ import Survival
 import SystemModel
 
 /// Builds the result of `availability`.
+///
+/// The study has forecasts at the expected, low and high event rates. Figures use the expected rates, and their ranges
+/// show the effect of the others. Forecast times are in seconds.
 struct AvailabilityReport {
     let study: AvailabilityStudy
     let loaded: LoadedModel
@@ -15,6 +18,7 @@ struct AvailabilityReport {
     let arguments: [String]
     /// The required availability, as a fraction.
     let target: Double?
+    /// The conditions of `--fail-on`.
     let gate: Gate
     let requirements: [RequirementResult]
     var plan: PlanReport?
@@ -66,29 +70,34 @@ struct AvailabilityReport {
 
     /// The fraction of the year in which this loss would be fatal, with today's verdict on it.
     private func exposure(_ loss: FaultKind, _ figure: (YearForecast) -> Estimate?) -> AvailabilityResult.Exposure {
-        let found = figure(study.expected).map { atExpectedRates in
+        let fractionOfYear = figure(study.expected).map { atExpectedRates in
             study.range(decimals: 6) { forecast in figure(forecast) ?? atExpectedRates }
         }
         return .init(
-            value: found?.value, low: found?.low, high: found?.high, today: VerdictValue(state.verdict(of: loss)))
+            value: fractionOfYear?.value, low: fractionOfYear?.low, high: fractionOfYear?.high,
+            today: VerdictValue(state.verdict(of: loss)))
     }
 
     /// The downtime of each of today's causes, followed by the causes that occur only after the fixes.
     private var causes: [DowntimeByCause] {
-        let today = study.expected.causes
-        let added = (withFixes?.causes ?? []).map(\.cause).filter { cause in !today.contains { $0.cause == cause } }
-        return (today.map(\.cause) + added).map { cause in
-            let now = today.first { $0.cause == cause }
+        let todaysCauses = study.expected.causes
+        let newCauses = (withFixes?.causes ?? []).map(\.cause).filter { cause in
+            !todaysCauses.contains { $0.cause == cause }
+        }
+        return (todaysCauses.map(\.cause) + newCauses).map { cause in
+            let current = todaysCauses.first { $0.cause == cause }
+            let downtimeSeconds: Double = current?.downtime ?? 0
             let fixedDowntime = withFixes.map { forecast in forecast.causes.first { $0.cause == cause }?.downtime ?? 0 }
             return DowntimeByCause(
                 cause: cause.id, lasting: cause.isLasting, words: text.name(of: cause),
-                perYear: (now?.count ?? 0).rounded(decimals: 5),
-                minutes: ((now?.downtime ?? 0) / 60).rounded(decimals: 5),
+                perYear: (current?.count ?? 0).rounded(decimals: 5),
+                minutes: (downtimeSeconds / 60).rounded(decimals: 5),
                 minutesWithFixes: fixedDowntime.map { ($0 / 60).rounded(decimals: 5) },
-                budgetUsed: budgetSeconds.map { ((now?.downtime ?? 0) / $0).rounded(decimals: 5) })
+                budgetUsed: budgetSeconds.map { budget in (downtimeSeconds / budget).rounded(decimals: 5) })
         }
     }
 
+    /// The forecast compared with the availability target (SLO); nil without a target.
     private func objective(_ evidence: MissingEvidenceText) -> AvailabilityResult.Objective? {
         guard let target, let budgetSeconds else { return nil }
         return .init(

@@ -13,42 +13,45 @@ struct AvailabilityText {
     private var state: ClusterState { study.state }
     private var operations: Operations { state.model.environment.operations }
     private var isKubernetes: Bool { state.kubernetes != nil }
-    private var worker: String { isKubernetes ? "worker" : "host" }
+    private var workerNoun: String { isKubernetes ? "worker" : "host" }
 
     var headline: String {
         // Exposure is the fraction of the year in which the loss of one worker would be fatal.
         let exposure = study.expected.workerExposure.value
         let isExposed = exposure >= 0.01
         let resyncFailure = state.model.shardLoad.resyncFailure
-        let today =
+        // The opening ends in "but" if today's state and the yearly figure point in opposite directions.
+        let opening =
             switch state.verdict(of: .loseWorker) {
             case .survives where resyncFailure != nil:
                 "A server that restarts stays out of sync today (\(resyncFailure?.phrase ?? "")), and"
-            case .survives: "It survives the loss of any \(worker) today, \(isExposed ? "but" : "and")"
+            case .survives: "It survives the loss of any \(workerNoun) today, \(isExposed ? "but" : "and")"
             case .fails where state.knowsPlacement:
-                "The loss of a \(worker) is fatal today, \(isExposed ? "and" : "but")"
+                "The loss of a \(workerNoun) is fatal today, \(isExposed ? "and" : "but")"
             case .fails, .undecided: "Today's state is not fully known. As simulated,"
             }
-        let zone = study.expected.zoneExposure.map { "For a zone, that figure is \(YearFormat.percent($0.value))." }
-        return "\(today) for \(YearFormat.percent(exposure)) of the year the loss of one \(worker) would stop writes "
-            + "until it is back or an operator acts. "
-            + (zone ?? "Zones are unknown, so \(worker)s without one are assumed to share a zone.")
+        let zoneSentence = study.expected.zoneExposure.map {
+            "For a zone, that figure is \(YearFormat.percent($0.value))."
+        }
+        return "\(opening) for \(YearFormat.percent(exposure)) of the year the loss of one \(workerNoun) "
+            + "would stop writes until it is back or an operator acts. "
+            + (zoneSentence ?? "Zones are unknown, so \(workerNoun)s without one are assumed to share a zone.")
     }
 
     func name(of cause: DowntimeCause) -> String {
         switch cause {
-        case .brief(.workerFailure): "\(worker) fails, replicas take over"
-        case .lasting(.workerFailure): "\(worker) fails (fatal)"
+        case .brief(.workerFailure): "\(workerNoun) fails, replicas take over"
+        case .lasting(.workerFailure): "\(workerNoun) fails (fatal)"
         case .brief(.zoneFailure): "zone fails, replicas take over"
         case .lasting(.zoneFailure): "zone fails (fatal)"
-        case .brief(.workerUpgrade): "\(worker) is upgraded"
-        case .lasting(.workerUpgrade): "\(worker) is upgraded, no failover"
+        case .brief(.workerUpgrade): "\(workerNoun) is upgraded"
+        case .lasting(.workerUpgrade): "\(workerNoun) is upgraded, no failover"
         case .brief(.rollingRestart): "rolling restart"
         case .lasting(.rollingRestart): "rolling restart does not recover"
         case .brief(.serverCrash): "master crashes"
         case .lasting(.serverCrash): "server crashes (fatal)"
-        case .brief(.spotInterruption): "spot \(worker) is reclaimed"
-        case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no failover"
+        case .brief(.spotInterruption): "spot \(workerNoun) is reclaimed"
+        case .lasting(.spotInterruption): "spot \(workerNoun) is reclaimed, no failover"
         case .brief(.nfsFailure), .lasting(.nfsFailure): "NFS server fails"
         case .secondFault: "second fault during a repair or upgrade"
         case .failback: "failback job moves a master"
@@ -60,20 +63,20 @@ struct AvailabilityText {
         func setting(_ id: String, _ value: String, byDefault source: String) -> YearSetting {
             YearSetting(id: id, value: value, source: operations.stated.contains(id) ? "stated" : source)
         }
-        func time(_ nanoseconds: Double) -> String { YearFormat.time(minutes: nanoseconds / 60e9) }
-        func mean(_ distribution: Distribution) -> String {
+        func durationText(_ nanoseconds: Double) -> String { YearFormat.time(minutes: nanoseconds / 60e9) }
+        func meanText(_ distribution: Distribution) -> String {
             let isConstant = distribution.quantile(0.01) == distribution.quantile(0.99)
-            return time(distribution.mean) + (isConstant ? "" : " on average")
+            return durationText(distribution.mean) + (isConstant ? "" : " on average")
         }
         let upgrade = UpgradeProcedure(state.model)
         let source = upgrade.service.map { "default for \($0.rawValue)" } ?? "estimate"
         let timeSource = upgrade.hasDocumentedTimes ? source : "estimate"
         var settings: [YearSetting] = [
-            setting("responseTime", mean(operations.responseTime), byDefault: "estimate"),
-            setting("repairTime", mean(operations.repairTime), byDefault: "published"),
-            setting("zoneRepairTime", mean(operations.zoneRepairTime), byDefault: "published"),
-            setting("upgradeTime", time(Double(upgrade.time)), byDefault: timeSource),
-            setting("upgradePause", time(Double(upgrade.pause)), byDefault: timeSource),
+            setting("responseTime", meanText(operations.responseTime), byDefault: "estimate"),
+            setting("repairTime", meanText(operations.repairTime), byDefault: "published"),
+            setting("zoneRepairTime", meanText(operations.zoneRepairTime), byDefault: "published"),
+            setting("upgradeTime", durationText(Double(upgrade.time)), byDefault: timeSource),
+            setting("upgradePause", durationText(Double(upgrade.pause)), byDefault: timeSource),
         ]
         if isKubernetes {
             settings.append(
@@ -85,11 +88,11 @@ struct AvailabilityText {
             settings.append(setting("upgradeAtOnce", "\(upgrade.workersAtOnce)", byDefault: source))
         }
         if isKubernetes, state.model.rate(of: .spotInterruption).high > 0 {
-            let notice = time(Double(SpotInterruption(state.model).notice))
+            let notice = durationText(Double(SpotInterruption(state.model).notice))
             settings.append(setting("spotNotice", notice, byDefault: "the cloud's"))
         }
         if let job = operations.failback {
-            let quietTime = time(Double(job.quietTime))
+            let quietTime = durationText(Double(job.quietTime))
             settings.append(setting("failbackAfter", quietTime, byDefault: "the failback job in the manifests"))
         }
         return settings

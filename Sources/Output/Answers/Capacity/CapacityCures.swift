@@ -25,9 +25,9 @@ struct CapacityCures {
 
     /// Nil unless the servers' memory is full by the requested time, or within a year.
     init?(_ report: CapacityReport) {
-        let limits = report.plan.limits.filter { Self.limitNames.contains($0.limit.name) }
+        let memoryLimits = report.plan.limits.filter { Self.limitNames.contains($0.limit.name) }
         // A cache whose keys never expire fills any memory that it gets.
-        let curable = limits.filter { forecast in
+        let curable = memoryLimits.filter { forecast in
             let isFullCache = forecast.limit.kind == .eviction && forecast.isExceeded
             return !isFullCache || report.demand.lifetime != nil
         }
@@ -35,19 +35,20 @@ struct CapacityCures {
         guard curable.contains(where: { ($0.months ?? .infinity) <= horizonMonths }) else { return nil }
         let capacity = report.plan.model
         let demand = report.demand.largest(within: report.months)
-        let today = capacity.shardShares.count
-        let largerShardCounts = (today...max(today, Self.maxShards)).dropFirst()
-        let fitting = largerShardCounts.first { shards in
-            let loadFactor = ServerSizes.memoryMargin * Double(today) / Double(shards)
+        let currentShards = capacity.shardShares.count
+        let largerShardCounts = (currentShards...max(currentShards, Self.maxShards)).dropFirst()
+        let sufficientShards = largerShardCounts.first { shards in
+            // Model more shards as today's shards with proportionally less workload, plus a safety margin.
+            let loadFactor = ServerSizes.memoryMargin * Double(currentShards) / Double(shards)
             return Self.limits(of: capacity, demand.scaled(by: loadFactor)).allSatisfy { $0.ratio <= 1 }
         }
-        guard let fitting else { return nil }
-        let isFullByThen = limits.contains { $0.isReached(within: report.months) }
-        let sizingKeepsShardCount = report.sizing?[.shards]?.needed == Double(today)
+        guard let sufficientShards else { return nil }
+        let isFullByThen = memoryLimits.contains { $0.isReached(within: report.months) }
+        let sizingKeepsShardCount = report.sizing?[.shards]?.needed == Double(currentShards)
         self.capacity = capacity
         sizing = isFullByThen && sizingKeepsShardCount ? report.sizing : nil
-        shardsToday = today
-        shardsNeeded = fitting
+        shardsToday = currentShards
+        shardsNeeded = sufficientShards
     }
 
     private static func limits(of capacity: CapacityModel, _ workload: Demand) -> [LimitUse] {
@@ -58,6 +59,7 @@ struct CapacityCures {
 
     private var model: SystemModel { capacity.model }
 
+    /// A server's memory limit, or its maxmemory if there is no limit, in bytes.
     private var serverMemory: Double { capacity.site.memoryLimit ?? capacity.directives.maxMemory }
 
     /// The time to replace one pod; 0 without Kubernetes.
@@ -76,15 +78,15 @@ struct CapacityCures {
         let servers = model.shape.nodes
         let added = max(0, newServerMemory - serverMemory) * Double(servers)
         let resyncSeconds = model.environment.process.fullCopy.mean / 1e9
-        let order = "\(KubernetesUnits.bytes(newServerMemory)) for each of \(servers) servers"
+        let purchase = "\(KubernetesUnits.bytes(newServerMemory)) for each of \(servers) servers"
         let cure = CapacityCure(
             id: .moreMemory, shards: shardsToday, serverMemory: newServerMemory, addedMemory: added,
-            order: added > 0 ? order : "nothing: raise maxmemory",
+            order: added > 0 ? purchase : "nothing: raise maxmemory",
             seconds: model.kubernetes == nil ? 0 : (Double(servers) * (podSeconds + resyncSeconds)).rounded(),
             risk: riskOfMoreMemory)
-        return dated(cure) { workload in
-            Self.limits(of: capacity, workload).contains {
-                $0.use > raised($0.capacity, isLimit: $0.name == "memory.limit")
+        return addingExhaustionDate(cure) { workload in
+            Self.limits(of: capacity, workload).contains { limit in
+                limit.use > raised(limit.capacity, isLimit: limit.name == "memory.limit")
             }
         }
     }
@@ -97,29 +99,30 @@ struct CapacityCures {
 
     private var moreShards: CapacityCure {
         let addedShards = shardsNeeded - shardsToday
-        let servers = addedShards * (1 + model.shape.replicasPerMaster)
+        let addedServers = addedShards * (1 + model.shape.replicasPerMaster)
         let method = MigrationMethod(model.engine.version)
-        let slots = SlotLayout.slotCount * addedShards / shardsNeeded
-        let moveSeconds = ReshardingTime(model).seconds(toMove: slots, method, masters: shardsNeeded)
-        let workers = ClusterState(model).usableWorkers.count
-        func quorumSurvivesWorkerLoss(masters: Int) -> Bool { masters <= Quorum(of: masters).tolerated * workers }
+        let slotsToMove = SlotLayout.slotCount * addedShards / shardsNeeded
+        let moveSeconds = ReshardingTime(model).seconds(toMove: slotsToMove, method, masters: shardsNeeded)
+        let workerCount = ClusterState(model).usableWorkers.count
+        // With the masters spread evenly, no worker may have more of them than the quorum can lose.
+        func quorumSurvivesWorkerLoss(masters: Int) -> Bool { masters <= Quorum(of: masters).tolerated * workerCount }
         let needsWorker =
             quorumSurvivesWorkerLoss(masters: shardsToday) && !quorumSurvivesWorkerLoss(masters: shardsNeeded)
         let cure = CapacityCure(
             id: .moreShards, shards: shardsNeeded, serverMemory: serverMemory,
-            addedMemory: serverMemory * Double(servers),
-            order: "\(Phrase.count(servers, "more server")) of \(KubernetesUnits.bytes(serverMemory))"
+            addedMemory: serverMemory * Double(addedServers),
+            order: "\(Phrase.count(addedServers, "more server")) of \(KubernetesUnits.bytes(serverMemory))"
                 + (needsWorker ? ", 1 worker" : ""),
             seconds: (podSeconds + moveSeconds).rounded(),
             risk: method == .keyByKey ? "a failure leaves a slot open" : "a failure restarts the move")
-        return dated(cure) { workload in
+        return addingExhaustionDate(cure) { workload in
             let resharded = workload.scaled(by: Double(shardsToday) / Double(shardsNeeded))
             return Self.limits(of: capacity, resharded).contains { $0.ratio > 1 }
         }
     }
 
     /// Adds the time at which the servers are full again despite the cure.
-    private func dated(_ cure: CapacityCure, isFull: (Demand) -> Bool) -> CapacityCure {
+    private func addingExhaustionDate(_ cure: CapacityCure, isFull: (Demand) -> Bool) -> CapacityCure {
         var cure = cure
         let months = LimitForecast.firstMonth { isFull(capacity.demand.after(months: $0)) }
         cure.months = months?.rounded(decimals: 1)

@@ -7,13 +7,15 @@ import Wording
 /// The first sentences of a capacity report, and the result of `--fail-on full`. Both refer to the requested time.
 struct CapacityHeadline {
     let plan: CapacityPlan
+    /// The requested time in months from now; 0 is today.
     let months: Double
 
     private var demand: Demand { plan.model.demand }
     private var reachedLimits: [LimitForecast] { plan.limitsByDate.filter { $0.isReached(within: months) } }
-    private var unknown: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
-    private var span: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
-    private var period: String { months > 0 ? "for \(span)" : "today" }
+    /// The worker resources that the verdict depends on, but whose size the input does not give.
+    private var unknownResources: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
+    private var monthsText: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
+    private var period: String { months > 0 ? "for \(monthsText)" : "today" }
 
     /// True if reads and writes grow as the keys do. Only then is a future workload a multiple of today's.
     private var growsAlike: Bool {
@@ -23,22 +25,23 @@ struct CapacityHeadline {
     var text: String { answer + assumptionsText }
 
     private var answer: String {
-        let hard = reachedLimits.filter { $0.limit.kind == .hard }
-        if let first = hard.first {
+        let hardLimits = reachedLimits.filter { $0.limit.kind == .hard }
+        if let first = hardLimits.first {
             let more = reachedLimits.count > 1 ? " In all, \(reachedLimits.count) limits are reached." : ""
             let when = first.isExceeded ? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
-        if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimit }
+        if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
         if let first = reachedLimits.first {
-            let when = months > 0 ? " within \(span)" : ""
+            let when = months > 0 ? " within \(monthsText)" : ""
             return "AT RISK\(when): \(sentence(first))"
         }
         let eviction = CacheText(plan.model, limits: plan.limits, months: months).map { " \($0.eviction)" }
-        return "FITS \(period)." + (eviction ?? "") + firstLimit
+        return "FITS \(period)." + (eviction ?? "") + firstLimitText
     }
 
-    private var firstLimit: String {
+    /// A sentence, with a leading space, on the first limit other than eviction; empty if no workload reaches it.
+    private var firstLimitText: String {
         guard let first = plan.limitsByDate.first(where: { $0.limit.kind != .eviction }), first.factor.isFinite else {
             return ""
         }
@@ -49,6 +52,7 @@ struct CapacityHeadline {
         "\(finding(forecast)). Then \(forecast.limit.consequence)."
     }
 
+    /// Describes today's shortage, or else when and at which workload the limit is reached.
     private func finding(_ forecast: LimitForecast) -> String {
         let limit = forecast.limit
         if forecast.isExceeded { return limit.shortage }
@@ -61,7 +65,7 @@ struct CapacityHeadline {
     }
 
     private var missingInputText: String {
-        let resources = Phrase.list(unknown.map(\.rawValue))
+        let resources = Phrase.list(unknownResources.map(\.rawValue))
         guard plan.model.site.isBare else {
             return
                 "the files don't say how much \(resources) the workers have, and the pods request less than they need "
@@ -74,12 +78,12 @@ struct CapacityHeadline {
 
     /// The estimates that every size depends on.
     private var assumptionsText: String {
-        let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
-        let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
+        let isKeyCountEstimated = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
+        let defaultValueSizes = demand.provenance.first { $0.path == "values" && $0.source == "default" }
         let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
         var assumed: [String] = []
-        if isGuess { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
-        if let values { assumed.append(values.value) }
+        if isKeyCountEstimated { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
+        if let defaultValueSizes { assumed.append(defaultValueSizes.value) }
         if demand.writes.value == 0 { assumed.append("no writes") }
         if demand.writes.value > 0, demand.source(of: "writes") == nil {
             assumed.append("\(Phrase.amount(demand.writes.value)) writes a second")
@@ -94,11 +98,11 @@ struct CapacityHeadline {
         func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
             -> OverviewResult.Condition
         {
-            let allowed = "nothing is full \(months > 0 ? "within \(span)" : "today")"
+            let allowed = "nothing is full \(months > 0 ? "within \(monthsText)" : "today")"
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
         guard reachedLimits.isEmpty else { return reachedLimits.map { condition($0.limit.name, .failed, finding($0)) } }
-        guard unknown.isEmpty else { return [condition("full", .undecided, missingInputText)] }
+        guard unknownResources.isEmpty else { return [condition("full", .undecided, missingInputText)] }
         return [condition("full", .passed, "nothing is full." + assumptionsText)]
     }
 }

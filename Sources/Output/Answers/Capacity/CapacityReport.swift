@@ -19,8 +19,9 @@ struct CapacityReport {
     /// Nil without a workload, or if no number of shards is enough.
     let sizing: Sizing?
     let modelPath: [String]
+    /// The values of `--set`.
     let overrides: [String]
-    /// The arguments that reproduce the report, and its inputs.
+    /// The arguments that reproduce the report.
     let arguments: [String]
     let inputs: [InputFile]
     let loaded: LoadedModel
@@ -33,6 +34,7 @@ struct CapacityReport {
 
     var resizing: Resizing? { sizing.flatMap { Resizing($0, of: plan.model) } }
 
+    /// The breaking points: the workloads at which the cluster stops coping with each event.
     var eventLimits: [EventLimit] {
         guard let study else { return [] }
         return study.breakingPoints.map { EventLimit($0, in: loaded.model, events: study.events) }
@@ -48,13 +50,13 @@ struct CapacityReport {
 
     var notes: [String] {
         guard sizing != nil else { return [] }
-        return [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self)
+        return [expiryNote, slowCommandNote, shardNote, marginNote].compactMap(\.self)
     }
 
     /// A note on the key count at which expiry balances new keys; nil if keys have no TTL or stay below that count.
     ///
     /// Each new key takes a write, so there can't be more expiring keys than the write rate times the TTL.
-    private var levelNote: String? {
+    private var expiryNote: String? {
         let peakDemand = demand.largest(within: months)
         guard let lifetime = demand.lifetime else { return nil }
         let ttl = Phrase.workingTime(lifetime * 1e9)
@@ -64,15 +66,17 @@ struct CapacityReport {
         }
         let futurePeak = demand.largest(within: max(12, months))
         let isTTLSetByUser = demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
-        let level = futurePeak.writes.value * lifetime
-        guard isTTLSetByUser, futurePeak.keys.value * demand.expiring > 1.01 * level else { return nil }
+        let maxExpiringKeys = futurePeak.writes.value * lifetime
+        // An excess of up to 1 % is not worth a note.
+        guard isTTLSetByUser, futurePeak.keys.value * demand.expiring > 1.01 * maxExpiringKeys else { return nil }
         return
             "At \(Phrase.amount(futurePeak.writes.value)) writes a second with a TTL of \(ttl), "
-            + "the keys level off at \(Phrase.amount(level)) or less. "
+            + "the keys level off at \(Phrase.amount(maxExpiringKeys)) or less. "
             + "The forecast follows the stated keys and their growth beyond that. "
             + "To stop their growth there, set demand.newKeys."
     }
 
+    /// Describes the safety margins in the recommended sizes.
     private var marginNote: String {
         func percent(_ factor: Double) -> String { "\(Digits.fixed((factor - 1) * 100, 0)) %" }
         guard ServerSizes.slowdown(demand.server) > 1 else {
@@ -92,6 +96,7 @@ struct CapacityReport {
         }
     }
 
+    /// Names the commands that cause at least 10 % of the time for which requests wait.
     private var slowCommandNote: String? {
         let waits = plan.model.loadSetup(demand)?.causesOfWait ?? []
         let causes = waits.filter { $0.fraction >= 0.1 }.map { command, fraction in
@@ -150,13 +155,13 @@ struct CapacityReport {
 
     /// The sizes for today's workload, regardless of the requested time.
     var memoryNeeded: CapacityResult.MemoryNeeded? {
-        guard let largest = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
-        let today = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
+        guard let biggestServer = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
+        let todaysSizing = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
         let fromFormulas = ServerSizes(plan.model, for: demand)
         return CapacityResult.MemoryNeeded(
-            server: largest.server.name, state: largest.largest.state.rawValue,
-            request: today?[.memoryRequest]?.needed ?? fromFormulas.memoryRequest,
-            limit: today?[.memoryLimit]?.needed ?? fromFormulas.memoryLimit)
+            server: biggestServer.server.name, state: biggestServer.largest.state.rawValue,
+            request: todaysSizing?[.memoryRequest]?.needed ?? fromFormulas.memoryRequest,
+            limit: todaysSizing?[.memoryLimit]?.needed ?? fromFormulas.memoryLimit)
     }
 }
 

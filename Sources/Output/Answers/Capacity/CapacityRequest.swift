@@ -20,7 +20,7 @@ package struct CapacityRequest {
     package var months = 0.0
     /// True with `--fail-on full`.
     package var isGate = false
-    /// The accepted risks, for the breaking points.
+    /// The risks that the user accepts. They apply to the simulated events.
     package var risks = Gate()
     /// Measures a live cluster. It gets the workload from the files, and returns it with the measured values.
     package var measure: ((Demand) throws -> (demand: Demand, directives: [String]))?
@@ -76,7 +76,8 @@ package struct CapacityRequest {
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
     }
 
-    /// The events and their breaking points. They are incomplete if the command is interrupted.
+    /// Simulates the events that depend on the workload, and finds the workload at which each one fails (its breaking
+    /// point). If the command is interrupted, the partial study is returned.
     private func events(of model: SystemModel, within limits: [LimitForecast]) -> OverviewStudy {
         let effort = options.effort(runs: SampleSize(model).comparisons, isFixed: false)
         var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
@@ -88,10 +89,10 @@ package struct CapacityRequest {
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
     /// cluster's directives are treated as part of the model. The user's settings override both.
     private func load() throws -> LoadedModel {
-        var forSizing = input.forReader
-        forSizing.isForSizing = true
+        var readerInput = input.forReader
+        readerInput.isForSizing = true
         // Read the model first, so that typos are reported before a live cluster is queried.
-        let loaded = try AlternativeReader.read(forSizing).withDataset
+        let loaded = try AlternativeReader.read(readerInput).withDataset
         reportWarnings(of: loaded)
         guard let measure else { return loaded }
         // Relative settings such as `traffic=10x` have already been converted to `demand.` keys in the draft.
@@ -100,13 +101,13 @@ package struct CapacityRequest {
                 "--from measures the workload only after --set is read, so write absolute keys such as "
                     + "demand.writes=5k, or save the workload with rehearse import first")
         }
-        let live = try measure(loaded.demand ?? DemandReader.read(overrides: []))
-        forSizing.observed = live.directives
-        return try AlternativeReader.read(forSizing).replacingDemand(by: live.demand).withDataset
+        let measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
+        readerInput.observed = measured.directives
+        return try AlternativeReader.read(readerInput).replacingDemand(by: measured.demand).withDataset
     }
 
     private func reportWarnings(of loaded: LoadedModel) {
-        let waiting = UnschedulablePods.warnings(of: loaded.model, path: input.forReader.location)
-        for warning in loaded.warnings + waiting { input.host.report("warning: \(warning)") }
+        let pendingPodWarnings = UnschedulablePods.warnings(of: loaded.model, path: input.forReader.location)
+        for warning in loaded.warnings + pendingPodWarnings { input.host.report("warning: \(warning)") }
     }
 }

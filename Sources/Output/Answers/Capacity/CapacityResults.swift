@@ -3,13 +3,18 @@ import Results
 import Statistics
 import SystemModel
 
-/// Converts the sizing to a result.
+/// Converts the report to its JSON form, `CapacityResult`. Each helper copies and rounds one part; the fields and their
+/// units are documented on the result's types.
 extension CapacityReport {
     var result: CapacityResult {
         let envelope = envelope
         let storage = CapacityResult.Storage(
-            nfs: plan.model.site.onNFS, commitsPerSecond: number(plan.commitsPerSecond, 3),
-            writtenPerSecond: number(plan.bytesToStorage))
+            nfs: plan.model.site.onNFS, commitsPerSecond: rounded(plan.commitsPerSecond, decimals: 3),
+            writtenPerSecond: rounded(plan.bytesToStorage))
+        // A CPU limit is reported only if it is below two cores.
+        let lowCoreLimit: Double? = plan.model.site.coreLimit.flatMap { cores in
+            cores < 2 ? rounded(cores, decimals: 3) : nil
+        }
         var result = CapacityResult(
             header: envelope.header, model: plan.model.model.name, path: modelPath.joined(separator: " "),
             set: overrides,
@@ -20,7 +25,7 @@ extension CapacityReport {
             workers: plan.workers.map(usage(ofWorker:)), storage: storage, answers: plan.answers.map(responseTimes),
             pods: plan.fits.map(podFit), checkedAgainst: checks.server, checks: checks.checks.map(formulaCheck),
             advice: envelope.advice(ending.change),
-            coreLimit: plan.model.site.coreLimit.flatMap { $0 < 2 ? number($0, 3) : nil },
+            coreLimit: lowCoreLimit,
             later: months > 0 ? sizing.map(future) : nil,
             provenance: envelope.provenance)
         if let sizing {
@@ -33,16 +38,18 @@ extension CapacityReport {
     }
 
     /// Rounds a value for JSON; nil if it is missing or not finite.
-    private func number(_ value: Double?, _ decimals: Int = 0) -> Double? { value?.finite(decimals: decimals) }
+    private func rounded(_ value: Double?, decimals: Int = 0) -> Double? { value?.finite(decimals: decimals) }
 
     private func date(in months: Double) -> String? { demand.asOf.map { "\($0.adding(months: months))" } }
 
+    /// The workload at the requested time, and the sizes that it needs.
     private func future(_ sizing: Sizing) -> FutureCapacity {
         func needed(_ resource: Sizing.Resource) -> Double? { sizing[resource]?.needed }
-        let then = demand.after(months: months)
+        let futureDemand = demand.after(months: months)
         return FutureCapacity(
-            months: months.rounded(decimals: 2), date: date(in: months), keys: number(then.keys.value),
-            readsPerSecond: number(then.reads.value, 3), writesPerSecond: number(then.writes.value, 3),
+            months: months.rounded(decimals: 2), date: date(in: months), keys: rounded(futureDemand.keys.value),
+            readsPerSecond: rounded(futureDemand.reads.value, decimals: 3),
+            writesPerSecond: rounded(futureDemand.writes.value, decimals: 3),
             shards: Int(needed(.shards) ?? 0), servers: sizing.servers,
             server: FutureCapacity.Server(
                 memoryRequest: needed(.memoryRequest) ?? needed(.memoryLimit), memoryLimit: needed(.memoryLimit),
@@ -57,7 +64,8 @@ extension CapacityReport {
             ResourceTrend.Point(
                 months: point.months.rounded(decimals: 3), use: point.use.rounded(decimals: decimals),
                 low: point.range.lowerBound.rounded(decimals: decimals),
-                high: point.range.upperBound.rounded(decimals: decimals), limit: number(point.limit, decimals))
+                high: point.range.upperBound.rounded(decimals: decimals),
+                limit: rounded(point.limit, decimals: decimals))
         }
         return ResourceTrend(resource: trend.resource.rawValue, points: points)
     }
@@ -66,7 +74,7 @@ extension CapacityReport {
         let workers = loss.workers.map { worker, load in
             LoadAfterLoss.Worker(
                 name: worker.name, pods: load.pods, largest: load.largest.rounded(), podsWithAll: load.podsWithAll,
-                largestWithAll: load.largestWithAll.rounded(), room: number(worker.room))
+                largestWithAll: load.largestWithAll.rounded(), room: rounded(worker.room))
         }
         return LoadAfterLoss(
             kind: loss.kind.rawValue, name: loss.name, workers: workers, podsWithoutWorker: loss.homeless,
@@ -82,8 +90,9 @@ extension CapacityReport {
             connectionsPerServer: demand.connections.value.rounded(),
             pipelining: demand.pipelining.rounded(decimals: 2),
             expectations: CapacityResult.Expectations(
-                quantile: number(expected.quantile, 6), latency: number(expected.latency, 9),
-                timeout: number(expected.timeout, 9), availability: number(expected.availability, 9)))
+                quantile: rounded(expected.quantile, decimals: 6), latency: rounded(expected.latency, decimals: 9),
+                timeout: rounded(expected.timeout, decimals: 9),
+                availability: rounded(expected.availability, decimals: 9)))
     }
 
     private func limit(_ forecast: LimitForecast) -> CapacityLimit {
@@ -93,9 +102,12 @@ extension CapacityReport {
             kind: CapacityLimit.Kind(rawValue: limit.kind.rawValue) ?? .hard,
             unit: limit.unit.inResults, use: Numeral(limit.use, decimals: 6),
             capacity: Numeral(limit.capacity, decimals: 6),
-            exceeded: forecast.isExceeded, factor: number(forecast.factor, 6),
-            interval: forecast.factorInterval.map { Bounds(low: number($0.low, 6), high: number($0.high, 6)) },
-            headroomPercent: number(forecast.headroom * 100, 3), months: number(forecast.months, 3),
+            exceeded: forecast.isExceeded, factor: rounded(forecast.factor, decimals: 6),
+            interval: forecast.factorInterval.map {
+                Bounds(low: rounded($0.low, decimals: 6), high: rounded($0.high, decimals: 6))
+            },
+            headroomPercent: rounded(forecast.headroom * 100, decimals: 3),
+            months: rounded(forecast.months, decimals: 3),
             date: forecast.months.flatMap(date(in:)))
     }
 
@@ -108,58 +120,60 @@ extension CapacityReport {
                 parts: stack.parts.map { ServerUsage.MemoryPart(name: $0.name, bytes: $0.bytes.rounded()) })
         }
         let memory = ServerUsage.Memory(
-            request: number(site.memoryRequest), limit: number(site.memoryLimit),
-            maxmemory: maxMemory > 0 ? number(maxMemory) : nil, used: use.memory.used.rounded(), states: states)
+            request: rounded(site.memoryRequest), limit: rounded(site.memoryLimit),
+            maxmemory: maxMemory > 0 ? rounded(maxMemory) : nil, used: use.memory.used.rounded(), states: states)
         let network = ServerUsage.Network(
-            clientsIn: number(use.network.clientsIn), clientsOut: number(use.network.clientsOut),
-            replicationIn: number(use.network.replicationIn), replicationOut: number(use.network.replicationOut),
-            busIn: number(use.network.bus), busOut: number(use.network.bus))
+            clientsIn: rounded(use.network.clientsIn), clientsOut: rounded(use.network.clientsOut),
+            replicationIn: rounded(use.network.replicationIn), replicationOut: rounded(use.network.replicationOut),
+            busIn: rounded(use.network.bus), busOut: rounded(use.network.bus))
         return ServerUsage(
             name: use.server.name, shard: use.server.shard, role: use.server.isMaster ? .master : .replica,
             worker: use.server.worker.map { site.workers[$0].name }, keys: use.keys.rounded(),
             readsPerSecond: use.reads.rounded(decimals: 3), writesPerSecond: use.writes.rounded(decimals: 3),
             memory: memory,
-            thread: number(use.thread, 6), forkPause: number(use.forkPause, 6),
-            backlogSeconds: number(use.backlogSeconds, 3),
+            thread: rounded(use.thread, decimals: 6), forkPause: rounded(use.forkPause, decimals: 6),
+            backlogSeconds: rounded(use.backlogSeconds, decimals: 3),
             files: files(use.files), network: network)
     }
 
     private func files(_ files: FileUse) -> ServerUsage.Files {
         ServerUsage.Files(
-            volume: number(plan.model.volumeBytes), snapshot: number(files.snapshot), kept: number(files.kept),
-            largestAppendOnly: number(files.largestAppendOnly), rewritePeak: number(files.rewritePeak),
-            snapshotPeak: number(files.snapshotPeak), growthPerSecond: number(files.growth, 3),
-            rewritesPerDay: number(files.rewritesPerDay, 3), snapshotsPerDay: number(files.snapshotsPerDay, 3),
-            writtenPerSecond: number(files.written, 3))
+            volume: rounded(plan.model.volumeBytes), snapshot: rounded(files.snapshot), kept: rounded(files.kept),
+            largestAppendOnly: rounded(files.largestAppendOnly), rewritePeak: rounded(files.rewritePeak),
+            snapshotPeak: rounded(files.snapshotPeak), growthPerSecond: rounded(files.growth, decimals: 3),
+            rewritesPerDay: rounded(files.rewritesPerDay, decimals: 3),
+            snapshotsPerDay: rounded(files.snapshotsPerDay, decimals: 3),
+            writtenPerSecond: rounded(files.written, decimals: 3))
     }
 
     private func usage(ofWorker worker: CapacityPlan.WorkerUse) -> WorkerUsage {
         let situations = worker.situations.map { situation in
             WorkerUsage.Situation(
                 lost: situation.lost, pods: situation.pods, masters: situation.masters,
-                steady: number(situation.steady),
-                largest: number(situation.largest), largestWithAll: number(situation.largestWithAll),
-                threads: number(situation.threads, 6), sent: number(situation.sent),
-                received: number(situation.received),
+                steady: rounded(situation.steady),
+                largest: rounded(situation.largest), largestWithAll: rounded(situation.largestWithAll),
+                threads: rounded(situation.threads, decimals: 6), sent: rounded(situation.sent),
+                received: rounded(situation.received),
                 shardsLost: situation.shardsLost)
         }
         return WorkerUsage(
-            name: worker.name, memory: number(worker.memoryBytes), cores: number(worker.cores, 3),
+            name: worker.name, memory: rounded(worker.memoryBytes), cores: rounded(worker.cores, decimals: 3),
             situations: situations)
     }
 
     private func responseTimes(in situation: String, _ answers: LoadStudy.Answers) -> CapacityResult.ResponseTimes {
-        func seconds(_ nanoseconds: Double) -> Double? { number(nanoseconds / 1e9, 9) }
+        func seconds(_ nanoseconds: Double) -> Double? { rounded(nanoseconds / 1e9, decimals: 9) }
         let quantiles = answers.quantiles.map { name, estimate in
             let interval = Bounds(low: seconds(estimate.interval.low), high: seconds(estimate.interval.high))
             return (name, CapacityResult.ResponseTimes.Quantile(seconds: seconds(estimate.value), interval: interval))
         }
         return CapacityResult.ResponseTimes(
-            situation: situation, quantiles: OrderedMap(quantiles), failedShare: number(answers.failed.value, 9),
-            longestFreeze: number(answers.longestFreeze / 1e9, 6),
-            commitsPerSecond: number(answers.commitsPerSecond, 3),
-            storageBusy: number(answers.storageBusy, 6), requests: answers.requests,
-            simulatedSeconds: number(answers.seconds, 3))
+            situation: situation, quantiles: OrderedMap(quantiles),
+            failedShare: rounded(answers.failed.value, decimals: 9),
+            longestFreeze: rounded(answers.longestFreeze / 1e9, decimals: 6),
+            commitsPerSecond: rounded(answers.commitsPerSecond, decimals: 3),
+            storageBusy: rounded(answers.storageBusy, decimals: 6), requests: answers.requests,
+            simulatedSeconds: rounded(answers.seconds, decimals: 3))
     }
 
     private func podFit(_ fit: PodFit) -> CapacityResult.PodFit {
@@ -172,8 +186,8 @@ extension CapacityReport {
 
     private func formulaCheck(_ check: FormulaCheck) -> CapacityResult.FormulaCheck {
         CapacityResult.FormulaCheck(
-            formula: check.name, case: check.setting, unit: check.unit, measured: number(check.measured, 3),
-            predicted: number(check.formula, 3), errorPercent: number(check.error * 100, 3))
+            formula: check.name, case: check.setting, unit: check.unit, measured: rounded(check.measured, decimals: 3),
+            predicted: rounded(check.formula, decimals: 3), errorPercent: rounded(check.error * 100, decimals: 3))
     }
 }
 

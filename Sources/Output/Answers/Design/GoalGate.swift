@@ -26,6 +26,7 @@ struct GoalGate {
     /// A condition that is not decided after this many runs of a fault is left undecided.
     var maxRuns = Int.max
     private let options: StudyOptions
+    /// The number of calls of `prove`, which offsets their seeds.
     private var proofCount: UInt64 = 0
 
     /// The sample sizes of `screen`: the runs of each event, and the simulated years.
@@ -37,6 +38,7 @@ struct GoalGate {
         seed = UInt64(options.seed)
     }
 
+    /// The simulation settings. `runs` fixes the number of runs; nil uses the adaptive default for the model's size.
     func effort(for model: SystemModel, seed: UInt64, runs: Int? = nil) -> Effort {
         Effort(
             runCount: runs ?? SampleSize(model).runCount, isFixed: runs != nil, seed: seed,
@@ -76,6 +78,7 @@ struct GoalGate {
         return try judge(model, by: policy ?? gate, seed: seed + proofCount)
     }
 
+    /// Evaluates all conditions of a gate with this seed.
     func judge(_ model: SystemModel, by gate: Gate, seed: UInt64) throws(Interrupted) -> Judgement {
         let assessment = Assessment(ClusterState(gate.declared(for: model)), effort(for: model, seed: seed))
         let needsYear = !gate.availabilityTargets.isEmpty && assessment.hasYear
@@ -85,6 +88,7 @@ struct GoalGate {
         } and: { [maxRuns] in
             try gate.judge(assessment, maxRuns: maxRuns)
         }
+        // A part is nil if it was interrupted. `study` is itself optional, and nil if no forecast is needed.
         guard case (let study?, let requirements?) = parts else { throw Interrupted() }
         let conditions = report(assessment.state).conditions(
             requirements, targets: gate.availabilityTargets, year: study)
@@ -99,18 +103,18 @@ struct GoalGate {
 
     /// The first failed condition, or else the first undecided one, with the kind of cause that guides the search.
     private static func shortfall(in conditions: [OverviewResult.Condition]) -> Shortfall? {
-        let missed = conditions.first { $0.verdict == .failed } ?? conditions.first { $0.verdict == .undecided }
-        guard let missed else { return nil }
-        let needs = missed.needs?.map(\.id) ?? []
+        let unmet = conditions.first { $0.verdict == .failed } ?? conditions.first { $0.verdict == .undecided }
+        guard let unmet else { return nil }
+        let missingEvidenceIDs = unmet.needs?.map(\.id) ?? []
         var cause = Shortfall.Cause.other
-        if missed.harm == Harm.tooSlow.rawValue || needs == [MissingEvidence.moreRuns.rawValue] {
+        if unmet.harm == Harm.tooSlow.rawValue || missingEvidenceIDs == [MissingEvidence.moreRuns.rawValue] {
             cause = .slowEvent
-        } else if missed.id == AvailabilityTarget.id, needs.allSatisfy(["rates", "moreYears"].contains) {
+        } else if unmet.id == AvailabilityTarget.id, missingEvidenceIDs.allSatisfy(["rates", "moreYears"].contains) {
             cause = .slowYear
         }
-        let limit = cause == .slowEvent ? "; the limit is \(missed.allowed)" : ""
+        let limitText = cause == .slowEvent ? "; the limit is \(unmet.allowed)" : ""
         return Shortfall(
-            condition: missed.id, finding: "\(missed.id): \(missed.found)\(limit)", cause: cause,
-            isUndecided: missed.verdict == .undecided)
+            condition: unmet.id, finding: "\(unmet.id): \(unmet.found)\(limitText)", cause: cause,
+            isUndecided: unmet.verdict == .undecided)
     }
 }

@@ -15,11 +15,13 @@ import SystemModel
 import Wording
 
 /// `capacity --goal` without a cluster: finds the cheapest new cluster that meets the goal, and writes its files.
+///
+/// `DesignSearch` proposes designs from the cheapest up, and `FileEvaluator` tests them with the `GoalGate`.
 struct NewCluster {
     private let request: GoalRequest
     private let settings: DesignSettings
     private let writer: DesignWriter
-    private let gate: GoalGate
+    private let goalGate: GoalGate
 
     /// A design that is still undecided after this many runs is rejected: the user's own gate would seldom pass it.
     private static let maxRuns = 600
@@ -39,10 +41,11 @@ struct NewCluster {
         gate.maxRuns = Self.maxRuns
         self.request = request
         self.settings = settings
-        self.gate = gate
+        goalGate = gate
         writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
     }
 
+    /// The workload at the requested time.
     private var demand: Demand { settings.inputs.demand.after(months: request.months ?? 0) }
 
     func answer() throws -> GoalOutput {
@@ -55,15 +58,15 @@ struct NewCluster {
                     + "equal the server count, and there can't be more workers or zones than servers")
         }
         var evaluator = FileEvaluator(
-            writer: writer, gate: gate, bar: request.input.host.progress(total: nil, unit: "design"))
+            writer: writer, gate: goalGate, bar: request.input.host.progress(total: nil, unit: "design"))
         defer { evaluator.bar?.clear() }
-        let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
+        let goal = Goal(events: goalGate.gate.conditions.map { ($0.kind, $0.limit) })
         var search = DesignSearch(space, goal: goal)
-        var answer = GoalOutput(gate)
+        var answer = GoalOutput(goalGate)
         do { try search.run(judge: &evaluator) } catch is Interrupted { answer.result.interrupted = true }
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
-        answer.result.notes = [workload]
+        answer.result.notes = [workloadNote]
         if let best = evaluator.proofs.first {
             describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
             let claim = search.skipped > 0 ? "found" : "that meets the goal"
@@ -107,28 +110,28 @@ struct NewCluster {
             answer.result.designs.append(.init(safer.design, conditions: safer.judgement.conditions, as: .safer))
         }
         answer.result.notes += best.written.notes
-        let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
+        let judgesUpgrades = goalGate.gate.conditions.contains { $0.kind == .upgradeWorkers }
         if !design.hasWorkerPerPod, design.layout.replicas > 0, !judgesUpgrades {
             answer.result.notes.append(
                 "A PodDisruptionBudget would block the drain of a worker with \(design.layout.podsPerWorker) pods. "
                     + "Wait until all pods are Ready before you drain the next worker, or add upgrade-workers to the "
                     + "goal.")
         }
-        if let other = safer?.design {
+        if let saferDesign = safer?.design {
             answer.result.notes.append(
-                "The next safer design \(Phrase.list(other.gains(over: design))). To get it, add "
-                    + DesignSettings.options(choosing: other.layout))
+                "The next safer design \(Phrase.list(saferDesign.gains(over: design))). To get it, add "
+                    + DesignSettings.options(choosing: saferDesign.layout))
         }
         guard let folder = request.patchFolder else {
             answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
             return
         }
-        let check =
+        let checkArguments =
             writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
-            "To check the goal in CI: \(CommandText.of("overview", check, []))",
+            "To check the goal in CI: \(CommandText.of("overview", checkArguments, []))",
             "To create the cluster: rehearse apply \(Phrase.shellQuoted(folder))",
         ]
     }
@@ -146,7 +149,7 @@ struct NewCluster {
             + "gate has not confirmed it."
     }
 
-    private var workload: String {
+    private var workloadNote: String {
         let demand = demand
         func count(_ value: Double) -> String { Digits.grouped(Int(min(value, 1e18).rounded())) }
         let amounts = [
@@ -155,11 +158,15 @@ struct NewCluster {
         ]
         var time = request.later.map { " after \($0)" } ?? ""
         if request.later != nil, !demand.grows { time = " (no growth is set: add --set demand.growth=5%/month)" }
-        let bytes: Double = demand.values.reduce(0) { sum, kind in sum + kind.share * kind.elements * kind.size.mean }
-        return "Sized for \(Phrase.list(amounts))\(time), with values of \(Phrase.bytes(bytes)) on average, on "
+        let meanValueBytes: Double = demand.values.reduce(0) { sum, kind in
+            sum + kind.share * kind.elements * kind.size.mean
+        }
+        return
+            "Sized for \(Phrase.list(amounts))\(time), with values of \(Phrase.bytes(meanValueBytes)) on average, on "
             + "\(writer.form.sample.model.engine.rawValue). Latencies and failure rates are estimates."
     }
 
+    /// The inputs and assumptions of the result. `written` has the best design's files, if there is such a design.
     private func provenance(_ written: DesignWriter.Written?) -> ResultProvenance {
         var arguments: [String] = []
         if let source = request.chart {
@@ -170,6 +177,7 @@ struct NewCluster {
         let workloadAssumptions = demand.provenance.map {
             Assumption(subject: "demand.\($0.path)", value: $0.value, source: $0.source, kind: .init(source: $0.source))
         }
+        // Make the paths relative to the folder from which the design's files were read back.
         let modelAssumptions = (written?.loaded.assumptions ?? []).map { assumption in
             let folder = "\(written?.folder ?? "")/"
             return Assumption(
@@ -197,12 +205,12 @@ private struct FileEvaluator: DesignEvaluator {
     var gate: GoalGate
     /// The designs that have passed: the cheapest, and then the safer one.
     var proofs: [Proof] = []
-    /// The design that has passed the quick test, while the whole gate judges it.
+    /// The design that `prove` is judging. It stays set after an interruption, as the best design so far.
     var screened: ClusterDesign?
     var bar: (any ProgressDisplay)?
     var evaluationCount = 0
     /// The latest files, which the proof reuses after the quick test.
-    var last: (design: ClusterDesign, written: DesignWriter.Written)?
+    var lastWritten: (design: ClusterDesign, written: DesignWriter.Written)?
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
         let model = try files(of: design).loaded.model
@@ -221,9 +229,9 @@ private struct FileEvaluator: DesignEvaluator {
     private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
         evaluationCount += 1
         bar?.show(evaluationCount)
-        if let last, last.design == design { return last.written }
+        if let lastWritten, lastWritten.design == design { return lastWritten.written }
         let written = try writer.write(design)
-        last = (design, written)
+        lastWritten = (design, written)
         return written
     }
 }

@@ -12,7 +12,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// `capacity --goal` with a cluster: the plan for that goal, proven by the gate with a new seed.
+/// `capacity --goal` for an existing cluster. If the cluster misses the goal, the planner looks for changes. The
+/// changed cluster must then pass the goal's conditions with a seed that the planner did not use.
 struct SmallestChange {
     private let request: GoalRequest
     private let loaded: LoadedModel
@@ -45,9 +46,9 @@ struct SmallestChange {
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance
         answer.result.notes = ["The goal does not cover sizes: run capacity without --goal to check them."]
-        let today = try gate.judge(model, by: gate.gate, seed: gate.seed)
-        guard let shortfall = today.shortfall else {
-            answer.accept(today)
+        let todaysJudgement = try gate.judge(model, by: gate.gate, seed: gate.seed)
+        guard let shortfall = todaysJudgement.shortfall else {
+            answer.accept(todaysJudgement)
             answer.result.answer = "\(model.name) meets the goal as it is."
             answer.result.notes += Self.roleDriftNotes(of: model)
             return answer
@@ -55,15 +56,17 @@ struct SmallestChange {
         // No change can make up for missing input.
         let lacksInput = shortfall.isUndecided && shortfall.cause == .other
         var obstacle = Rejection("as it is", shortfall)
-        if !lacksInput, let plan = try plan(for: model) {
-            guard let missed = try prove(plan, &gate, &answer) else {
-                answer.result.rejected = [.init(obstacle)] + Self.rejections(in: plan)
+        if !lacksInput, let report = try plan(for: model) {
+            guard let remainingShortfall = try prove(report, &gate, &answer) else {
+                // The plan meets the goal, and `prove` has added it to the answer.
+                answer.result.rejected = [.init(obstacle)] + Self.rejections(in: report)
                 return answer
             }
             // The plan was found, but misses the goal with the new seed.
-            obstacle = Rejection("with " + plan.plan.fixes.map { "\"\($0.title)\"" }.joined(separator: "; "), missed)
+            let quotedTitles = report.plan.fixes.map { "\"\($0.title)\"" }
+            obstacle = Rejection("with " + quotedTitles.joined(separator: "; "), remainingShortfall)
             answer.result.rejected = [.init(obstacle)]
-            answer.result.notes += plan.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
+            answer.result.notes += report.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
         }
         answer.refuse(because: obstacle)
         if lacksInput {
@@ -73,7 +76,7 @@ struct SmallestChange {
                 "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
         }
-        answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
+        answer.result.gate = OverviewResult.Gate(passed: false, conditions: todaysJudgement.conditions)
         return answer
     }
 
@@ -97,27 +100,28 @@ struct SmallestChange {
         }
     }
 
-    /// Writes the patch, reads the cluster with it, and runs the gate with a new seed. Returns nil if it passes.
-    private func prove(_ plan: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
+    /// Writes the patch to a temporary folder, reads the cluster with it, and runs the gate with a new seed. If the
+    /// gate passes, this adds the plan to `answer` and returns nil. Otherwise it returns the unmet condition.
+    private func prove(_ report: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
         -> Shortfall?
     {
-        let patch = plan.patch(for: input).contents(of: request.patchFolder ?? "")
+        let patch = report.patch(for: input).contents(of: request.patchFolder ?? "")
         let files = patch.files + [gate.gate.policyFile]
-        let changed = try PatchFolder.withTemporary(files) { folder in
-            var texts: [String: String] = [:]
+        let patched = try PatchFolder.withTemporary(files) { folder in
+            var renderedCharts: [String: String] = [:]
             if let chart = input.chart, let values = files.first(where: { $0.path == PatchIndex.valuesName }) {
-                texts[chart.name] = try chart.render(extraValues: values.text)
+                renderedCharts[chart.name] = try chart.render(extraValues: values.text)
             }
-            return try input.replacing(paths: input.paths + [folder]).read(with: texts)
+            return try input.replacing(paths: input.paths + [folder]).read(with: renderedCharts)
         }
-        let proof = try gate.prove(changed.model)
+        let proof = try gate.prove(patched.model)
         guard proof.shortfall == nil else { return proof.shortfall }
         answer.accept(proof)
         answer.result.answer =
-            "\(loaded.model.name) meets the goal with \(Phrase.count(plan.plan.steps.count, "change"))."
-        answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
+            "\(loaded.model.name) meets the goal with \(Phrase.count(report.plan.steps.count, "change"))."
+        answer.result.changes = report.fixes.map { .init(title: $0.title, apply: $0.apply) }
         answer.result.notes +=
-            plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.roleDriftNotes(of: changed.model)
+            report.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.roleDriftNotes(of: patched.model)
         answer.files = files
         answer.instructions = patch.summary
         return nil

@@ -6,11 +6,12 @@ import Wording
 
 /// `--fail-on`, `--accept` and `--policy` of `diff`.
 package struct DiffGate {
+    /// A condition's outcome, and the evidence for it in words.
     private typealias Judgement = (verdict: OverviewResult.Condition.Outcome, found: String)
 
     private(set) var failsOnWorse: Bool = false
-    /// The most downtime that the rollout may have, s.
-    private var limit: Double?
+    /// The most downtime that the rollout may have, in seconds; nil for no limit.
+    private var downtimeLimit: Double?
     /// The longest that a client library may wait in the rollout, and in the planned events afterwards; ns.
     private(set) var clientLimit: Int64?
     /// The presets of `--client`.
@@ -30,8 +31,9 @@ package struct DiffGate {
         policyGate = try Gate(nil, file: policy).accepting(accept)
         vouching.acceptedLostKeys = policyGate.acceptedLostKeys
         vouching.vouched = policyGate.vouched
+        // A policy without --fail-on implies --fail-on worse.
         failsOnWorse = policy != nil && failOn.isEmpty
-        var limits = policyGate.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
+        var rolloutLimits = policyGate.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
         var clientLimits = [policyGate.clientLimit].compactMap(\.self)
         // A comma before a digit is a decimal comma, not a separator.
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
@@ -39,7 +41,7 @@ package struct DiffGate {
             if word == "worse" {
                 failsOnWorse = true
             } else if let limit = Self.duration(in: word, after: "rollout:") {
-                limits.append(limit)
+                rolloutLimits.append(limit)
             } else if let limit = Self.duration(in: word, after: "clients:") {
                 clientLimits.append(limit)
             } else {
@@ -48,7 +50,7 @@ package struct DiffGate {
                         + "clients:5s, or several with commas between them")
             }
         }
-        limit = limits.min().map { Double($0) / 1e9 }
+        downtimeLimit = rolloutLimits.min().map { Double($0) / 1e9 }
         clientLimit = clientLimits.min()
         arguments = accept.flatMap { ["--accept", $0] }
         if let policy { arguments += ["--policy", policy] }
@@ -61,10 +63,10 @@ package struct DiffGate {
         return DurationText.nanoseconds(String(word.dropFirst(prefix.count)))
     }
 
-    /// The same gate without a policy's limit for the rollout.
+    /// The same gate without its time limits, for comparisons that have no rollout.
     package var forEndStates: DiffGate {
         var gate = self
-        gate.limit = nil
+        gate.downtimeLimit = nil
         gate.clientLimit = nil
         return gate
     }
@@ -99,15 +101,16 @@ package struct DiffGate {
 
     /// Nil if there is no gate.
     func judge(_ result: DiffResult) -> OverviewResult.Gate? {
-        guard limit != nil || clientLimit != nil else { return failsOnWorse ? .init(result.conditions) : nil }
+        guard downtimeLimit != nil || clientLimit != nil else { return failsOnWorse ? .init(result.conditions) : nil }
+        // A cluster that the change deletes ("gone") counts even without --fail-on worse.
         var conditions = result.conditions.filter { failsOnWorse || $0.id == "gone" }
         for cluster in result.clusters {
-            if let limit {
-                let (verdict, found) = Self.judge(cluster, within: limit)
+            if let downtimeLimit {
+                let (verdict, found) = Self.judgeRollout(of: cluster, within: downtimeLimit)
                 conditions.append(
                     OverviewResult.Condition(
                         id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
-                        allowed: "\(Digits.shortest(limit, 3)) s of downtime"))
+                        allowed: "\(Digits.shortest(downtimeLimit, 3)) s of downtime"))
             }
             if let clientLimit = clientLimit.map({ Double($0) / 1e9 }) {
                 let (verdict, found) = Self.judgeClients(of: cluster, within: clientLimit)
@@ -122,21 +125,24 @@ package struct DiffGate {
     }
 
     private static func judgeClients(of cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
-        let servers = judge(cluster, within: .infinity)
-        guard let rollout = cluster.rollout, servers.verdict != .failed else { return servers }
+        // Without a downtime limit, this only checks that the rollout itself succeeds.
+        let rolloutJudgement = judgeRollout(of: cluster, within: .infinity)
+        guard let rollout = cluster.rollout, rolloutJudgement.verdict != .failed else { return rolloutJudgement }
         guard let waits = rollout.clients else { return (.undecided, "no clients were simulated in this rollout") }
-        let slow = waits.filter { ($0.seconds ?? .infinity) > limit }.map {
+        let slowClients = waits.filter { ($0.seconds ?? .infinity) > limit }.map {
             "\($0.client) \(ClientWaitText.time($0.seconds))"
         }
         // One slow library fails the gate, even if other libraries are unknown.
-        guard let coversAllClients = rollout.coversAllClients, coversAllClients || !slow.isEmpty else {
+        guard let coversAllClients = rollout.coversAllClients, coversAllClients || !slowClients.isEmpty else {
             return (.undecided, "the input does not show all libraries in use, so name them with --client")
         }
-        guard slow.isEmpty else { return (.failed, "clients wait longer: \(slow.joined(separator: ", "))") }
-        return servers.verdict == .passed ? (.passed, "no client waits longer") : servers
+        guard slowClients.isEmpty else {
+            return (.failed, "clients wait longer: \(slowClients.joined(separator: ", "))")
+        }
+        return rolloutJudgement.verdict == .passed ? (.passed, "no client waits longer") : rolloutJudgement
     }
 
-    private static func judge(_ cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
+    private static func judgeRollout(of cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
         if let harm = cluster.fields?.first(where: { $0.class == .harmful }) {
             return (.failed, "\(harm.object): \(harm.reason)")
         }

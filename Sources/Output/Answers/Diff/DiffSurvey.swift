@@ -20,19 +20,21 @@ import SystemModel
 package struct DiffSurvey {
     struct Comparison {
         var clusters: [DiffResult.Cluster] = []
-        /// Clusters that only one side has.
+        /// The names of the clusters that only the old version has.
         var gone: [String] = []
+        /// The names of the clusters that only the new version has.
         var added: [String] = []
         var overviews: [OverviewResult] = []
         /// Nil if the input shows the roles.
         var roles: RoleSource?
+        /// The output of `--patch`, if a plan was made.
         var folder: ChangeFolder?
     }
 
     /// The overview of the old or the new version, and its clusters.
     private typealias Version = (overview: OverviewResult, clusters: [DiffSide])
 
-    /// The input of the options has the files that both sides share.
+    /// `options.input` has the files that both versions share (`--on`).
     private(set) var options: StudyOptions
     /// The old and the new version. If there is only the new one, it is compared with the shared files.
     let sides: [String]
@@ -40,6 +42,7 @@ package struct DiffSurvey {
     package var chart: ChartSource?
     package var isStrict = false
     package var gate = DiffGate()
+    /// True with `--patch`.
     package var makesPlan: Bool = false
     /// The number of shards after the plan; nil if it follows from the number of pods.
     package var shards: Int?
@@ -55,6 +58,7 @@ package struct DiffSurvey {
         var survey = self
         survey.chart?.files = options.input.files
         var secondRenderings: [[ListedObject]] = []
+        // With a chart, render it for each values file, and use the rendering's name in place of a path.
         let paths = try sides.map { side in
             guard var chart else { return side }
             chart.valuesFiles.append(side)
@@ -90,20 +94,21 @@ package struct DiffSurvey {
     /// cases, each version is simulated on its own or read from a saved overview.
     private func comparison(of arguments: [String]) throws -> Comparison {
         let sharedPaths = options.input.paths
-        let old = Array(arguments.dropLast())
-        var new = Array(arguments.suffix(1))
-        let savedOld = try old.first.flatMap(Self.savedOverview)
-        let savedNew = try new.first.flatMap(Self.savedOverview)
-        let plan = ChangeFolder.plan(in: new[0])
+        let oldPaths = Array(arguments.dropLast())
+        var newPaths = Array(arguments.suffix(1))
+        let savedOld = try oldPaths.first.flatMap(Self.savedOverview)
+        let savedNew = try newPaths.first.flatMap(Self.savedOverview)
+        let plan = ChangeFolder.plan(in: newPaths[0])
         // A folder that `diff --patch` wrote has the changed manifests in a single file.
-        let isChangeFolder = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])
-        if isChangeFolder { new = ["\(new[0])/\(ChangeFolder.manifestName)"] }
-        let isPatch = new.allSatisfy(PatchIndex.isPatch)
+        let isChangeFolder = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(newPaths[0])
+        if isChangeFolder { newPaths = ["\(newPaths[0])/\(ChangeFolder.manifestName)"] }
+        let isPatch = newPaths.allSatisfy(PatchIndex.isPatch)
         if savedOld == nil, isPatch {
             // A patch is incomplete by itself, so it is read on top of the old files.
-            new = old + new
+            newPaths = oldPaths + newPaths
         } else if savedOld == nil, savedNew == nil,
-            var change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChangeFolder)
+            var change = try PlannedChange(
+                on: options.input.forReader, old: oldPaths, new: newPaths, isPartial: isChangeFolder)
         {
             change.reader = AlternativeReader.read(_:)
             return try RolloutSurvey(change: change, survey: self, plan: isChangeFolder ? plan : nil).comparison()
@@ -116,9 +121,10 @@ package struct DiffSurvey {
             if let saved { return (saved, saved.clusters.map { DiffSide(overview: $0) }) }
             return try simulate(sharedPaths + paths, comparedWith: otherPaths.map { sharedPaths + $0 })
         }
-        let oldVersion = try version(old, saved: savedOld, otherPaths: savedNew == nil ? new : nil)
-        let newVersion = try version(new, saved: savedNew, otherPaths: savedOld == nil ? old : nil)
+        let oldVersion = try version(oldPaths, saved: savedOld, otherPaths: savedNew == nil ? newPaths : nil)
+        let newVersion = try version(newPaths, saved: savedNew, otherPaths: savedOld == nil ? oldPaths : nil)
         var comparison = try pairing(oldVersion.clusters, newVersion.clusters) { diff, before, after in
+            // A patch folder has its own plan, and two dumps imply no rollout, so no merge is simulated.
             guard !isPatch, !after.isOtherDump(than: before) else {
                 diff.affectsServers = nil
                 diff.rollout = plan.map(RolloutResult.init)
@@ -185,28 +191,29 @@ package struct DiffSurvey {
         return survey
     }
 
+    /// Returns the report, or throws if it was interrupted.
     static func complete(_ report: OverviewReport) throws -> OverviewReport {
         guard report.isComplete else { throw Interrupted() }
         return report
     }
 
-    private func simulate(_ paths: [String], comparedWith other: [String]?) throws -> Version {
+    private func simulate(_ paths: [String], comparedWith otherPaths: [String]?) throws -> Version {
         let survey = overviewSurvey(of: paths)
-        let reports = try survey.choices.map { sets in
-            let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: sets))
+        let reports = try survey.choices.map { statefulSetNames in
+            let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: statefulSetNames))
             var reporter = WarningReporter(host: options.host)
             var loaded = try reporter.readForSimulation(input)
             // Without Node objects, the workers are inferred from the placement rules. Changing those rules does not
             // change the real workers, so this version also gets the workers that are assumed for the other one.
-            if Self.assumedWorkers(of: loaded) != nil, let other,
-                let otherModel = try? AlternativeReader.read(input.replacing(paths: other).forReader),
+            if Self.assumedWorkers(of: loaded) != nil, let otherPaths,
+                let otherModel = try? AlternativeReader.read(input.replacing(paths: otherPaths).forReader),
                 let workers = Self.assumedWorkers(of: otherModel)
             {
                 var withWorkers = input.forReader
                 withWorkers.context = .assuming(workers)
                 loaded = try AlternativeReader.read(withWorkers).withDataset
             }
-            return try Self.complete(survey.report(of: loaded, sets: sets))
+            return try Self.complete(survey.report(of: loaded, sets: statefulSetNames))
         }
         return (survey.result(of: reports), reports.map(DiffSide.init))
     }
@@ -219,7 +226,7 @@ package struct DiffSurvey {
         return deployment.objects.nodes
     }
 
-    /// Nil if the file is not a result; it may hold Kubernetes objects.
+    /// Reads the saved JSON of `rehearse CLUSTER`. Nil if the file is not a Rehearse result; throws for other results.
     private static func savedOverview(_ path: String) throws -> OverviewResult? {
         guard path.lowercased().hasSuffix(".json"), let bytes = FileManager.default.contents(atPath: path),
             let json = try? JSONValue(parsing: Array(bytes)[...]), let header = try? json.decoded(as: ResultHeader.self)

@@ -4,6 +4,10 @@ import Survival
 import Wording
 
 /// The events that differ between two overviews of a cluster.
+///
+/// An event that both sides simulated is compared by `isWorse`, and then by `newDrift`. Other events are compared by
+/// their verdicts, or count as possible on one side only. Times are in ms, and `ends == .alone` means that the cluster
+/// recovers without help.
 package struct OverviewDifference {
     private typealias Event = ClusterOverview.Event
     private typealias Change = DiffResult.Change
@@ -11,8 +15,9 @@ package struct OverviewDifference {
     private static let negligibleMilliseconds: Double = 1000
 
     package let changes: [DiffResult.Change]
+    /// The number of events that are neither better nor worse.
     package let unchanged: Int
-    /// Unchanged events after which writes don't resume by themselves.
+    /// The number of unchanged events after which writes don't resume by themselves.
     package let stillDown: Int
 
     /// The unchanged events in words.
@@ -68,17 +73,17 @@ package struct OverviewDifference {
 
     /// The change of a verdict that is not simulated on both sides, such as that of the only zone.
     private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
-        func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
-        guard let before = kind(old), let after = kind(new),
-            let from = before.verdict.verdict, let to = after.verdict.verdict
+        func entry(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
+        guard let before = entry(old), let after = entry(new),
+            let oldOutcome = before.verdict.verdict, let newOutcome = after.verdict.verdict
         else { return nil }
         let hasRemark = before.remark != nil || after.remark != nil
-        let isZoneChange = id == FaultKind.loseZone.rawValue && (to != .fails || from == .survives)
-        guard hasRemark || isZoneChange, let isWorse = to.isWorse(than: from) else { return nil }
+        let isZoneChange = id == FaultKind.loseZone.rawValue && (newOutcome != .fails || oldOutcome == .survives)
+        guard hasRemark || isZoneChange, let isWorse = newOutcome.isWorse(than: oldOutcome) else { return nil }
         var change = Change(
             id: id, words: id, verdict: isWorse ? .worse : .better,
-            before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
-        if to == .undecided { change.becomesUndecided = true }
+            before: before.remark ?? oldOutcome.rawValue, after: after.remark ?? newOutcome.rawValue)
+        if newOutcome == .undecided { change.becomesUndecided = true }
         return change
     }
 
@@ -106,6 +111,7 @@ package struct OverviewDifference {
             undecided: event.isUndecided)
     }
 
+    /// The event's description. An asterisk marks an undecided event.
     private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
 
     private static func change(from old: Event, to new: Event, countsLostKeys: Bool) -> Change? {
@@ -155,13 +161,16 @@ package struct OverviewDifference {
     /// True if `new` is worse, and false if it is better. Nil if the verdict is the same, and the downtime differs only
     /// by chance or very little. The criteria are tried in order of importance.
     private static func isWorse(_ new: Event, than old: Event, countsLostKeys: Bool) -> Bool? {
-        func rank(_ event: Event) -> Int {
-            // Results of earlier releases count an undecided event as OK. Drift is compared separately.
+        func statusSeverity(_ event: Event) -> Int {
+            // Role drift is compared separately, by `newDrift`.
             var status = event.status
             if event.onlyDrifts == true { status = event.isUndecided ? .unknown : .ok }
             // The default limit follows the node timeout, and the same downtime is no worse against a lower limit.
-            let isOverOneLimitOnly = event.downtime.p99.map { $0 > event.limit && $0 <= max(old.limit, new.limit) }
+            let isOverOneLimitOnly = event.downtime.p99.map { p99 in
+                p99 > event.limit && p99 <= max(old.limit, new.limit)
+            }
             if status == .warn, isOverOneLimitOnly == true { status = event.isUndecided ? .unknown : .ok }
+            // Results of earlier releases have no verdict, and count an undecided event as OK.
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // "Close to the limit" counts as OK, because a single slow run can make that difference.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
@@ -179,11 +188,12 @@ package struct OverviewDifference {
         if countsLostKeys, losesMoreKeys(old, than: new), new.ends == old.ends { return false }
         if isSlower(new, than: old) { return true }
         if isSlower(old, than: new) { return false }
-        if rank(old) != rank(new) { return rank(new) > rank(old) }
+        if statusSeverity(old) != statusSeverity(new) { return statusSeverity(new) > statusSeverity(old) }
         if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
         return nil
     }
 
+    /// The event's outcome in words, for the before and after columns.
     private static func phrase(_ event: Event) -> String {
         // Writes continue while kubectl waits.
         if event.ends == .never { return "it never ends" }
@@ -192,10 +202,11 @@ package struct OverviewDifference {
         if event.ends == .alone, p99 != p50 { time += " (p99 \(p99))" }
         if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
         if event.ends != .alone, losesKeysInMostRuns(event) { return "\(time); keys are lost" }
-        let fraction = event.withoutReplica.value ?? 0
+        let fractionWithoutReplica = event.withoutReplica.value ?? 0
         var text = time
-        if fraction > 0.05 {
-            let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
+        if fractionWithoutReplica > 0.05 {
+            let runs =
+                fractionWithoutReplica > 0.95 ? "" : "in \(Int((10 * fractionWithoutReplica).rounded())) of 10 runs "
             text += "; \(runs)a shard is left without a replica"
         }
         if event.verdict.verdict == .undecided { text += "; undecided" }

@@ -30,17 +30,17 @@ struct RolloutSurvey {
 
     /// Compares each cluster of the dump before and after the change. With `--patch`, it also plans a safe rollout.
     func comparison() throws -> DiffSurvey.Comparison {
-        let old = survey.overviewSurvey(of: change.live + change.old)
-        let new = survey.overviewSurvey(of: change.live + change.new)
+        let oldSurvey = survey.overviewSurvey(of: change.live + change.old)
+        let newSurvey = survey.overviewSurvey(of: change.live + change.new)
         var comparison = DiffSurvey.Comparison()
         var reports: (old: [OverviewReport], new: [OverviewReport]) = ([], [])
         var reporter = WarningReporter(host: survey.options.host)
-        let choices = old.choices
-        for sets in choices {
-            let overrides = old.overrides(choosing: sets)
+        let choices = oldSurvey.choices
+        for statefulSetNames in choices {
+            let overrides = oldSurvey.overrides(choosing: statefulSetNames)
             let today = try change.before(overrides: overrides).withDataset
-            let query = RoleNotice("diff", today, arguments: [], settings: []).source.query
-            comparison.roles = comparison.roles ?? DiffSurvey.roles(query: query, use: "and add --on nodes.txt")
+            let rolesQuery = RoleNotice("diff", today, arguments: [], settings: []).source.query
+            comparison.roles = comparison.roles ?? DiffSurvey.roles(query: rolesQuery, use: "and add --on nodes.txt")
             let workloads = ClusterState(today.model).kubernetes?.roster.sets ?? []
             if try change.deletes(workloads, of: today.owner) {
                 comparison.gone.append(workloads.map(\.name).joined(separator: "+"))
@@ -55,7 +55,7 @@ struct RolloutSurvey {
             if change.summary != nil {
                 study = MergeStudy(from: today, to: versions.new, fields: fields, clients: survey.gate.clients)
             }
-            var (cluster, before, after) = try compare(versions, study, fields, sets: sets)
+            var (cluster, before, after) = try compare(versions, study, fields, sets: statefulSetNames)
             if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
                 guard comparison.folder == nil else {
@@ -75,14 +75,16 @@ struct RolloutSurvey {
             reports.new.append(after)
         }
         if choices.count > 1 {
-            comparison.added = new.choices.filter { !choices.contains($0) }.compactMap { $0?.joined(separator: "+") }
+            comparison.added = newSurvey.choices.filter { !choices.contains($0) }.compactMap {
+                $0?.joined(separator: "+")
+            }
         }
-        comparison.overviews = [old.result(of: reports.old), new.result(of: reports.new)]
+        comparison.overviews = [oldSurvey.result(of: reports.old), newSurvey.result(of: reports.new)]
         return comparison
     }
 
-    /// If an operator or a Job changes the shards, today's roles say nothing about the result. Both sides are then
-    /// read without them.
+    /// Reads the cluster before and after the change. If an operator or a Job changes the shards, today's roles don't
+    /// apply to the result, so both versions are read without them.
     private func endStates(of today: LoadedModel, _ overrides: [String]) throws -> EndStates {
         var withoutRoles = change
         withoutRoles.ignoresServers = true
@@ -104,6 +106,7 @@ struct RolloutSurvey {
         }
         let effort = survey.options.effort()
         let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
+        // Without a plan, Kubernetes restarts each StatefulSet whose pod template changes.
         func restarts(_ set: StatefulSet) -> Bool { planned == nil && study?.templates.contains(set.name) == true }
         let rollout = Rollout(of: versions.new, restarting: restarts)
         // The same restart without the change.
@@ -167,13 +170,13 @@ struct RolloutSurvey {
             guard stateToday.verdict(of: kind).isSurvival, !verdict.isSurvival, !diff.isWorse(kind.rawValue) else {
                 continue
             }
-            let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
-            let outlook = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
+            let frequencyText = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
+            let outlook = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(frequencyText)"
             let risk = "The loss of a \(domainNoun) is survived today. After the restart, \(outlook)."
-            let isRiskOfAnyRestart = plainRestart.map { old in
-                let severity = old.state.verdict(of: kind).severity
+            let isRiskOfAnyRestart = plainRestart.map { restart in
+                let severity = restart.state.verdict(of: kind).severity
                 if severity != verdict.severity { return severity > verdict.severity }
-                return verdict.harm == nil || rollout.probability <= old.probability + Self.probabilityTolerance
+                return verdict.harm == nil || rollout.probability <= restart.probability + Self.probabilityTolerance
             }
             if isRiskOfAnyRestart == true {
                 diff.notes.append("\(risk) Any restart has that risk, with or without this change.")
@@ -181,7 +184,7 @@ struct RolloutSurvey {
                 diff.changes.append(
                     DiffResult.Change(
                         id: kind.rawValue, words: "a \(domainNoun) dies", verdict: .worse, before: "survived today",
-                        after: "\(harm.phrase), after \(rollouts)"))
+                        after: "\(harm.phrase), after \(frequencyText)"))
             } else {
                 diff.unknown.append("\(risk) Run rehearse CLUSTER on a new dump after the rollout.")
             }

@@ -8,11 +8,12 @@ import Scenarios
 package import SystemModel
 import Wording
 
-/// Runs two models with the same random numbers.
+/// `compare-models`: runs scenarios on two models with the same random numbers, which reduces the noise in their
+/// differences.
 package struct ModelComparisonRequest {
     private let options: StudyOptions
-    private let first: String
-    private let second: String
+    private let firstName: String
+    private let secondName: String
     private let scenario: String?
 
     /// - Parameters:
@@ -22,21 +23,22 @@ package struct ModelComparisonRequest {
     package init(_ options: StudyOptions, names: (String, String), scenario: String?) {
         self.options = options
         self.scenario = scenario
-        (first, second) = names
+        firstName = names.0
+        secondName = names.1
     }
 
     package func answer(statistics: [Statistic], plan: RunCountPlan) throws -> Answer<ModelComparisonResult> {
-        let one = try load(options.input.paths[0])
-        let other = try load(options.input.paths[1])
-        let names = try scenarioNames(one, other)
-        options.host.willSimulate(context: "It happened with \(first) or \(second) and seed \(options.seed).")
+        let first = try load(options.input.paths[0])
+        let second = try load(options.input.paths[1])
+        let names = try scenarioNames(first, second)
+        options.host.willSimulate(context: "It happened with \(firstName) or \(secondName) and seed \(options.seed).")
         var comparisons: [ModelComparison] = []
         for name in names where !options.host.isInterrupted {
-            if let comparison = try compare(name, one, other, statistics, plan) { comparisons.append(comparison) }
+            if let comparison = try compare(name, first, second, statistics, plan) { comparisons.append(comparison) }
         }
         let report = ModelComparisonReport(
-            first: first, second: second, differences: ModelDifference.all(one.loaded, other.loaded),
-            comparisons: comparisons, seed: options.seed, envelope: try envelope(one, other, statistics, plan))
+            first: firstName, second: secondName, differences: ModelDifference.all(first.loaded, second.loaded),
+            comparisons: comparisons, seed: options.seed, envelope: try envelope(first, second, statistics, plan))
         let isComplete = comparisons.count == names.count && comparisons.allSatisfy(\.result.isComplete)
         if !isComplete {
             options.host.report(
@@ -68,13 +70,13 @@ package struct ModelComparisonRequest {
     }
 
     private func envelope(
-        _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: RunCountPlan
+        _ first: Side, _ second: Side, _ statistics: [Statistic], _ plan: RunCountPlan
     ) throws -> ResultEnvelope {
-        let names = try scenarioNames(one, other)
-        let inputs = one.inputFiles(scenarios: names) + other.inputFiles(scenarios: names)
-        let others = other.loaded.assumptions.filter { !one.loaded.assumptions.contains($0) }
-        let assumptions = one.loaded.assumptions + others
-        var arguments = [first, second] + options.input.demandOption
+        let names = try scenarioNames(first, second)
+        let inputs = first.inputFiles(scenarios: names) + second.inputFiles(scenarios: names)
+        let assumptionsOnlyOfSecond = second.loaded.assumptions.filter { !first.loaded.assumptions.contains($0) }
+        let assumptions = first.loaded.assumptions + assumptionsOnlyOfSecond
+        var arguments = [firstName, secondName] + options.input.demandOption
         if let scenario { arguments += ["--scenario", scenario] }
         for statistic in statistics { arguments += ["--statistic", "\(statistic)"] }
         arguments += plan.arguments + ["--seed", "\(options.seed)"]
@@ -82,13 +84,14 @@ package struct ModelComparisonRequest {
             "compare-models", arguments: arguments,
             inputs: inputs, settings: options.input.overrides,
             assumptions: Assumption.Kind.allCases.flatMap { kind in assumptions.filter { $0.kind == kind } },
-            evidence: SimulatorLimitations.evidence(for: one.loaded.model))
+            evidence: SimulatorLimitations.evidence(for: first.loaded.model))
     }
 
-    private func scenarioNames(_ one: Side, _ other: Side) throws -> [String] {
+    /// The requested scenario, or else those that both models define, or else the first model's default.
+    private func scenarioNames(_ first: Side, _ second: Side) throws -> [String] {
         if let scenario { return [scenario] }
-        let common = one.loaded.ownScenarioNames.filter { other.loaded.ownScenarioNames.contains($0) }
-        return common.isEmpty ? [one.loaded.firstScenario] : common
+        let common = first.loaded.ownScenarioNames.filter { second.loaded.ownScenarioNames.contains($0) }
+        return common.isEmpty ? [first.loaded.firstScenario] : common
     }
 
     /// One scenario for each model. Rolling restarts and drains are observed until they finish in both, as in `run`.
@@ -102,11 +105,11 @@ package struct ModelComparisonRequest {
         return scenarios
     }
 
-    /// Nil if nothing was run before an interruption.
+    /// Runs one scenario on both models. Nil if an interruption left either model without results.
     private func compare(
-        _ name: String, _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: RunCountPlan
+        _ name: String, _ first: Side, _ second: Side, _ statistics: [Statistic], _ plan: RunCountPlan
     ) throws -> ModelComparison? {
-        let alternatives = try zip([one, other], scenarios(named: name, [one, other])).map { side, scenario in
+        let alternatives = try zip([first, second], scenarios(named: name, [first, second])).map { side, scenario in
             Alternative(
                 name: side.input.name, values: [side.input.name], model: side.loaded.model, scenario: scenario)
         }
@@ -114,12 +117,12 @@ package struct ModelComparisonRequest {
             alternatives: alternatives,
             statistics: statistics.isEmpty ? ComparedStatistics.usual(alternatives, grid: false) : statistics,
             plan: plan, seed: UInt64(options.seed))
-        var bar = options.host.progress(total: plan.fixedCount.map { 2 * $0 }, unit: "run")
-        bar?.label = name
+        var progressBar = options.host.progress(total: plan.fixedCount.map { 2 * $0 }, unit: "run")
+        progressBar?.label = name
         let result = try sweep.run(
             threads: options.threads, shouldStop: options.shouldStop,
-            onProgress: { alternative, runs in bar?.show(runs, inPart: alternative, size: plan.fixedCount) })
-        bar?.clear()
+            onProgress: { alternative, runs in progressBar?.show(runs, inPart: alternative, size: plan.fixedCount) })
+        progressBar?.clear()
         guard result.findings.count == 2 else { return nil }
         return ModelComparison(
             scenario: name, question: alternatives[0].scenario.question,

@@ -9,13 +9,15 @@ package import Scenarios
 import Studies
 package import SystemModel
 
-/// A sweep compares a scenario across combinations of settings, its alternatives. This request has read the model of
-/// each one. It can run in this process, or be split into parts that run elsewhere.
+/// A sweep runs one scenario for each combination of some settings. A `Factor` is one varied setting (`--vary`), and an
+/// `Alternative` is one combination. The initializer reads the model of every alternative. The sweep can then run in
+/// this process, or be split into parts that run elsewhere.
 package struct SweepRequest {
-    /// The name as given, because a shipped model may have another path where the parts of a sweep run.
+    /// The model argument as the user typed it. It is not resolved to a path, which may differ on other hosts.
     package let model: String
     /// The options that add files to the model.
     package let modelOptions: [String]
+    /// The name of the loaded model, for display.
     let modelName: String
     let engine: String
     package let scenario: String
@@ -32,17 +34,18 @@ package struct SweepRequest {
     ///   - model: the name as given.
     ///   - baseline: the alternative to compare the others with; nil for the first.
     package init(
-        _ options: StudyOptions, model: String, scenario name: String?, factors: [Factor],
-        statistics chosen: [Statistic],
+        _ options: StudyOptions, model: String, scenario scenarioName: String?, factors: [Factor],
+        statistics requestedStatistics: [Statistic],
         expectations: [ForecastExpectation], plan: RunCountPlan, baseline: String?
     ) throws {
         self.model = model
         overrides = options.input.overrides
         self.factors = factors
-        var (alternatives, first, digest) = try SweepRequest.alternatives(options.input, scenario: name, factors)
-        loaded = first
+        var (alternatives, firstModel, digest) = try SweepRequest.alternatives(
+            options.input, scenario: scenarioName, factors)
+        loaded = firstModel
         modelOptions = options.input.demandOption
-        if let horizon = SweepRequest.horizon(of: alternatives, first, options.effort()) {
+        if let horizon = SweepRequest.horizon(of: alternatives, firstModel, options.effort()) {
             for index in alternatives.indices { alternatives[index].scenario.horizon = horizon }
             digest.add(line: "watched for \(horizon) ns")
         }
@@ -52,7 +55,8 @@ package struct SweepRequest {
         engine = alternatives[0].model.engine.rawValue
         sweep = Sweep(
             alternatives: alternatives,
-            statistics: chosen.isEmpty ? ComparedStatistics.usual(alternatives, grid: factors.count > 1) : chosen,
+            statistics: requestedStatistics.isEmpty
+                ? ComparedStatistics.usual(alternatives, grid: factors.count > 1) : requestedStatistics,
             expectations: expectations, plan: plan, seed: UInt64(options.seed),
             baseline: try SweepRequest.baseline(baseline, alternatives))
         self.digest = SweepRequest.digest(digest, sweep)
@@ -85,25 +89,26 @@ package struct SweepRequest {
         _ base: ClusterInput, scenario: String?, _ factors: [Factor]
     ) throws -> (alternatives: [Alternative], first: LoadedModel, digest: InputDigest) {
         var alternatives: [Alternative] = []
-        var first: LoadedModel?
+        var firstModel: LoadedModel?
         var digest = InputDigest()
         var reporter = WarningReporter(host: base.host)
         for values in Grid.combinations(of: factors.map(\.values)) {
             let settings = zip(factors, values).map { factor, value in "\(factor.key)=\(value)" }
             let input = base.replacing(overrides: base.overrides + settings)
             let loaded = try reporter.readForSimulation(input, scenario: scenario)
-            let found = try input.scenario(scenario, of: loaded)
-            if first == nil {
-                first = loaded
-                digest = InputDigest(loaded.inputFiles(scenario: found.name), settings: [])
+            let resolvedScenario = try input.scenario(scenario, of: loaded)
+            if firstModel == nil {
+                firstModel = loaded
+                digest = InputDigest(loaded.inputFiles(scenario: resolvedScenario.name), settings: [])
             }
-            for text in input.overrides { digest.add(line: "set \(text)") }
+            for setting in input.overrides { digest.add(line: "set \(setting)") }
             alternatives.append(
                 Alternative(
-                    name: settings.joined(separator: ", "), values: values, model: loaded.model, scenario: found))
+                    name: settings.joined(separator: ", "), values: values, model: loaded.model,
+                    scenario: resolvedScenario))
         }
-        guard let first else { throw UsageError("--vary KEY=VALUES has no values: there is nothing to compare") }
-        return (alternatives, first, digest)
+        guard let firstModel else { throw UsageError("--vary KEY=VALUES has no values: there is nothing to compare") }
+        return (alternatives, firstModel, digest)
     }
 
     /// The equivalent command line, whether the settings came from options or from a file.
@@ -123,6 +128,7 @@ package struct SweepRequest {
         ResultEnvelope("sweep", arguments: arguments, loaded: loaded, scenario: scenario, settings: overrides)
     }
 
+    /// The index of the named alternative, ignoring spaces; 0 if no name is given.
     private static func baseline(_ name: String?, _ alternatives: [Alternative]) throws -> Int {
         guard let name else { return 0 }
         func withoutSpaces(_ text: String) -> String { text.filter { $0 != " " } }
@@ -146,12 +152,13 @@ package struct SweepRequest {
 
 /// The statistics that are compared by default.
 enum ComparedStatistics {
-    /// A grid has large tables, so it gets only the two most common statistics.
+    /// `grid` is true if several settings vary. That gives large tables, so only two statistics are used.
     static func usual(_ alternatives: [Alternative], grid: Bool) -> [Statistic] {
-        let event = { (quantity: Quantity) in Statistic.probability(RunEvent(quantity, .holds(true))) }
-        if grid { return [.quantile(.anySlotUnserved, 0.99), event(.promoted)] }
+        let probabilityOf = { (quantity: Quantity) in Statistic.probability(RunEvent(quantity, .holds(true))) }
+        if grid { return [.quantile(.anySlotUnserved, 0.99), probabilityOf(.promoted)] }
         var statistics: [Statistic] = [
-            event(.promoted), event(.recovered), .quantile(.anySlotUnserved, 0.5), .quantile(.anySlotUnserved, 0.99),
+            probabilityOf(.promoted), probabilityOf(.recovered), .quantile(.anySlotUnserved, 0.5),
+            .quantile(.anySlotUnserved, 0.99),
         ]
         let hasWrites = alternatives.contains { $0.model.environment.load > 0 }
         if hasWrites { statistics.append(.mean(.figure(.writesLost))) }

@@ -10,7 +10,11 @@ import Studies
 import SystemModel
 
 /// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.
+///
+/// The simulation's durations are in ns, and the result's are in ms. A "share" is a fraction of the runs.
 extension ForecastReport {
+    private static let millisecondsPerNanosecond: Double = 1e-6
+
     package var result: RunResult {
         let probabilities = RunResult.Probabilities(
             promoted: share(forecast.promoted), recovered: share(forecast.recovered),
@@ -27,7 +31,9 @@ extension ForecastReport {
             outage: outages,
             obstacles: forecast.obstacles.map { .init(why: $0.obstacle.rawValue, share: share($0.share)) },
             shards: shards,
-            figures: FigureSpreads { spread(forecast[$0], scale: $0.kind == .duration ? 1e-6 : 1) },
+            figures: FigureSpreads { figure in
+                spread(forecast[figure], scale: figure.kind == .duration ? Self.millisecondsPerNanosecond : 1)
+            },
             milestones: OrderedMap(forecast.stages.map { ($0.milestone.name, times(of: $0)) }),
             cases: exampleRuns,
             placement: placement, related: related, remains: remainingProblem.map(summary),
@@ -52,9 +58,9 @@ extension ForecastReport {
 
     /// `min-replicas-to-write`; nil if it is disabled.
     private var minReplicas: Int? {
-        let wanted = model.conf.minReplicasToWrite
-        let lag = model.conf.minReplicasMaxLagSeconds
-        return wanted > 0 && lag > 0 ? Int(wanted) : nil
+        let required = model.conf.minReplicasToWrite
+        let maxLagSeconds = model.conf.minReplicasMaxLagSeconds
+        return required > 0 && maxLagSeconds > 0 ? Int(required) : nil
     }
 
     private var dataset: RunResult.Keys? {
@@ -78,6 +84,7 @@ extension ForecastReport {
 
     // MARK: Final state
 
+    /// The problem that remains at the end. The number of damaged runs is left out if all runs are damaged.
     private func summary(of remains: EndState) -> RunResult.Remains {
         let damagedRuns = (0..<table.count).count { !table[$0].recovered || !table[$0].missing.isEmpty }
         return RunResult.Remains(
@@ -111,9 +118,10 @@ extension ForecastReport {
     private func times(of stage: Forecast.Stage) -> RunResult.MilestoneTimes {
         let never = Spread(mean: nil, p50: nil, p90: nil, p95: nil, p99: nil)
         return RunResult.MilestoneTimes(
-            count: stage.count, spread: stage.spread.map { spread($0, scale: 1e-6) } ?? never)
+            count: stage.count, spread: stage.spread.map { spread($0, scale: Self.millisecondsPerNanosecond) } ?? never)
     }
 
+    /// The mean and the percentiles with their confidence intervals, each multiplied by `scale`.
     private func spread(_ spread: Forecast.Spread, scale: Double) -> Spread {
         func value(_ estimate: Estimate) -> Double? { (estimate.value * scale).finite(decimals: 3) }
         func bounds(_ estimate: Estimate) -> Bounds { Bounds(estimate.possibleInterval, scale: scale, decimals: 3) }
@@ -125,7 +133,7 @@ extension ForecastReport {
                 p99: bounds(spread.p99)))
     }
 
-    private func downtime(_ outage: Durations, _ length: (OutcomeTable.Row) -> Int64) -> Downtime {
+    private func downtime(_ outage: Durations, _ downtimeOfRun: (OutcomeTable.Row) -> Int64) -> Downtime {
         let mean = outage.mean.map(EstimateValue.init(duration:))
         let p50 = EstimateValue(duration: outage.p50)
         let p90 = EstimateValue(duration: outage.p90)
@@ -135,6 +143,6 @@ extension ForecastReport {
             unended: outage.unended, mean: mean?.value, p50: p50.value, p90: p90.value, p95: p95.value, p99: p99.value,
             intervals: Spread.Intervals(
                 mean: mean?.interval, p50: p50.interval, p90: p90.interval, p95: p95.interval, p99: p99.interval),
-            distribution: distribution(length))
+            distribution: distribution(downtimeOfRun))
     }
 }

@@ -17,8 +17,9 @@ import Wording
 package struct RunRequest {
     /// Expectations besides those of the scenario.
     package var expect: [String] = []
+    /// True with `--sensitivity`.
     package var sensitivity = false
-    /// The goal with the steps that the user has added or skipped; nil if there are none.
+    /// The planner's goal, if the user has forced or skipped some fixes; otherwise nil.
     package var goal: PlanGoal?
     package var isPatchWanted = false
     /// Whether to examine the end of each run, and to look for a fix.
@@ -78,38 +79,39 @@ package struct RunRequest {
         report.finalStates = details.endings
         report.drift = details.drift
         report.maintenanceDuration = details.restart
-        // The rest repeats runs, which takes long in a large cluster.
+        // The remaining steps simulate runs again, which is slow for a large cluster.
         if effort.isInterrupted { return }
         report.exampleRuns = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
             .map { report.example($0.name, run: $0.runNumber, unserved: $0.unserved) }
         report.maintenanceDuration = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        guard !effort.isInterrupted, let median = report.exampleRuns.first?.replication else { return }
-        let typical = report.typicalRun(median: median)
+        guard !effort.isInterrupted, let medianRun = report.exampleRuns.first?.replication else { return }
+        let typicalRun = report.typicalRun(median: medianRun)
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
-        if typical != median {
+        if typicalRun != medianRun {
             simulation.recorder.keepsServing = true
-            let unserved = ExampleRun.unserved(simulation, simulation.replicate(typical))
-            report.exampleRuns.append(report.example("typical", run: typical, unserved: unserved))
+            let unserved = ExampleRun.unserved(simulation, simulation.replicate(typicalRun))
+            report.exampleRuns.append(report.example("typical", run: typicalRun, unserved: unserved))
         }
         guard model.shape.nodes <= Self.maxDrawnServers else { return }
-        report.picture = StoryScene(of: typical, in: simulation).picture
+        report.picture = StoryScene(of: typicalRun, in: simulation).picture
     }
 
     /// Adds the part of the cluster's plan that the scenario needs.
     private func addPlan(to report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario) {
-        let ends = (0..<min(report.table.count, Self.maxExaminedRuns)).map { run in
+        let runOutcomes = (0..<min(report.table.count, Self.maxExaminedRuns)).map { run in
             let row = report.table[run]
             return ScenarioEffect.End(
                 hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
                 outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
         }
         let events = scenario.events(in: loaded.model)
-        let limit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
+        let downtimeLimit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
         // Planning simulates every event, so it is skipped unless this one has a problem, or the user asks for it.
-        let canPlan = ends.count >= ScenarioEffect.leastRuns && !events.isEmpty && !SampleSize(loaded.model).isHuge
-        let hasProblem = canPlan && ends.contains { !$0.hasRecovered || $0.outage > limit }
+        let canPlan =
+            runOutcomes.count >= ScenarioEffect.leastRuns && !events.isEmpty && !SampleSize(loaded.model).isHuge
+        let hasProblem = canPlan && runOutcomes.contains { !$0.hasRecovered || $0.outage > downtimeLimit }
         guard hasProblem || isPatchWanted || goal != nil else { return }
         let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
             $0.withLayout(forScenario: name).model
@@ -120,7 +122,7 @@ package struct RunRequest {
         let today = Assessment(ClusterState(loaded.model), effort.adaptive(upTo: runs))
         guard let plan = try? Planner(today, goal: goal ?? PlanGoal(), reader: reader).plan(for: events) else { return }
         report.patch = PlannedPatch(fixes: plan.fixes, reader: reader, input: input)
-        guard let effect = ScenarioEffect(of: plan, on: scenario, before: ends, effort) else { return }
+        guard let effect = ScenarioEffect(of: plan, on: scenario, before: runOutcomes, effort) else { return }
         report.bestChange = BestChange(plan, measure: effect.measure, reader)
         report.bestChange?.example = effect.example
     }

@@ -11,6 +11,7 @@ import Wording
 /// Describes the outcome of each condition of a gate (`--fail-on`), in the form that results list.
 struct GateReport {
     let state: ClusterState
+    /// The cluster's name.
     let cluster: String
     let evidence: MissingEvidenceText
     /// Nil if the cluster has no files that the user could pass to a command.
@@ -47,8 +48,9 @@ struct GateReport {
 
     /// The slowest runs, if they are the reason why a condition does not pass.
     private func slowRuns(of requirement: RequirementResult) -> [OverviewResult.SlowRun]? {
-        let matters = requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
-        guard matters, !requirement.slowRuns.isEmpty else { return nil }
+        let areSlowRunsTheCause =
+            requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
+        guard areSlowRunsTheCause, !requirement.slowRuns.isEmpty else { return nil }
         return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { faultRun in
             let run = faultRun.outcome.runNumber
             let subject = state.subject(of: faultRun.fault)
@@ -58,7 +60,7 @@ struct GateReport {
         }
     }
 
-    /// "5 of 300 runs (1.7 %) exceed the limit and take 83 s to 85 s; that is too close to the allowed 1 % to decide"
+    /// Explains that the fraction of slow runs is too near the allowed one for a verdict; nil if no run is slow.
     private func closeCall(_ requirement: RequirementResult, runs: Int) -> String? {
         let times = requirement.slowRuns.map(\.downtime)
         guard let shortest = times.min().map(Phrase.duration), let longest = times.max().map(Phrase.duration)
@@ -73,10 +75,11 @@ struct GateReport {
     /// The evidence for a condition's verdict, as a clause.
     private func finding(_ requirement: RequirementResult) -> String {
         let gaps = requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }
-        let unknown = "unknown: " + gaps.joined(separator: "; ")
+        let unknownText = "unknown: " + gaps.joined(separator: "; ")
         if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
+        // `worst` is nil if no fault was simulated for this condition.
         guard let result = requirement.worst else {
-            guard requirement.verdict.isSurvival else { return unknown }
+            guard requirement.verdict.isSurvival else { return unknownText }
             guard requirement.kind == .loseNFS, let service = state.model.nfsService else {
                 return "does not apply to this cluster"
             }
@@ -84,22 +87,22 @@ struct GateReport {
         }
         let p99 = result.downtime.p99.value
         let p99Text = p99.isFinite ? Phrase.duration(p99) : "is unbounded"
-        let downtime = "downtime p99 \(p99Text) in \(Phrase.count(result.runs.count, "run"))"
+        let downtimeText = "downtime p99 \(p99Text) in \(Phrase.count(result.runs.count, "run"))"
         let stricterLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
         let subject = subjectSuffix(of: result)
         switch requirement.verdict {
         case .survives where result.aftermath.withoutKeys.value > 0:
-            return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
-        case .survives: return downtime
+            return "\(downtimeText); \(result.lostKeysClause(in: state.model)), as accepted"
+        case .survives: return downtimeText
         case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= stricterLimit }:
-            return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
-        case .fails(.tooSlow): return downtime + subject
+            return "\(downtimeText); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
+        case .fails(.tooSlow): return downtimeText + subject
         case .fails(let harm):
             let cause = reason(for: result.kind) ?? result.clause(for: harm, in: state.model)
             return harm == .doesNotFit ? cause : cause + subject
         case .undecided(let needs):
-            guard needs == [.moreRuns] else { return unknown }
-            return closeCall(requirement, runs: result.runs.count) ?? "\(downtime), too close to the limit"
+            guard needs == [.moreRuns] else { return unknownText }
+            return closeCall(requirement, runs: result.runs.count) ?? "\(downtimeText), too close to the limit"
         }
     }
 
@@ -132,7 +135,8 @@ extension FaultKind {
 }
 
 extension FaultResult {
-    /// A condition with twice the p99 as its limit, because a gate's many runs find a longer tail.
+    /// A suggested `--fail-on` condition, such as `crash:30s`. Its limit is twice the p99 downtime, because a gate
+    /// makes more runs and so finds slower ones.
     var generousCondition: String {
         // The cap keeps an infinite p99 convertible to an integer.
         let seconds: Double = min(2 * downtime.p99.value / 1e9, 1e9)

@@ -6,6 +6,9 @@ import SystemModel
 import Wording
 
 /// Describes the facts that the input does not show, and the commands that add them.
+///
+/// Each `MissingEvidence` has up to three texts: the open question, the assumption that replaces the answer, and a
+/// shell command that gets the answer.
 struct MissingEvidenceText {
     let state: ClusterState
     /// The command that adds CLUSTER NODES; nil if the roles are known.
@@ -15,6 +18,7 @@ struct MissingEvidenceText {
 
     private var model: SystemModel { state.model }
 
+    /// A copy whose texts are limited to one kind of event.
     func about(_ kind: FaultKind) -> Self { Self(state: state, rolesCommand: rolesCommand, kind: kind) }
 
     /// The parts of the input that Rehearse can't interpret, but that a `vouch` line of the policy declares harmless.
@@ -34,11 +38,12 @@ struct MissingEvidenceText {
     }
 
     func gap(_ missing: MissingEvidence) -> EvidenceGap {
-        EvidenceGap(id: missing.rawValue, text: unknown(missing), command: command(missing))
+        EvidenceGap(id: missing.rawValue, text: openQuestion(missing), command: command(missing))
     }
 
     func assumption(_ missing: MissingEvidence) -> EvidenceGap {
-        EvidenceGap(id: missing.rawValue, text: assumed(missing) ?? unknown(missing), command: command(missing))
+        EvidenceGap(
+            id: missing.rawValue, text: assumedAnswer(missing) ?? openQuestion(missing), command: command(missing))
     }
 
     /// The evidence gaps. Gaps that one command closes are merged.
@@ -54,7 +59,7 @@ struct MissingEvidenceText {
         return gaps
     }
 
-    private func unknown(_ missing: MissingEvidence) -> String {
+    private func openQuestion(_ missing: MissingEvidence) -> String {
         switch missing {
         case .roles: "which servers are masters"
         case .replicaCount: "whether each master has a replica"
@@ -87,6 +92,7 @@ struct MissingEvidenceText {
         return "how much worse the events get, because \(overload.verdict)"
     }
 
+    /// The version of the Kubernetes operator that manages the cluster; nil without one.
     private var release: OperatorRelease? { state.kubernetes?.resource?.release }
 
     private var unknownOperator: String {
@@ -98,7 +104,8 @@ struct MissingEvidenceText {
             + release.kind.newestTag
     }
 
-    private func assumed(_ missing: MissingEvidence) -> String? {
+    /// Nil for facts that have no default assumption.
+    private func assumedAnswer(_ missing: MissingEvidence) -> String? {
         switch missing {
         case .settings: "settings such as min-replicas-to-write have their defaults"
         case .replicaSync: "replicas are in sync"
@@ -151,8 +158,10 @@ struct MissingEvidenceText {
         return "kubectl rehearse -n \(namespace)"
     }
 
+    /// The command that queries the running servers: through kubectl if they may be pods, and otherwise directly.
     private var serverQuery: String {
         guard state.kubernetes == nil, model.evidence.placement != .unknown else { return kubernetesQuery }
+        // An ID with a colon is a host:port address.
         let address = state.servers.first { $0.health.value != .down && $0.id.contains(":") }?.id
         return "rehearse import \(address.map(Phrase.shellQuoted) ?? "HOST:PORT") -o cluster && rehearse cluster"
     }

@@ -38,12 +38,14 @@ struct OverviewHeadline {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
         }
         let unowned = state.model.initialState.unownedSlots
-        guard unowned == 0 else { return "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" }
-        return emptyWorkers.map { "\($0); \(worst)" } ?? worst
+        guard unowned == 0 else {
+            return "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worstOutcome)"
+        }
+        return emptyWorkersClause.map { "\($0); \(worstOutcome)" } ?? worstOutcome
     }
 
     /// Explains why a loss is fatal although there seem to be enough workers.
-    private var emptyWorkers: String? {
+    private var emptyWorkersClause: String? {
         let names: [String] = state.emptyWorkers
         let isRelevant: Bool = events.contains { event in
             event.kind.dependsOnPlacement && event.kind.isLasting && event.status == .down
@@ -54,21 +56,24 @@ struct OverviewHeadline {
 
     /// The worst outcome among the events, as a clause. A result's `endless` is the fraction of runs that never
     /// recover.
-    private var worst: String {
+    private var worstOutcome: String {
         let events = events
-        guard let first = events.first else {
+        guard let worstEvent = events.first else {
             return study.events.isEmpty ? "no event was simulated" : "every event is an accepted risk"
         }
-        let stopsWritesForAWhile = first.verdict.harm?.stopsWrites == true && first.result.endless == 0
-        if first.result.isDown || stopsWritesForAWhile {
+        let stopsWritesForAWhile = worstEvent.verdict.harm?.stopsWrites == true && worstEvent.result.endless == 0
+        if worstEvent.result.isDown || stopsWritesForAWhile {
             return
-                "\(uncertaintyPrefix(first))if \(first.phrase), \(affectedWrites(first)) "
-                + "\(duration(first))\(placementSuffix(first))"
+                "\(uncertaintyPrefix(worstEvent))if \(worstEvent.phrase), \(affectedWrites(worstEvent)) "
+                + "\(duration(worstEvent))\(placementSuffix(worstEvent))"
         }
         // Even if the median run recovers, up to half of the runs may not.
-        if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
-            return "\(uncertaintyPrefix(risky))if \(risky.phrase), \(affectedWrites(risky)) \(until(risky)) in "
-                + "\(Phrase.percent(risky.result.endless)) of runs"
+        if let riskiest = events.max(by: { $0.result.endless < $1.result.endless }),
+            riskiest.result.endless > 0
+        {
+            return
+                "\(uncertaintyPrefix(riskiest))if \(riskiest.phrase), \(affectedWrites(riskiest)) "
+                + "\(untilClause(riskiest)) in \(Phrase.percent(riskiest.result.endless)) of runs"
         }
         if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
             let harm = failed.verdict.harm ?? failed.result.runs.harm
@@ -76,18 +81,19 @@ struct OverviewHeadline {
             if harm == .hangs { return "kubectl hangs if \(failed.kind.phrase(in: state))" }
             return "\(uncertaintyPrefix(failed))if \(failed.phrase), \(failure(failed, harm))"
         }
-        let count = survivedEvents(count: events.count)
+        let eventsText = survivedEvents(count: events.count)
         let prefix = events.lazy.map(uncertaintyPrefix).first { !$0.isEmpty } ?? ""
         let caveat = placementCaveat
         guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
             let losesKeys = events.contains { $0.result.aftermath.withoutKeys.value > 0 }
             let keysCaveat = losesKeys ? ", apart from the accepted loss of keys" : ""
-            return "\(prefix)survives \(count)\(keysCaveat)\(caveat)"
+            return "\(prefix)survives \(eventsText)\(keysCaveat)\(caveat)"
         }
         let problemClause = DeficitText(state: state).clause(.event(warning.kind, problem))
-        return "\(prefix)recovers by itself from \(count), but \(problemClause)\(caveat)"
+        return "\(prefix)recovers by itself from \(eventsText), but \(problemClause)\(caveat)"
     }
 
+    /// A phrase such as "all 9 events". `count` excludes the accepted risks.
     private func survivedEvents(count: Int) -> String {
         let acceptedCount = study.events.count - count
         if acceptedCount > 0 { return "all events but the accepted \(acceptedCount == 1 ? "one" : "ones")" }
@@ -98,7 +104,7 @@ struct OverviewHeadline {
         }
     }
 
-    /// A loss that is not survived or not decided, although no event shows it.
+    /// A suffix for the headline if the loss of a host or zone is fatal or undecided, but has no line among the events.
     private var placementCaveat: String {
         if remark(on: .loseWorker) != nil, !accepted.contains(.loseWorker) {
             return "; but all servers are on one host"
@@ -142,19 +148,23 @@ struct OverviewHeadline {
     }
 
     private func duration(_ event: OverviewEvent) -> String {
-        event.result.isDown ? until(event) : "for \(Phrase.workingTime(event.result.downtime.p50.value))"
+        event.result.isDown ? untilClause(event) : "for \(Phrase.workingTime(event.result.downtime.p50.value))"
     }
 
-    private func until(_ event: OverviewEvent) -> String {
+    /// Says what ends the downtime: the return of the lost resource, or a manual recovery.
+    private func untilClause(_ event: OverviewEvent) -> String {
         event.rescue == nil && event.kind.isLasting ? "until it is back" : "until you act"
     }
 
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
+    ///
+    /// The first matching case is used.
     func consequence(of event: OverviewEvent) -> String? {
         let result = event.result
         let aftermath = event.result.aftermath
         if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.phrase }
         if let failure = result.resyncFailure { return failure.phrase }
+        // The dataset's size is unknown, and the event fails with the largest dataset that fits.
         if let run = result.failureIfFull {
             return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause
                 ?? "with as much data as fits, \(BreakingPoint.Cause(run).phrase)"
@@ -189,8 +199,8 @@ struct OverviewHeadline {
         return "its pods are back in sync after \(Phrase.workingTime(restored))"
     }
 
-    /// A verdict that no event shows, as a clause; nil if the fault is survived, or if the verdict follows from that of
-    /// the workers.
+    /// The text of an extra line for a kind of event whose verdict the simulated events don't show: it was interrupted,
+    /// there is only one host or zone, or the zones are unknown. Otherwise nil.
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
         if pending.contains(kind) {

@@ -14,6 +14,8 @@ import SystemModel
 import Wording
 
 /// One cluster as `rehearse CLUSTER` shows it.
+///
+/// `OverviewSurvey` fills in the stored properties as its simulations finish. `overview` converts them to the result.
 struct OverviewReport {
     @Indirect private(set) var loaded: LoadedModel
     let envelope: ResultEnvelope
@@ -22,10 +24,12 @@ struct OverviewReport {
     var study: OverviewStudy
     /// The recovery of each client library after a master hangs.
     var applications: [ClusterOverview.Application] = []
-    /// The longest wait of each client library in a rolling restart, today and after the plan.
+    /// The longest wait of each client library in a rolling restart today.
     var restartWaits: [ClientWait]?
     var restartWaitsAfterPlan: [ClientWait]?
+    /// The result of `--fail-on clients:LIMIT`.
     var clientCondition: OverviewResult.Condition?
+    /// The results of the gate's (`--fail-on`) conditions on events.
     var requirements: [RequirementResult] = []
     var year: YearForecast?
     /// The gate's availability targets, and the forecast that they are compared with.
@@ -34,6 +38,7 @@ struct OverviewReport {
     @Indirect var plan: PlanReport?
     /// The user's reason for each accepted risk.
     var accepted: [FaultKind: String] = [:]
+    /// The user's reason for accepting the loss of keys; nil if it is not accepted.
     var acceptedLostKeys: String?
     /// The command for this cluster, without options.
     var command = ""
@@ -41,7 +46,7 @@ struct OverviewReport {
     var replay: RunReplay?
     /// The availability objective, a fraction.
     var objective: Double?
-    /// A run of each of the first events, for the page.
+    /// One example run for the HTML page per event, in the order of `study.events`.
     var examples: [ClusterOverview.Example] = []
     /// The kinds of event that are still to be simulated.
     var pending: [FaultKind] = []
@@ -52,7 +57,7 @@ struct OverviewReport {
     var isComplete = false
 
     var conditions: [OverviewResult.Condition] {
-        GateReport(state: state, cluster: cluster, evidence: evidence, replay: replay)
+        GateReport(state: state, cluster: clusterName, evidence: evidence, replay: replay)
             .conditions(requirements, targets: availability.targets, year: availability.study)
             + [clientCondition].compactMap(\.self)
     }
@@ -68,7 +73,7 @@ struct OverviewReport {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
     }
 
-    private var cluster: String { model.name }
+    private var clusterName: String { model.name }
 
     /// Whether the half-width of each median's interval is within this fraction of the median. Below 1 s any interval
     /// is accepted.
@@ -81,20 +86,20 @@ struct OverviewReport {
     }
 
     var overview: ClusterOverview {
-        let kinds = kinds
+        let verdictsByKind = verdictsByKind
         let losses = study.losses
         let needs = Set(study.events.flatMap(\.verdict.needs))
         let gateNote = isGateOnly ? " (only the gate's events were simulated)" : ""
         var overview = ClusterOverview(
-            name: cluster, headline: headline.text + gateNote,
+            name: clusterName, headline: headline.text + gateNote,
             platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
-            counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
+            counts: counts(verdictsByKind), masters: model.shape.masters, servers: model.shape.nodes,
             machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
             applications: applications,
             growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
             complete: isComplete,
-            verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
+            verdicts: verdictsByKind, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
             crashDowntime: crashDowntime, year: year.map(YearSummary.init))
         for (index, example) in examples.enumerated() { overview.events[index].example = example }
@@ -111,7 +116,7 @@ struct OverviewReport {
         overview.connections = ClientForecasts(study.assessment).inUse
         overview.cache = cacheNote
         overview.acceptedLostKeys = acceptedLostKeys
-        if isGreen(overview) {
+        if hasNothingToFix(overview) {
             let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
             let clientsNeedFixes = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty
             let scope = clientsNeedFixes ? " on the servers" : ""
@@ -134,7 +139,7 @@ struct OverviewReport {
     }
 
     /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
-    private func isGreen(_ overview: ClusterOverview) -> Bool {
+    private func hasNothingToFix(_ overview: ClusterOverview) -> Bool {
         let isDecided = !study.events.contains { $0.status == .unknown && accepted[$0.kind] == nil }
         guard isComplete, isDecided, overview.counts.down + overview.counts.warn == 0, problems.isEmpty else {
             return false
@@ -164,7 +169,7 @@ struct OverviewReport {
     }
 
     private func judge(objective target: Double) -> ClusterOverview.Objective {
-        let gate = AvailabilityGate(state: state, study: availability.study, cluster: cluster, evidence: evidence)
+        let gate = AvailabilityGate(state: state, study: availability.study, cluster: clusterName, evidence: evidence)
         let condition = gate.condition(target)
         return .init(
             target: target, verdict: condition.verdict, found: condition.found,
@@ -172,11 +177,11 @@ struct OverviewReport {
     }
 
     /// The number of the overview's lines with each status. Accepted risks are counted separately.
-    private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
+    private func counts(_ verdictsByKind: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
         let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
         var lines = study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
-        for line in kinds {
+        for line in verdictsByKind {
             if let kind = FaultKind(rawValue: line.id), let status = line.status { lines.append((kind, status)) }
         }
         let unaccepted = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
@@ -189,7 +194,8 @@ struct OverviewReport {
         return counts
     }
 
-    private var kinds: [ClusterOverview.Kind] {
+    /// The verdict on each kind of event that applies. Only those with a remark get a status and a line of their own.
+    private var verdictsByKind: [ClusterOverview.Kind] {
         FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
             let verdict = study.verdict(of: kind)
             let remark = headline.remark(on: kind)
@@ -206,6 +212,7 @@ struct OverviewReport {
         return pending.contains(kind) && harm.stopsWrites ? .down : .warn
     }
 
+    /// Converts a simulated event to its line in the result.
     func event(_ event: OverviewEvent) -> ClusterOverview.Event {
         let result = event.result
         let aftermath = event.result.aftermath
@@ -227,6 +234,7 @@ struct OverviewReport {
         return line
     }
 
+    /// The outcome of an event after the plan's step that fixes it.
     private func eventWithFix(_ fix: OverviewEvent.Fix) -> ClusterOverview.EventWithFix {
         var after = ClusterOverview.EventWithFix(
             step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
@@ -248,6 +256,7 @@ struct OverviewReport {
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
     private var assumptions: [EvidenceGap] {
         var gaps: [EvidenceGap] = []
+        // Don't claim that memory and disks have room if the workload overloads the servers.
         let assumed = state.assumptions.filter { $0 != .writeHealth || study.assessment.overload == nil }
         if !state.isStrict { gaps += assumed.map(evidence.assumption) }
         gaps += evidence.vouched

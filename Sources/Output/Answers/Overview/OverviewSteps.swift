@@ -33,9 +33,11 @@ extension OverviewSurvey {
     /// additions are applied afterwards, on one thread and in a fixed order.
     private typealias Addition = @Sendable (inout OverviewReport) -> Void
 
+    /// Whether `--slo` or `--fail-on` requires an availability.
     private var hasAvailabilityTarget: Bool { objective != nil || !gate.availabilityTargets.isEmpty }
 
-    /// Today's year comes before the plan, which takes longest, so that an interruption is unlikely to lose it.
+    /// The later steps in their starting order. The yearly forecast comes before the plan, which takes longest, so that
+    /// an interruption is unlikely to lose the forecast.
     private func laterSteps(_ model: SystemModel) -> [LaterStep] {
         var steps: [LaterStep] = []
         if hasAvailabilityTarget {
@@ -44,8 +46,9 @@ extension OverviewSurvey {
             steps.append(.year)
         }
         if scope == .everything { steps += [.plan, .clients, .findings] }
-        if findsBreakingPoints, scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
-        // A story of a large cluster has thousands of lines.
+        let isDatasetSizeUnknown = model.workload?.isSizeKnown == false
+        if findsBreakingPoints, scope != .gate || isDatasetSizeUnknown { steps.append(.breakingPoints) }
+        // The replay of one run of a large cluster would have thousands of lines.
         if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
         return steps
     }
@@ -138,27 +141,28 @@ extension OverviewSurvey {
             let reader = options.input.replacing(overrides: overrides).patchReader(
                 of: withEvents.loaded, counts: counts, clients: clients)
             let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan(isBrief: isBrief)
-            let summary = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
-            let after = ClientForecasts(plan.after, named: clients)
-            let waits = plan.steps.isEmpty ? nil : try after.waits(in: .rollingRestart)?.clients
+            let planReport = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
+            let clientsAfterPlan = ClientForecasts(plan.after, named: clients)
+            let waits = plan.steps.isEmpty ? nil : try clientsAfterPlan.waits(in: .rollingRestart)?.clients
             return { report in
                 report.restartWaitsAfterPlan = waits
                 report.study.add(plan)
-                report.plan = summary
+                report.plan = planReport
             }
         case .breakingPoints:
-            let known = withEvents.study.breakingPoints.map(\.kind)
-            let points = try withEvents.study.breakingPoints(of: FaultKind.allCases.filter { !known.contains($0) })
+            let finishedKinds = withEvents.study.breakingPoints.map(\.kind)
+            let points = try withEvents.study.breakingPoints(
+                of: FaultKind.allCases.filter { !finishedKinds.contains($0) })
             return { $0.study.add(points) }
         case .year:
             let year = try outlook?.forecast()
             return { $0.year = year }
         case .clients:
             let forecasts = ClientForecasts(today, named: clients)
-            let rows = try forecasts.afterHang()
+            let recoveries = try forecasts.afterHang()
             let waits = try forecasts.waits(in: .rollingRestart)?.clients
             return { report in
-                report.applications = rows
+                report.applications = recoveries
                 report.restartWaits = waits
             }
         case .findings:

@@ -8,6 +8,9 @@ import Survival
 import SystemModel
 
 /// Reads and assesses the clusters of an input, for `rehearse CLUSTER` and `diff`.
+///
+/// `answer` makes one `OverviewReport` per cluster and joins them into a result. The simulations themselves are in
+/// OverviewSteps.swift.
 package struct OverviewSurvey: Sendable {
     /// How much is simulated.
     package enum Scope: Sendable {
@@ -21,13 +24,17 @@ package struct OverviewSurvey: Sendable {
 
     package internal(set) var options: StudyOptions
     let scope: Scope
+    /// The conditions of `--fail-on` and `--policy`.
     package var gate = Gate()
+    /// With `--strict`, facts that the input lacks are reported as missing instead of assumed.
     package var isStrict = false
+    /// Observed event counts, which adjust the model's failure rates.
     package var counts: EventCounts?
     /// Names of client presets. If empty, the libraries in use or the common ones are simulated.
     package var clients: [String] = []
     /// The availability objective of `--slo`, a fraction.
     package var objective: Double?
+    /// The goal and the accepted risks for the planner.
     package var request = PlanRequest()
     /// Whether to keep a run of each event, for a page.
     package var keepsExamples = false
@@ -49,7 +56,7 @@ package struct OverviewSurvey: Sendable {
         self.scope = scope
     }
 
-    /// More runs would take too long to change a figure.
+    /// The run count at which the doubling for `precision` stops.
     private static let maxRuns = 25_600
 
     /// The StatefulSet names of each cluster in the input. It is `[nil]` if there is no choice to make, because the
@@ -90,12 +97,12 @@ package struct OverviewSurvey: Sendable {
 
     func reports(onEvents: (ClusterOverview) -> Void = { _ in }) throws -> [OverviewReport] {
         let choices = choices
-        return try choices.map { sets in
+        return try choices.map { statefulSetNames in
             var reporter = WarningReporter(host: options.host)
-            let input = options.input.replacing(overrides: overrides(choosing: sets))
-            return report(of: try reporter.readForSimulation(input), sets: sets) { early in
+            let input = options.input.replacing(overrides: overrides(choosing: statefulSetNames))
+            return report(of: try reporter.readForSimulation(input), sets: statefulSetNames) { partialReport in
                 guard choices.count == 1, precision == nil else { return }
-                let overview = early.overview
+                let overview = partialReport.overview
                 options.host.pauseProgress { onEvents(overview) }
             }
         }
@@ -115,8 +122,9 @@ package struct OverviewSurvey: Sendable {
             let kinds = (onlyEvents ?? FaultKind.allCases).filter(study.hasEvents)
             estimate = TimeEstimate(kinds, of: loaded.model, runs: options.runCount)
         }
-        let lines = { EarlyVerdicts.lines(state, name: loaded.model.name, estimate: estimate) }
-        options.host.show(.firstVerdicts(lines: lines, isSlow: size.isHuge))
+        // Show the verdicts that need no simulation while the user waits for the rest.
+        let earlyVerdictLines = { EarlyVerdicts.lines(state, name: loaded.model.name, estimate: estimate) }
+        options.host.show(.firstVerdicts(lines: earlyVerdictLines, isSlow: size.isHuge))
         let limits = loaded.capacityLimits
         let envelope = ResultEnvelope(
             "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)

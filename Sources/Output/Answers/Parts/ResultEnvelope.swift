@@ -18,9 +18,11 @@ struct ResultEnvelope {
     let settings: [String]
     /// Estimates come first.
     let assumptions: [Assumption]
+    /// The limitations of the simulator.
     let notModelled: [String]
+    /// Sentences that describe how the simulator was validated.
     let evidence: [String]
-    /// The roles and their source.
+    /// Whether the servers' roles were observed or assumed; nil until `addDetails` is called.
     private var roles: RoleSource?
     /// Pods, or processes on hosts.
     private var platform: ResultHeader.Platform?
@@ -80,6 +82,7 @@ struct ResultEnvelope {
     }
 }
 
+/// Inside the extension below, `Assumption` would refer to the extended type.
 private typealias ModelAssumption = Assumption
 
 extension ResultProvenance.Assumption {

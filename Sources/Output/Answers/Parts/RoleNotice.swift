@@ -12,7 +12,7 @@ import Wording
 struct RoleNotice {
     private let loaded: LoadedModel
     private let state: ClusterState
-    private let name: String
+    private let commandName: String
     /// The model's paths, followed by options.
     private let arguments: [String]
     private let settings: [String]
@@ -21,16 +21,16 @@ struct RoleNotice {
     ///   - name: the name of the command to run again.
     ///   - arguments: the model's paths, and the options that affect the result.
     init(_ name: String, _ loaded: LoadedModel, arguments: [String], settings: [String]) {
-        self.name = name
+        commandName = name
         self.loaded = loaded
         state = ClusterState(loaded.model)
         self.arguments = arguments
         self.settings = settings
     }
 
-    /// Without replicas each server is the master of its slots. With stale addresses the cluster is down whatever the
-    /// roles are, and asking for CLUSTER NODES again would not help.
-    private var areAssumed: Bool {
+    /// Whether the roles are assumed and matter. They don't matter without replicas, because every server is a master,
+    /// or with stale addresses, because the cluster is down anyway.
+    private var needsNotice: Bool {
         let evidence = loaded.model.evidence
         return evidence.roles.source == .assumed && loaded.model.shape.isReplicated && !evidence.hasStaleAddresses
     }
@@ -38,7 +38,7 @@ struct RoleNotice {
     var source: RoleSource {
         var source = RoleSource(
             source: loaded.model.evidence.roles.source.rawValue, outage: CurrentDowntime(state)?.sentence)
-        guard areAssumed else { return source }
+        guard needsNotice else { return source }
         source.notice = notice
         source.survivedOnlyIf = Nullable(condition.sentence)
         source.command = command
@@ -49,11 +49,12 @@ struct RoleNotice {
 
     var condition: RoleCondition { RoleCondition(state) }
 
+    /// The shell command that runs CLUSTER NODES on the first server.
     private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }
 
     /// The notice in one line; nil if the roles are known.
     var text: String? {
-        guard areAssumed else { return nil }
+        guard needsNotice else { return nil }
         let sentences: [String?] = [notice, condition.sentence, "To use the real roles: \(command)"]
         return sentences.compactMap(\.self).joined(separator: " ")
     }
@@ -78,6 +79,7 @@ struct RoleNotice {
     /// A command that queries any server and then repeats the analysis.
     private var command: String {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
+        // If the model already comes from standard input, the roles can't be piped in too.
         guard !arguments.contains("-") else {
             return "\(query) > nodes.txt    # then pass nodes.txt along with the model"
         }
@@ -91,7 +93,7 @@ struct RoleNotice {
                 options.append(option)
             }
         }
-        return "\(query) | \(CommandText.of(name, paths + ["-"] + options, settings))"
+        return "\(query) | \(CommandText.of(commandName, paths + ["-"] + options, settings))"
     }
 }
 
@@ -104,10 +106,10 @@ struct RoleCondition {
     private var applies: Bool { !state.knowsRoles && state.knowsPlacement }
     private var mayLackReplicas: Bool { applies && !state.model.evidence.roles.knowsReplicas }
 
-    /// Changes are evaluated on a cluster whose masters have replicas. Nil if that is known to be true.
+    /// The unverified assumption under which fixes were simulated; nil if there is none.
     var forAdvice: String? { mayLackReplicas ? "every master has a replica" : nil }
 
-    /// A sentence that is true for any roles; nil if the roles change nothing.
+    /// States under which roles the loss of a worker is survived; nil if the roles make no difference.
     var sentence: String? {
         guard applies else { return nil }
         let risks = state.occupiedWorkers.sorted().map { (worker: $0, risk: state.risk(of: .loseWorker($0))) }
