@@ -7,11 +7,12 @@ import SavedText
 import Settings
 import SystemModel
 
-/// The command line's choices for a new cluster, validated.
+/// The validated command-line options for a new cluster that is designed to meet a `--goal`.
 package struct DesignSettings {
     let name: String
     let namespace: String
     package let inputs: PlannedInputs
+    /// The dimensions that the user has fixed, which the search for a design must keep.
     package let fixed: DesignSpace.Fixed
     /// The `--set` options that set neither the workload nor one of the `choices`.
     let modelOverrides: [String]
@@ -29,13 +30,13 @@ package struct DesignSettings {
     }
 
     package init(_ request: GoalRequest) throws {
-        name = try Self.label(request.release ?? "redis", option: "--release")
-        namespace = try Self.label(request.namespace ?? "redis", option: "--namespace")
+        name = try Self.validatedDNSLabel(request.release ?? "redis", option: "--release")
+        namespace = try Self.validatedDNSLabel(request.namespace ?? "redis", option: "--namespace")
         var fixed = DesignSpace.Fixed()
-        var others = [String]()
+        var otherOverrides = [String]()
         for text in try AlternativeReader.keys(for: request.input.overrides) {
             guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
-                others.append(text)
+                otherOverrides.append(text)
                 continue
             }
             guard let value = Int(text.dropFirst(choice.key.count + 1)), choice.range.contains(value) else {
@@ -46,8 +47,9 @@ package struct DesignSettings {
             fixed[keyPath: choice.field] = value
         }
         self.fixed = fixed
-        modelOverrides = DemandReader.split(others).model
-        inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand, today: request.input.host.today)
+        modelOverrides = DemandReader.split(otherOverrides).model
+        inputs = try PlannedInputs(
+            overrides: otherOverrides, demandFile: request.input.demand, today: request.input.host.today)
         try validate(hasChart: request.chart != nil)
     }
 
@@ -82,7 +84,7 @@ package struct DesignSettings {
         }
     }
 
-    /// The engine of the manifests. The readers refuse an unknown one.
+    /// The engine of the manifests, by default Redis 8.8. An unknown name is reported later, when the model is read.
     var engine: Engine {
         inputs.environment.last { $0.path == ["engine"] }.flatMap { Engine(rawValue: $0.value) }
             ?? Engine.nearest(to: ServerVersion(.redis, 8, 8))
@@ -90,18 +92,23 @@ package struct DesignSettings {
 
     /// The user's directives; the last one of a name counts.
     var directives: [(name: String, value: String)] {
-        let all = inputs.directives
-        return all.indices.filter { index in all.lastIndex { $0.name == all[index].name } == index }
-            .map { (all[$0].name, all[$0].value.isEmpty ? "\"\"" : all[$0].value) }
+        let given = inputs.directives
+        return given.enumerated().compactMap { index, directive -> (name: String, value: String)? in
+            let isOverriddenLater = given[(index + 1)...].contains { $0.name == directive.name }
+            if isOverriddenLater { return nil }
+            // redis.conf needs quotes for an empty value.
+            return (directive.name, directive.value.isEmpty ? "\"\"" : directive.value)
+        }
     }
 
     /// The options that choose this design again.
     package static func options(choosing layout: ClusterLayout) -> String {
-        zip(choices, [layout.shards, layout.replicas, layout.workers, layout.zones]).map { "--set \($0.key)=\($1)" }
-            .joined(separator: " ")
+        // In the order of `choices`, without the node timeout, which is not part of a layout.
+        let values = [layout.shards, layout.replicas, layout.workers, layout.zones]
+        return zip(choices, values).map { choice, value in "--set \(choice.key)=\(value)" }.joined(separator: " ")
     }
 
-    private static func label(_ text: String, option: String) throws -> String {
+    private static func validatedDNSLabel(_ text: String, option: String) throws -> String {
         guard text.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil else {
             throw UsageError(
                 "\(option) \(PrintableText.line(of: text)): expected a letter followed by up to 39 lower-case "

@@ -18,7 +18,7 @@ import SystemModel
 package protocol DesignForm {
     /// A cluster with the engine and the configuration to size for.
     var sample: LoadedModel { get }
-    /// A chart creates the cluster itself.
+    /// Whether the deployed objects join the servers into a Redis cluster by themselves, as a chart does.
     var createsCluster: Bool { get }
 
     /// The files to deploy, and the steps that install them.
@@ -33,6 +33,7 @@ package protocol DesignForm {
     func arguments(reading folder: String) -> [String]
 }
 
+/// The files of a design in one `DesignForm`, and how to install them.
 package struct DesignDeployment {
     var files: [PatchFolder.File]
     var installation: ObjectChange
@@ -40,14 +41,15 @@ package struct DesignDeployment {
     var notes: [String] = []
 }
 
-/// Writes all files of a design, and reads them back.
+/// Generates all files of a design. It reads them back from a temporary folder, so that the cluster that is verified is
+/// the one that the user will deploy.
 package struct DesignWriter {
     package struct Written {
         package let files: [PatchFolder.File]
         package let loaded: LoadedModel
         package let policy: Gate
         package let notes: [String]
-        /// The temporary folder that `loaded` names.
+        /// The temporary folder from which `loaded` was read.
         package let folder: String
     }
 
@@ -67,9 +69,9 @@ package struct DesignWriter {
 
     package func write(_ design: ClusterDesign) throws -> Written {
         let site = PlannedSite(design, name: settings.name)
-        let plan = plan(site)
-        let deployment = try form.deployment(of: design, plan: plan)
-        let files = deployment.files + plan + [gate.policyFile]
+        let planFiles = planFiles(site)
+        let deployment = try form.deployment(of: design, plan: planFiles)
+        let files = deployment.files + planFiles + [gate.policyFile]
         return try PatchFolder.withTemporary(files) { folder in
             let loaded = try form.read(folder)
             try checkSizes(of: loaded, design)
@@ -84,11 +86,11 @@ package struct DesignWriter {
 
     /// The files with the planned workers, roles and workload. They are in a subfolder, so that
     /// `kubectl apply -f FOLDER` does not create the Node objects.
-    private func plan(_ site: PlannedSite) -> [PatchFolder.File] {
-        let set = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
+    private func planFiles(_ site: PlannedSite) -> [PatchFolder.File] {
+        let statefulSetName = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
         let comment = "The planned placement and roles. rehearse apply assigns the roles wherever the pods land."
         let environment = settings.inputs.environmentText(
-            named: settings.name, spec: site.environment(statefulSet: set), comments: [comment])
+            named: settings.name, spec: site.environment(statefulSet: statefulSetName), comments: [comment])
         return [
             .init(path: "plan/workers.yaml", text: site.workersText),
             .init(path: "plan/environment.yaml", text: environment),
@@ -157,16 +159,16 @@ package struct ManifestForm: DesignForm {
 
     package func deployment(of design: ClusterDesign, plan: [PatchFolder.File]) throws -> DesignDeployment {
         let text = manifests.text(of: design, directives: try settings.directives(of: design, like: sample))
-        let plain = try PatchFolder.withTemporary(plan + [.init(path: Self.fileName, text: text)], read)
-        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: plain.model)
-        let edited = plain.files(with: safeguards.change).texts.first?.value ?? text
+        let withoutSafeguards = try PatchFolder.withTemporary(plan + [.init(path: Self.fileName, text: text)], read)
+        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: withoutSafeguards.model)
+        let textWithSafeguards = withoutSafeguards.files(with: safeguards.change).texts.first?.value ?? text
         let release = settings.engine.release
         let caution = "The image is a release candidate, \(release). Choose a stable version with --set engine."
         var installation = ObjectChange()
         installation.manifests = [Self.fileName]
         installation.passwordSecret = settings.name
         return DesignDeployment(
-            files: [.init(path: Self.fileName, text: edited)],
+            files: [.init(path: Self.fileName, text: textWithSafeguards)],
             installation: installation, manualSteps: safeguards.manualSteps,
             notes: release.contains("-rc") ? [caution] : [])
     }
@@ -185,7 +187,7 @@ extension DesignSettings {
 }
 
 extension Gate {
-    /// The name has no extension that the readers of a model's folder open.
+    /// The name of the policy file. Its extension keeps it from being read as a part of the model in the same folder.
     package static let policyName = "rehearse.policy"
 
     package var policyFile: PatchFolder.File {

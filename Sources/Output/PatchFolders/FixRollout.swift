@@ -10,32 +10,36 @@ import Survival
 package import SystemModel
 import Wording
 
-/// Orders the steps of some fixes into one rollout. It needs no files, so its cost is known before they are written.
+/// Orders the steps of a plan's fixes for `rehearse apply`.
+///
+/// Fixes that end a current outage go into `recoveryPlan`, which can be applied by itself. The rest go into `plan`.
+/// Neither needs the patched files, so the rollout can be simulated before they are written.
 package struct FixRollout {
     let method: RolloutMethod
     /// The fixes that end a current outage. They restart nothing, so that nobody waits for a rollout.
     package let recovery: [Proposal]
+    /// The fixes that are not part of `recovery`.
     let fixes: [Proposal]
     @Indirect private var loaded: LoadedModel
-    /// The cluster after the commands.
+    /// The cluster after the fixes' commands have run.
     private let after: SystemModel
     /// Nil unless a fix enlarges the volumes.
     private let volumes: VolumeChange?
 
-    package init(_ all: [Proposal], of loaded: LoadedModel) {
+    package init(_ allFixes: [Proposal], of loaded: LoadedModel) {
         self.loaded = loaded
-        after = all.compactMap(\.layout).last ?? loaded.model
-        volumes = all.compactMap(\.volumeBytes).max().map { LargerVolumes(of: loaded, bytes: $0).change }
-        method = RolloutMethod(all, of: loaded, volumes: volumes)
+        after = allFixes.compactMap(\.layout).last ?? loaded.model
+        volumes = allFixes.compactMap(\.volumeBytes).max().map { LargerVolumes(of: loaded, bytes: $0).change }
+        method = RolloutMethod(allFixes, of: loaded, volumes: volumes)
         // Repairs come first in a plan. They belong to the recovery for as long as the cluster is still down.
         var recoveryCount = 0
-        for fix in all {
-            let modelBeforeFix = all[..<recoveryCount].last?.layout ?? loaded.model
+        for fix in allFixes {
+            let modelBeforeFix = allFixes[..<recoveryCount].last?.layout ?? loaded.model
             guard Self.isRepairByCommands(fix), ClusterState(modelBeforeFix).isDownAlready else { break }
             recoveryCount += 1
         }
-        recovery = Array(all[..<recoveryCount])
-        fixes = Array(all[recoveryCount...])
+        recovery = Array(allFixes[..<recoveryCount])
+        fixes = Array(allFixes[recoveryCount...])
     }
 
     /// Whether the fix repairs the cluster with commands alone, without changing a file or replacing a pod.
@@ -47,9 +51,11 @@ package struct FixRollout {
     ///
     /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
     package func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
-        let keeping = "It first writes the running \(Phrase.list(keptSettings.map(\.spelling))) into the files."
+        let keptSettingsSentence =
+            "It first writes the running \(Phrase.list(keptSettings.map(\.spelling))) into the files."
         let parts = [
-            cost?.sentence, method.sentence(restartDowntime: restartDowntime), keptSettings.isEmpty ? nil : keeping,
+            cost?.sentence, method.sentence(restartDowntime: restartDowntime),
+            keptSettings.isEmpty ? nil : keptSettingsSentence,
         ].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
@@ -67,17 +73,19 @@ package struct FixRollout {
     /// This omits values that differ between servers or are not a single word: `apply` asks the user to write those.
     private var keptSettings: [RuntimeChanges.Setting] {
         guard method != .none, changesObjects else { return [] }
-        var edited: [String] = []
+        var directivesChangedByFixes: [String] = []
         for case .directive(let name, _) in fixes.flatMap({ $0.files.edits + $0.filesAfterSteps.edits }) {
-            edited.append(name)
+            directivesChangedByFixes.append(name)
         }
         for case .configure(_, let name, _, _) in (recovery + fixes).flatMap(\.steps).flatMap(\.planned) {
-            edited.append(name)
+            directivesChangedByFixes.append(name)
         }
         return loaded.runtimeChanges.settings.filter { setting in
-            let isWord = (setting.running + setting.afterRestart).allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" }
-            return setting.isOnAllServers && isWord && !setting.running.isEmpty
-                && !edited.map(TunableDirectives.currentName).contains(setting.name)
+            let isSingleWord = (setting.running + setting.afterRestart).allSatisfy {
+                $0.isLetter || $0.isNumber || $0 == "-"
+            }
+            return setting.isOnAllServers && isSingleWord && !setting.running.isEmpty
+                && !directivesChangedByFixes.map(TunableDirectives.currentName).contains(setting.name)
         }
     }
 
@@ -86,7 +94,7 @@ package struct FixRollout {
         FileChange(keptSettings.map { .directive(name: $0.spelling, value: $0.running) })
     }
 
-    /// The servers have these values already. The steps give them back to one that starts from the old files.
+    /// Sets the `keptSettings` on every server, in case one has restarted from the old files and lost them.
     private var keptSettingsSection: RolloutPlan.Section {
         let steps = keptSettings.flatMap { setting in
             (0..<loaded.model.shape.nodes).map(loaded.model.name(ofProcess:)).map {
@@ -116,22 +124,23 @@ package struct FixRollout {
     ///   - edits: changes of files that the user must make by hand.
     ///   - patched: the cluster as it is read back from the changed files. A forecast does not need it.
     package func plan(edits: [RolloutStep] = [], patched: LoadedModel? = nil) -> RolloutPlan {
-        let isOfOperator = if case .resource = loaded.owner { true } else { false }
-        var afterFiles: [RolloutStep] = []
-        let commands = fixes.map { fix in
-            let steps = fix.steps.filter { $0.role != .afterRollout && !($0.role == .scaling && isOfOperator) }
-            let split = steps.firstIndex { $0.role == .applyingFiles } ?? steps.count
-            afterFiles += steps[split...].flatMap(\.planned)
-            return RolloutPlan.Section(fix.title, steps[..<split].flatMap(\.planned))
+        let isManagedByOperator = if case .resource = loaded.owner { true } else { false }
+        var stepsAfterFiles: [RolloutStep] = []
+        let commandSections = fixes.map { fix in
+            // `roleSteps` replaces the steps after the rollout, and an operator does its own scaling.
+            let steps = fix.steps.filter { $0.role != .afterRollout && !($0.role == .scaling && isManagedByOperator) }
+            let filesStepIndex = steps.firstIndex { $0.role == .applyingFiles } ?? steps.count
+            stepsAfterFiles += steps[filesStepIndex...].flatMap(\.planned)
+            return RolloutPlan.Section(fix.title, steps[..<filesStepIndex].flatMap(\.planned))
         }
         let finishesRollout = fixes.contains(where: \.finishesRollout)
-        let fileSteps = changesObjects ? stepsApplyingFiles(edits, then: afterFiles) : edits
+        let fileSteps = changesObjects ? stepsApplyingFiles(edits, then: stepsAfterFiles) : edits
         var replacementSteps: [RolloutStep] = []
         if finishesRollout, !changesObjects {
             replacementSteps = RolloutBuilder.replacement(around: [], newVolumes: false)
         }
         let finalSteps: [RolloutStep] = changesObjects ? [.finishChange, .verify] : [.verify]
-        var sections = [keptSettingsSection] + commands
+        var sections = [keptSettingsSection] + commandSections
         sections += [
             .init("Apply the changed files", fileSteps),
             .init("Replace the outdated pods", replacementSteps),
@@ -156,7 +165,8 @@ package struct FixRollout {
         guard recovery.isEmpty else { return .writable }
         let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true
         let needsRepair = fixes.contains(where: Self.isRepairByCommands)
-        return isPending || needsRepair || !loaded.model.servers.down.isEmpty ? .none : .healthy
+        let isUnhealthyToday = isPending || needsRepair || !loaded.model.servers.down.isEmpty
+        return isUnhealthyToday ? .none : .healthy
     }
 
     private func stepsApplyingFiles(_ edits: [RolloutStep], then later: [RolloutStep]) -> [RolloutStep] {
@@ -188,19 +198,23 @@ package struct FixRollout {
     /// choice of masters that survives the loss of any worker (or zone), `apply` must reach such a layout too.
     private var roleSteps: [RolloutStep] {
         // The planned commands assume a placement, and could do harm with another.
-        let hasPlanned = fixes.flatMap(\.steps).contains { $0.role == .afterRollout }
-        let again = "run rehearse on the cluster again, for the roles that fit the new placement"
-        let fallback: [RolloutStep] = hasPlanned ? [.manual(text: again, details: [])] : []
-        guard method != .none || hasPlanned, after.shape.isReplicated, let deployment = loaded.model.kubernetes,
-            deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
-            deployment.roster.sets.allSatisfy({ $0.controller != .deployment })
-        else { return fallback }
+        let hasPlannedRoleSteps = fixes.flatMap(\.steps).contains { $0.role == .afterRollout }
+        let rerunAdvice = "run rehearse on the cluster again, for the roles that fit the new placement"
+        let fallback: [RolloutStep] = hasPlannedRoleSteps ? [.manual(text: rerunAdvice, details: [])] : []
+        let rolesMayChange = method != .none || hasPlannedRoleSteps
+        guard rolesMayChange, after.shape.isReplicated, let deployment = loaded.model.kubernetes else {
+            return fallback
+        }
+        let canFailOver = deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil
+        let hasStablePodNames = deployment.roster.sets.allSatisfy { $0.controller != .deployment }
+        guard canFailOver, hasStablePodNames else { return fallback }
         let state = ClusterState(after)
-        let now = state.situations.likeliest
+        let currentLayout = state.situations.likeliest
         let zones = state.domains.filter { $0.key == Safeguards.zoneKey }
-        let best = Promotions(spreading: now, workers: state.workers, domains: zones)?.result ?? now
-        guard state.workers.allSatisfy({ best.losing(worker: $0).recovers }) else { return fallback }
-        let coversZones = !zones.isEmpty && zones.allSatisfy { best.losing($0).recovers }
+        let bestLayout =
+            Promotions(spreading: currentLayout, workers: state.workers, domains: zones)?.result ?? currentLayout
+        guard state.workers.allSatisfy({ bestLayout.losing(worker: $0).recovers }) else { return fallback }
+        let coversZones = !zones.isEmpty && zones.allSatisfy { bestLayout.losing($0).recovers }
         return [.secureLayout(coversZones: coversZones, keepsShards: after.hasFixedShards)]
     }
 }
@@ -208,7 +222,7 @@ package struct FixRollout {
 extension RolloutPlan {
     /// A plan with the given steps, the list of servers, and the commands with which `apply` reaches them.
     package init(from today: SystemModel, to after: SystemModel, sections: [Section]) {
-        let names = (0..<today.shape.nodes).map(today.name(ofProcess:))
+        let namesToday = (0..<today.shape.nodes).map(today.name(ofProcess:))
         let servers = (0..<after.shape.nodes).map { number in
             var server = Server(name: after.name(ofProcess: number))
             if let deployment = after.kubernetes {
@@ -216,27 +230,29 @@ extension RolloutPlan {
                 server.ordinal = deployment.roster.seats[number].ordinal
                 server.container = deployment.container(of: number).name
             }
-            guard let old = names.firstIndex(of: server.name) else {
+            guard let numberToday = namesToday.firstIndex(of: server.name) else {
                 server.isNew = true
                 return server
             }
-            server.nodeID = today.initialState.nodeIDs?[old].text
-            if today.evidence.roles.source != .assumed { server.master = names[today.shape.master(of: old) ?? old] }
+            server.nodeID = today.initialState.nodeIDs?[numberToday].text
+            if today.evidence.roles.source != .assumed {
+                server.master = namesToday[today.shape.master(of: numberToday) ?? numberToday]
+            }
             return server
         }
-        var timeout = Double(max(today.longestNodeTimeout, after.longestNodeTimeout))
+        var longestTimeoutMilliseconds = Double(max(today.longestNodeTimeout, after.longestNodeTimeout))
         for case .configure(_, "cluster-node-timeout", let value, _) in sections.flatMap(\.steps) {
-            timeout = max(timeout, Double(value) ?? 0)
+            longestTimeoutMilliseconds = max(longestTimeoutMilliseconds, Double(value) ?? 0)
         }
         let ordered = servers.sorted {
             ($0.workload ?? "", $0.ordinal ?? 0, $0.name) < ($1.workload ?? "", $1.ordinal ?? 0, $1.name)
         }
-        self.init(servers: ordered, nodeTimeout: timeout / 1000, sections: sections)
-        minReplicasToWrite = names.indices.map { today.conf(of: $0).minReplicasToWrite }.max()
+        self.init(servers: ordered, nodeTimeout: longestTimeoutMilliseconds / 1000, sections: sections)
+        minReplicasToWrite = namesToday.indices.map { today.conf(of: $0).minReplicasToWrite }.max()
         guard let deployment = today.kubernetes else { return }
         kubernetes = KubernetesTarget(today)
         // Each image may need another command-line client, such as valkey-cli instead of redis-cli.
-        let older = today.outdatedPods.values.map { revision in
+        let outdatedModels = today.outdatedPods.values.map { revision in
             var model = today
             var pods = deployment
             pods.containers[0] = revision.container
@@ -244,7 +260,7 @@ extension RolloutPlan {
             model.engine = revision.engine
             return model
         }
-        for model in older + [after] where model.versionName != today.versionName {
+        for model in outdatedModels + [after] where model.versionName != today.versionName {
             kubernetes?[image: model.versionName] = KubernetesTarget(model)
         }
         unverifiable = deployment.login.obstacle(toRunning: ["ping", "info", "cluster|nodes", "cluster|info"])
@@ -261,14 +277,16 @@ extension KubernetesTarget {
 
 extension RolloutPlan {
     package mutating func setStrategies(of sets: [StatefulSet]) {
-        if !sets.isEmpty { strategies = Dictionary(sets.map { ($0.resource, $0.strategyJSON) }) { $1 } }
+        guard !sets.isEmpty else { return }
+        strategies = Dictionary(sets.map { ($0.resource, $0.strategyJSON) }) { _, last in last }
     }
 }
 
 extension StatefulSet {
+    /// The value of `spec.updateStrategy`, as JSON.
     package var strategyJSON: String {
         guard case .rollingUpdate(let partition) = updateStrategy else { return #"{"type":"OnDelete"}"# }
-        let several = maxUnavailable > 1 ? #","maxUnavailable":\#(maxUnavailable)"# : ""
-        return #"{"type":"RollingUpdate","rollingUpdate":{"partition":\#(partition)\#(several)}}"#
+        let maxUnavailableField = maxUnavailable > 1 ? #","maxUnavailable":\#(maxUnavailable)"# : ""
+        return #"{"type":"RollingUpdate","rollingUpdate":{"partition":\#(partition)\#(maxUnavailableField)}}"#
     }
 }

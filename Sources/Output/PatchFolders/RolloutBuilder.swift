@@ -8,8 +8,9 @@ import RedisCluster
 package import Rollouts
 package import SystemModel
 
-/// Makes the plan of every rollout, for fixes and for a user's own change alike, so that both have all safeguards.
-/// `FixRollout` and `ChangeSteps` only choose the steps.
+/// Turns a list of steps into a `RolloutPlan` with the safeguards that `rehearse apply` needs.
+///
+/// The steps come from `FixRollout` for the planner's fixes, or from `ChangeSteps` for a user's own change.
 package struct RolloutBuilder {
     @Indirect private var today: LoadedModel
     /// The cluster as it is read back from the changed files.
@@ -84,6 +85,7 @@ package struct RolloutBuilder {
         plan.sections.insert(.init("Expand the volumes", [.expandClaims]), at: index)
     }
 
+    /// The revision that each pod runs today.
     private var oldRevisions: [PodRevision] {
         guard let roster = today.model.kubernetes?.roster else { return [] }
         let revisions = today.model.revisions(forPodsOf: roster)
@@ -94,25 +96,29 @@ package struct RolloutBuilder {
 
     /// Why the old version can't be rolled out again; nil if it can.
     package var oneWay: String? {
-        let new = after.model.dataFormat
-        let old = oldRevisions.first { !$0.dataFormat.readsRDB(of: new) && new.start(after: $0.dataFormat) != .exits }
-        return old.map {
-            "\($0.container.image.prefix { $0 != "@" }) can't read the files of \(after.model.versionName)"
+        let newFormat = after.model.dataFormat
+        let incompatibleRevision = oldRevisions.first { revision in
+            // A new server that exits on the old files never rewrites them, so the old version can still return.
+            !revision.dataFormat.readsRDB(of: newFormat) && newFormat.start(after: revision.dataFormat) != .exits
         }
+        guard let incompatibleRevision else { return nil }
+        let imageWithoutDigest = incompatibleRevision.container.image.prefix { $0 != "@" }
+        return "\(imageWithoutDigest) can't read the files of \(after.model.versionName)"
     }
 
     /// The directives in which servers are expected to differ during the rollout.
     private var plannedDifferences: [String] {
         guard let old = today.writtenConfiguration, let new = after.writtenConfiguration else { return [] }
-        let ofPausedRollout = RedisConf.directives.filter { directive in
+        let differingInOutdatedPods = RedisConf.directives.filter { directive in
             today.model.outdatedPods.values.contains { directive.text($0.conf) != directive.text(today.model.conf) }
         }
-        return Set(new.differences(from: old) + ofPausedRollout.map(\.name)).sorted()
+        return Set(new.differences(from: old) + differingInOutdatedPods.map(\.name)).sorted()
     }
 }
 
 extension RolloutPlan {
-    /// A plan that does harm in the simulator is never carried out.
+    /// Records the simulated cost. If the simulated rollout fails or loses keys, this also sets `refusal`, so that the
+    /// plan is never applied.
     package mutating func setCost(_ simulated: RolloutCost?) {
         cost = simulated
         guard let simulated, refusal == nil else { return }

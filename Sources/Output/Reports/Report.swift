@@ -20,7 +20,7 @@ package struct Report: Sendable, Equatable {
     var opensWithSettings: Bool = false
     /// Explains the figures.
     package var caption: String?
-    /// The opening for a terminal, if it differs from the answer and the caption.
+    /// The sections with which a terminal starts. If this is nil, it starts with the answer and the caption.
     package var opening: [Section]?
     /// The facts that reproduce the result: command, seed, version, and digest of the inputs.
     package var reproduction: [Fact] = []
@@ -105,13 +105,13 @@ package struct Report: Sendable, Equatable {
         package var blocks: [Block]
         /// On a terminal the blocks are shown without the heading.
         package var isPlain: Bool
-        /// A terminal has already shown it in the opening.
+        /// Whether a terminal skips the section, because `opening` has the same information.
         package var isInOpening: Bool
-        /// The page's drawing already shows it.
+        /// Whether `drawing` has the same information.
         package var isInDrawing: Bool
-        /// The page's dashboard already shows it.
+        /// Whether the dashboard has the same information.
         var isOnDashboard = false
-        /// An HTML page shows it unfolded.
+        /// Whether an HTML page shows the section unfolded.
         var isProminent = false
         /// An HTML page folds all sections of a topic together.
         var topic: String?
@@ -149,14 +149,14 @@ package struct Report: Sendable, Equatable {
             }
         }
 
-        /// A table without rows counts as empty, so it gets no heading.
+        /// Whether the section has no blocks, or has a table without rows, whatever its other blocks are.
         var isEmpty: Bool {
             blocks.isEmpty || blocks.contains { if case .table(let table) = $0 { table.rows.isEmpty } else { false } }
         }
     }
 
     package enum Drawing: Sendable, Equatable {
-        /// A story, with a headline that summarizes it.
+        /// The step-by-step playback of one run, with a headline that summarizes it.
         case story(StoryPlayback, headline: String)
         case pictures([ScenePicture])
     }
@@ -222,7 +222,8 @@ package struct Report: Sendable, Equatable {
         /// False if an HTML page shows only the numbers.
         private(set) var isDrawn = true
 
-        /// For a chart that the dashboard already shows, or whose lines don't move.
+        /// Returns a copy that shows only the numbers. Use it if the dashboard has the same chart, or if its lines are
+        /// flat.
         func undrawn(if isUndrawn: Bool = true) -> Picture {
             var picture = self
             picture.isDrawn = !isUndrawn

@@ -9,17 +9,20 @@ import Scenarios
 package import SystemModel
 
 /// A cluster as the user names it: files, a chart and `--set` options.
+///
+/// `read` turns it into a model without reporting warnings. `load` and `loadForSimulation` also report them.
 package struct ClusterInput: Sendable {
     /// The directories and files. A Helm chart comes last, as a pseudo-path that holds its options
     /// (`ChartSource.word`).
     package var paths: [String]
     /// The `--set` options. Each has a full key, or a shorthand such as `workers=3` that becomes an `InputDraft`.
     package var overrides: [String]
-    /// The file of `--demand`.
+    /// The path of the workload file (`--demand`).
     package let demand: String?
+    /// Receives warnings, and supplies the current date.
     package let host: any StudyHost
     package private(set) var files: InputFiles
-    /// The chart as it is rendered, with the release and the namespace of the dump.
+    /// The Helm chart, if any. Its release and namespace are matched to the cluster dump in `paths`.
     package private(set) var chart: ChartSource?
     private let traces = TraceCache()
     /// Caches `draft()` for all copies. The key is `[paths, overrides]`.
@@ -43,16 +46,17 @@ package struct ClusterInput: Sendable {
 
     /// Renders a chart, and stores the manifests under its pseudo-path. Returns the chart with the release and the
     /// namespace that were used.
-    package mutating func render(_ named: ChartSource, beside paths: [String]) throws -> ChartSource {
-        var chart = named
+    package mutating func render(_ requestedChart: ChartSource, beside paths: [String]) throws -> ChartSource {
+        var chart = requestedChart
         chart.files = files
-        let source = try chart.matching(dump: paths)
-        guard files.generated[chart.word] == nil else { return source }
-        files.generated[chart.word] = try chart.text(renderedAs: source)
+        let matchedChart = try chart.matching(dump: paths)
+        guard files.generated[chart.word] == nil else { return matchedChart }
+        files.generated[chart.word] = try chart.text(renderedAs: matchedChart)
         for warning in try chart.unwrapping(beside: paths).unusedValues() { host.report("warning: \(warning)") }
-        return source
+        return matchedChart
     }
 
+    /// This input in the form that the model readers take.
     package var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
         input.demand = demand
@@ -66,7 +70,7 @@ package struct ClusterInput: Sendable {
     /// The arguments that name this cluster in another command, apart from `--set`.
     package var arguments: [String] { paths + demandOption }
 
-    /// The paths in messages.
+    /// The name of the input in messages: its paths.
     package var name: String { paths.joined(separator: " ") }
 
     /// The command line that runs a command with only this input.
@@ -81,7 +85,7 @@ package struct ClusterInput: Sendable {
 
     /// Reads the files, and derives the dataset's times from the workload. Warnings are not reported.
     ///
-    /// - Parameter texts: other texts for some of the files, by path.
+    /// - Parameter texts: contents to use in place of the files at these paths.
     package func read(with texts: [String: String] = [:], patch: ModelPatch? = nil) throws(ModelError) -> LoadedModel {
         var input = forReader
         input.files.edited = texts

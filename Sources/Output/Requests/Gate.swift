@@ -5,7 +5,11 @@ package import Survival
 package import SystemModel
 import Wording
 
-/// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
+/// The pass-or-fail conditions of `--fail-on` and of policy files: the faults that must be survived, and their downtime
+/// limits.
+///
+/// The initializer parses them, and `judge` simulates them. A policy file can also accept risks, and vouch for parts of
+/// the input.
 package struct Gate: Sendable {
     package struct Condition: Sendable {
         package let kind: FaultKind
@@ -26,6 +30,7 @@ package struct Gate: Sendable {
     /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
     package private(set) var accepted: [FaultKind: String] = [:]
 
+    /// The user's reason for accepting the risk of a rollout; nil if it is not accepted.
     package private(set) var acceptedRollout: String?
     /// The reason if lost keys are accepted. Unlike an accepted event, this lets conditions pass that would fail.
     package var acceptedLostKeys: String?
@@ -33,8 +38,8 @@ package struct Gate: Sendable {
     /// harmless, with the reason for each ID.
     package var vouched: [String: String] = [:]
 
-    private var count: Int { texts.count }
-    package var isEmpty: Bool { count == 0 }
+    private var conditionCount: Int { texts.count }
+    package var isEmpty: Bool { conditionCount == 0 }
 
     package init() {}
 
@@ -56,27 +61,29 @@ package struct Gate: Sendable {
 
     /// Adds the lines of a policy file: conditions, `accept EVENT: REASON` and `vouch ID: REASON`.
     private mutating func readPolicy(_ file: String) throws {
-        let countBefore = count
+        let countBefore = conditionCount
         guard let source = try? InputFiles().read(named: file) else {
             throw UsageError("--policy \(file): the file can't be read")
         }
         for (index, line) in source.lines.enumerated() {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
             let withoutComment = line.prefix { $0 != "#" }
-            let phrase = withoutComment.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
-            guard phrase.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
+            let content = withoutComment.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            // Only dots are left of YAML's end-of-document marker.
+            let isBlank = content.allSatisfy { $0.isWhitespace || $0 == "." }
+            if isBlank { continue }
             let location = InputLocation.file(file, line: index + 1, column: 1)
             // An accepted risk is matched on the raw line, so that its reason can contain quotes or "#123".
             if let match = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(?<risk>.*?)(\s+#\s.*)?$/) {
                 accept(try AcceptedRisk(String(match.risk), at: location, needsReason: true))
-            } else if let match = phrase.wholeMatch(of: /vouch[:\s]\s*(?<id>[^\s:]*)[\s:]*(?<reason>.*?)\s*/) {
+            } else if let match = content.wholeMatch(of: /vouch[:\s]\s*(?<id>[^\s:]*)[\s:]*(?<reason>.*?)\s*/) {
                 try vouch(for: String(match.id), because: String(match.reason), location)
             } else {
-                try add(String(phrase), location)
+                try add(String(content), location)
             }
         }
         let acceptsNothing = accepted.isEmpty && acceptedRollout == nil && acceptedLostKeys == nil
-        if count == countBefore, acceptsNothing, vouched.isEmpty {
+        if conditionCount == countBefore, acceptsNothing, vouched.isEmpty {
             throw UsageError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
@@ -103,6 +110,7 @@ package struct Gate: Sendable {
     }
 
     private mutating func vouch(for id: String, because reason: String, _ location: InputLocation) throws {
+        // "REASON" is a placeholder that the user has not filled in.
         guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
             throw ModelError([
                 Diagnostic(
@@ -133,7 +141,8 @@ package struct Gate: Sendable {
             return
         }
         guard parts.first == AvailabilityTarget.id else {
-            return conditions.append(try Gate.condition(parts, location))
+            conditions.append(try Gate.condition(parts, location))
+            return
         }
         guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
             throw ModelError([
@@ -145,7 +154,9 @@ package struct Gate: Sendable {
         availabilityTargets.append(target)
     }
 
-    /// - Parameter others: further names that are valid in this place.
+    /// The event with this ID or alias.
+    ///
+    /// - Parameter others: further names that the caller accepts. They are used only in the error message.
     package static func kind(named name: String, _ location: InputLocation, among others: [String]) throws -> FaultKind
     {
         let aliases = ["lose-host": "lose-worker", "rollout": "rolling-restart"]
@@ -194,7 +205,8 @@ extension Gate {
     /// The IDs and the meanings of all events, for a command's help.
     package static var eventList: String {
         FaultKind.allCases.map { kind in
-            let padding = String(repeating: " ", count: max(1, 19 - kind.rawValue.count))
+            let idColumnWidth = 19
+            let padding = String(repeating: " ", count: max(1, idColumnWidth - kind.rawValue.count))
             return "  \(kind.rawValue)\(padding)\(kind.facts.subject) \(kind.facts.verb)"
         }.joined(separator: "\n")
     }

@@ -6,10 +6,11 @@ import Survival
 import SystemModel
 import Wording
 
-/// The result of `place`: where the pods can be scheduled, and the consequences for masters and replicas.
+/// Builds the result of `place`: where the pods can be scheduled, and the consequences for masters and replicas.
 ///
-/// An assignment has one placement for each server. The masters come first, so a shard's number is also the index of
-/// its master.
+/// `distribution` lists the assignments that the scheduler can make, with their probabilities. An assignment has one
+/// `Placement` (a worker, Pending or not created) for each server. The masters come first, so a shard's number is also
+/// the index of its master. `answer` summarizes the risks in prose, and `result` adds all the figures.
 struct PlacementReport {
     let model: SystemModel
     let version: KubernetesVersion
@@ -63,8 +64,8 @@ struct PlacementReport {
     /// One property for each way in which all masters are split among workers, such as 2-1. The most uneven is first.
     private var masterSplits: [Property] {
         let splits: Set<[Int]> = Set(distribution.outcomes.map { mastersPerWorker($0.assignment) })
-        let complete = splits.filter { $0.reduce(0, +) == shape.masters }
-        return complete.sorted { $1.lexicographicallyPrecedes($0) }.map { split in
+        let splitsWithAllMasters = splits.filter { $0.reduce(0, +) == shape.masters }
+        return splitsWithAllMasters.sorted { $1.lexicographicallyPrecedes($0) }.map { split in
             let name = split.map(String.init).joined(separator: "-")
             return property("split \(name)", "the masters are split \(name)") { mastersPerWorker($0) == split }
         }
@@ -113,24 +114,30 @@ struct PlacementReport {
         return text
     }
 
-    /// The verdict for workers that hold neither a whole shard nor too many masters, unless their loss is survived.
+    /// A warning about the workers that hold neither a whole shard nor too many masters: losing one may still do harm
+    /// for another reason, or the input may not show whether it does. Nil if all such losses are survived.
     private func otherLossesText(_ situation: Situation) -> String? {
         let state = ClusterState(model)
-        let others = state.faults(of: .loseWorker).filter { situation.losing(worker: $0.domainName).recovers }
-        let verdicts = others.map { (name: $0.domainName, verdict: state.verdict(of: $0)) }
+        let otherLosses = state.faults(of: .loseWorker).filter { situation.losing(worker: $0.domainName).recovers }
+        let verdicts = otherLosses.map { (name: $0.domainName, verdict: state.verdict(of: $0)) }
         if let failed = verdicts.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
             return "But if \(failed.name) is lost, \(harm.phrase)."
         }
-        guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
-        let text = MissingEvidenceText(state: state, rolesCommand: nil)
-        let unknown = needs.map { text.gap($0).text }.joined(separator: "; ")
+        guard let missingEvidence = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !missingEvidence.isEmpty else {
+            return nil
+        }
+        let evidenceText = MissingEvidenceText(state: state, rolesCommand: nil)
+        let unknown = missingEvidence.map { evidenceText.gap($0).text }.joined(separator: "; ")
         return "This does not prove that the cluster is safe. Unknown: \(unknown)."
     }
+
+    /// If more shards than this have the same risk, the answer gives only their number.
+    private static let mostShardsNamed: Int = 3
 
     private func name(_ server: Int) -> String { roster.name(of: server) }
 
     /// The names of the StatefulSets.
-    private var sets: String { roster.sets.map(\.name).joined(separator: ", ") }
+    private var statefulSetNames: String { roster.sets.map(\.name).joined(separator: ", ") }
 
     /// "Right now, redis-app-0 and redis-app-3 share node1; node2 holds 2 of 3 masters."
     private func risksToday(_ situation: Situation) -> String {
@@ -153,7 +160,9 @@ struct PlacementReport {
             else { return nil }
             return "\(servers.map(name).joined(separator: " and ")) share \(worker)"
         }
-        if clauses.count > 3 { return ["\(clauses.count) masters share a worker with all their replicas"] }
+        if clauses.count > Self.mostShardsNamed {
+            return ["\(clauses.count) masters share a worker with all their replicas"]
+        }
         return clauses
     }
 
@@ -163,7 +172,7 @@ struct PlacementReport {
             masters.append(name(servers.first ?? shard))
         }
         guard !masters.isEmpty else { return nil }
-        let subject = masters.count > 3 ? "\(masters.count) masters" : Phrase.list(masters, "or")
+        let subject = masters.count > Self.mostShardsNamed ? "\(masters.count) masters" : Phrase.list(masters, "or")
         return "no replica can take over from \(subject)"
     }
 
@@ -171,14 +180,14 @@ struct PlacementReport {
         let mastersWorkers = situation.masters.compactMap { situation.workers[$0] }
         let worker = Set(mastersWorkers).sorted().first { !situation.losing(worker: $0).hasMajority }
         guard let worker else { return nil }
-        let held = mastersWorkers.count { $0 == worker }
-        let down = situation.shards.count - mastersWorkers.count
-        var clause = "\(worker) holds \(held) of \(situation.shards.count) masters"
-        if down > 0 { clause += ", with \(down) down already" }
+        let mastersOnWorker = mastersWorkers.count { $0 == worker }
+        let mastersDown = situation.shards.count - mastersWorkers.count
+        var clause = "\(worker) holds \(mastersOnWorker) of \(situation.shards.count) masters"
+        if mastersDown > 0 { clause += ", with \(mastersDown) down already" }
         return clause
     }
 
-    /// The pairing of masters and replicas decides which placement is bad, and the files may not give it.
+    /// Whether the input does not say which replica follows which master. The risks depend on that pairing.
     private var isPairingAssumed: Bool {
         model.evidence.roles.source != .observed
             && envelope.assumptions.contains { $0.kind == .reader && $0.subject == "cluster" }
@@ -194,22 +203,24 @@ struct PlacementReport {
             PlaceResult.Zone(kind: domain.kind, label: domain.key, value: domain.name, machines: domain.workers)
         }
         // The pods of a single StatefulSet are named after it, in the order of their ordinals.
-        let hasUsualNames = roster.names == roster.names.indices.map { "\(sets)-\($0)" }
+        let hasUsualNames = roster.names == roster.names.indices.map { "\(statefulSetNames)-\($0)" }
         let controller = roster.sets[0].controller
-        var reasons: [String] = []
-        for case .pending(let reason) in distribution.outcomes.flatMap(\.assignment) where !reasons.contains(reason) {
-            reasons.append(reason)
+        var pendingReasons: [String] = []
+        for case .pending(let reason) in distribution.outcomes.flatMap(\.assignment)
+        where !pendingReasons.contains(reason) {
+            pendingReasons.append(reason)
         }
         return PlaceResult(
             header: envelope.header, model: model.name, set: envelope.settings, answer: answer, today: today,
-            statefulSet: sets, kubernetes: version.rawValue, exact: distribution.isExact, trials: distribution.trials,
+            statefulSet: statefulSetNames, kubernetes: version.rawValue, exact: distribution.isExact,
+            trials: distribution.trials,
             seed: distribution.isExact ? nil : UInt64(seed), probabilities: OrderedMap(probabilities), zones: zones,
             placements: distribution.outcomes.indices.map(placement), pods: hasUsualNames ? nil : roster.names,
             controller: controller == .statefulSet ? nil : controller.rawValue.lowercased(),
-            pending: reasons.isEmpty ? nil : reasons, provenance: envelope.provenance)
+            pending: pendingReasons.isEmpty ? nil : pendingReasons, provenance: envelope.provenance)
     }
 
-    /// The interval of a fraction of trials. An exact probability has none.
+    /// The confidence interval of a probability that was estimated by sampling; nil if the distribution is exact.
     private func interval(_ probability: Double) -> Interval? {
         guard let trials = distribution.trials else { return nil }
         return Proportion(Int((probability * Double(trials)).rounded()), of: trials)?.wilson()

@@ -22,15 +22,16 @@ import SystemModel
 /// Lets the planner try fixes. It patches the input in memory, in the form that the user would edit (manifests, Helm
 /// values or an operator's resource), and reads the cluster from the result.
 final class FilePatchReader: PatchReader {
+    /// Today's cluster, without any fix.
     let loaded: LoadedModel
     let rereader: ModelRereader
     /// The client presets that the user has named.
     private let namedClients: [String]
     /// The changes to the model that the command makes after reading it.
     private let adjust: @Sendable (LoadedModel) -> SystemModel
-    private let findings = Memo<String, [Finding]>()
-    private let costs = Memo<[FixActions], RolloutCost?>()
-    private let obstacles = Memo<FileChange, String?>()
+    private let findingsCache = Memo<String, [Finding]>()
+    private let costCache = Memo<[FixActions], RolloutCost?>()
+    private let obstacleCache = Memo<FileChange, String?>()
 
     init(
         _ loaded: LoadedModel, _ rereader: ModelRereader, namedClients: [String] = [],
@@ -52,6 +53,7 @@ final class FilePatchReader: PatchReader {
         loaded.withMoreCPU.map { CPUProposal(model: $0.model, limit: $0.rise.limit, request: $0.rise.request) }
     }
 
+    /// The resizing that the servers need for full resyncs once the fixes are applied; nil if there is none.
     func sizes(after fixes: [Proposal]) -> Proposal? {
         let model = fixes.isEmpty ? loaded.model : read(fixes)?.model
         return model.flatMap(Resizing.init(forResyncsOf:))?.proposal
@@ -67,7 +69,7 @@ final class FilePatchReader: PatchReader {
         PatchOutcome(from: loaded, to: fixes.compactMap(\.layout).last, settings: fixes.flatMap(\.settings))
     }
 
-    /// Nil if the result can't be read.
+    /// The cluster as read from the patched input; nil if that input can't be read.
     func loadedModel(with fixes: [Proposal]) -> LoadedModel? {
         var patch = files(with: fixes).patch
         patch.outcome = outcome(of: fixes)
@@ -79,24 +81,26 @@ final class FilePatchReader: PatchReader {
     /// The model with the fixes. The problems that they introduce are computed only on demand.
     func read(_ fixes: [Proposal]) -> PatchedModel? {
         guard let changed = loadedModel(with: fixes) else { return nil }
-        return PatchedModel(model: adjust(changed)) { [loaded, findings, changed] in
-            let today = findings.value(for: loaded.model.name) { loaded.findings }
-            let changes = FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings))
+        return PatchedModel(model: adjust(changed)) { [loaded, findingsCache, changed] in
+            let findingsToday = findingsCache.value(for: loaded.model.name) { loaded.findings }
+            let changes = FindingChanges(from: (loaded.model, findingsToday), to: (changed.model, changed.findings))
             let newProblems = changes.added.filter { $0.severity != .note }.map { "\($0.object): \($0.headline)" }
             return newProblems + changed.limitsExceeded(moreThanIn: loaded)
         }
     }
 
+    /// The reason why the change can't be written; nil if it can.
     func obstacle(to change: FileChange) -> String? {
         guard !change.isEmpty else { return nil }
-        return obstacles.value(for: change) {
+        return obstacleCache.value(for: change) {
             // A Helm chart is never an obstacle, because a change that its values can't express becomes a patch.
-            let isOfOperator = if case .resource = loaded.owner { true } else { false }
-            let files = ChangedFiles(change, of: loaded, rereader: isOfOperator ? rereader : nil)
+            let isManagedByOperator = if case .resource = loaded.owner { true } else { false }
+            let files = ChangedFiles(change, of: loaded, rereader: isManagedByOperator ? rereader : nil)
             return files.omissions.first { !$0.isPossible }.map { "\($0.what) can't be set: \($0.why)" }
         }
     }
 
+    /// Whether the whole change can be made in the user's own files, with no chart or operator involved.
     func isPlainEdit(_ change: FileChange) -> Bool {
         guard case .user = loaded.owner else { return false }
         return ChangedFiles(change, of: loaded).omissions.isEmpty
@@ -114,7 +118,7 @@ final class FilePatchReader: PatchReader {
     /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. It is cached, so
     /// that the report and the patch folder show the same figures.
     func cost(of fixes: [Proposal], after: Assessment? = nil) -> RolloutCost? {
-        costs.value(for: fixes.map(FixActions.init)) {
+        costCache.value(for: fixes.map(FixActions.init)) {
             guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }
             let effort = after?.effort ?? Effort(runCount: 1, seed: 1, threads: 1)
             return forecast.effects(effort)?.cost
@@ -158,14 +162,14 @@ extension ClusterInput {
         let renderings = Memo<String, String?>()
         let modelsByValues = Memo<String?, LoadedModel?>()
         @Sendable func read(_ patch: ModelPatch) -> LoadedModel? {
-            var texts: [String: String] = [:]
+            var renderedCharts: [String: String] = [:]
             if let chart, let values = patch.values {
                 guard let text = renderings.value(for: values, { try? chart.render(extraValues: values) }) else {
                     return nil
                 }
-                texts[chart.name] = text
+                renderedCharts[chart.name] = text
             }
-            return try? self.read(with: texts, patch: patch)
+            return try? self.read(with: renderedCharts, patch: patch)
         }
         // Many candidate plans verify the same Helm values by reading their rendering, so those models are cached.
         return ModelRereader(rendersChart: chart != nil) { patch in

@@ -14,16 +14,21 @@ import SystemModel
 import Wording
 
 /// Describes a plan for results: its steps and their benefits, the problems that it leaves, and optional further steps.
+///
+/// `fixes` describes the steps, and `summary` everything else. A deficit is a way in which a cluster misses the plan's
+/// goal, and a leftover is a deficit that remains after the plan. A forced step is one that the user asked for.
 struct PlanReport {
     let plan: Plan
     let today: Assessment
     let reader: FilePatchReader
     /// The conditions of `--goal`.
     let conditions: [String]
+    /// The forecast of yearly downtime after the plan; nil if none was made.
     private var yearAfter: YearForecast?
+    /// The yearly downtime that the steps save. Empty until `addSavings` is called.
     private var savings: [Plan.Saving] = []
 
-    private let cost: RolloutCost?
+    private let rolloutCost: RolloutCost?
 
     /// Simulates the plan's rollout.
     init(plan: Plan, today: Assessment, reader: FilePatchReader, conditions: [String] = []) {
@@ -32,16 +37,20 @@ struct PlanReport {
         self.reader = reader
         self.conditions = conditions
         yearAfter = plan.year
-        cost = reader.cost(of: plan.fixes, after: plan.after)
+        rolloutCost = reader.cost(of: plan.fixes, after: plan.after)
     }
 
-    /// Adds the savings of the steps, from quick forecasts like today's.
+    /// Computes the yearly downtime that the steps save, using a quick forecast for each stage of the plan.
+    ///
+    /// - Parameter before: the quick forecast for today's cluster.
     mutating func addSavings(since before: YearForecast) throws(Interrupted) {
         guard let after = plan.year else { return }
         savings = try plan.savings(from: before, to: after) { stage throws(Interrupted) in try stage.year?.forecast() }
     }
 
-    /// Adds the savings of the steps from the years of a study, and returns the year after the plan.
+    /// Computes the yearly downtime that the steps save, using an availability study of today's cluster.
+    ///
+    /// - Returns: the forecast after the whole plan.
     @discardableResult
     mutating func addSavings(in study: AvailabilityStudy) throws(Interrupted) -> YearForecast {
         let after: YearForecast = try study.expected(afterChangeTo: plan.after)
@@ -60,29 +69,32 @@ struct PlanReport {
     }
 
     private var state: ClusterState { today.state }
-    private var text: DeficitText { DeficitText(state: state) }
+    private var deficitText: DeficitText { DeficitText(state: state) }
 
     var fixes: [ClusterOverview.Fix] {
         let roleCondition = RoleCondition(state).forAdvice
         // The regression that the user's own steps cause is shown with the last of them.
-        let lastForced = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
+        let lastForcedIndex = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
         return plan.steps.enumerated().map { index, step in
-            var conditions: [String] = []
-            if step.fix.names != nil, let roleCondition { conditions.append("This helps only if \(roleCondition).") }
-            if let condition = step.fix.condition { conditions.append(condition) }
+            var caveats: [String] = []
+            if step.fix.names != nil, let roleCondition { caveats.append("This helps only if \(roleCondition).") }
+            if let condition = step.fix.condition { caveats.append(condition) }
             // `plan.steps` is in the order of display, and `plan.fixes` in the order of application. They can be
             // matched by kind: only repairs share a kind, and they come first in both.
             let indexAsApplied = plan.fixes.lastIndex { $0.kind == step.fix.kind } ?? index
-            if indexAsApplied < index, !step.fix.steps.isEmpty {
-                conditions.append("Run its commands before any pod restarts.")
+            let isAppliedEarlierThanShown = indexAsApplied < index
+            let hasCommands = !step.fix.steps.isEmpty
+            if isAppliedEarlierThanShown, hasCommands {
+                caveats.append("Run its commands before any pod restarts.")
             }
-            let regression = index == lastForced ? plan.tradeOff.map(text.clause) : nil
+            let regression = index == lastForcedIndex ? plan.tradeOff.map(deficitText.clause) : nil
             var fix = ClusterOverview.Fix(
                 id: index + 1, title: step.fix.title, price: regression ?? tradeOff(of: step.fix),
-                condition: conditions.isEmpty ? nil : conditions.joined(separator: " "),
+                condition: caveats.isEmpty ? nil : caveats.joined(separator: " "),
                 apply: reader.instructions(for: step.fix))
             fix.key = step.fix.kind.traits.id
             fix.benefit = benefit(of: step)
+            // A saving that several steps achieve together is shown with the last of them.
             if let saving = savings.first(where: { $0.steps.last == fix.id }) {
                 fix.saves = .init(minutesPerYear: (saving.seconds / 60).rounded(decimals: 4), steps: saving.steps)
             }
@@ -91,7 +103,7 @@ struct PlanReport {
     }
 
     func benefit(of step: Plan.Step) -> String {
-        if let reason = step.reason { return "Without it, \(text.clause(reason))." }
+        if let reason = step.reason { return "Without it, \(deficitText.clause(reason))." }
         if plan.goal.forced.contains(step.fix.kind) { return "You asked for it." }
         if step.fix.kind == .announceAddress {
             return "Without it, a restarted master gives clients its old address in CLUSTER SLOTS."
@@ -109,7 +121,8 @@ struct PlanReport {
     var summary: PlanSummary {
         var summary = PlanSummary()
         summary.goal = conditions
-        summary.left = capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + domainsLeft
+        summary.left =
+            capacityLeftovers + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + singleDomainLeftovers
         summary.meetsGoal = summary.left.isEmpty
         summary.notes = plan.inapplicable.map {
             "--with \($0.kind.traits.id) does not apply: \($0.obstacle.reason)."
@@ -117,15 +130,17 @@ struct PlanReport {
         summary.offers = plan.offers.map(offer)
         summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
-        var cautions = plan.trades.map { "Trade-off: \(text.clause($0))." }
-        if let roles = plan.steps.firstIndex(where: { $0.fix.kind == .safeRoles }) {
-            cautions.append("That depends on step \(roles + 1), which only rehearse apply carries out.")
+        var cautions = plan.trades.map { "Trade-off: \(deficitText.clause($0))." }
+        if let safeRolesIndex = plan.steps.firstIndex(where: { $0.fix.kind == .safeRoles }) {
+            cautions.append("That depends on step \(safeRolesIndex + 1), which only rehearse apply carries out.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
         // `--goal` requires only that writes and keys survive, so a plan that meets it may still let roles drift.
-        let drifting = plan.events.filter { plan.goal.gated.contains($0.kind) && plan.goal.problem(of: $0) == nil }
-        if let event = drifting.first(where: { $0.drift?.isLasting == true }), let drift = event.drift {
-            let clause = text.clause(.event(event.kind, .drifts(drift.kind)))
+        let eventsMeetingGoal = plan.events.filter {
+            plan.goal.gated.contains($0.kind) && plan.goal.problem(of: $0) == nil
+        }
+        if let event = eventsMeetingGoal.first(where: { $0.drift?.isLasting == true }), let drift = event.drift {
+            let clause = deficitText.clause(.event(event.kind, .drifts(drift.kind)))
             cautions.append("Still WARN: \(clause). To plan for that too, leave out --goal.")
         }
         summary.cautions = cautions.isEmpty ? nil : cautions
@@ -139,12 +154,13 @@ struct PlanReport {
         }
         summary.year = yearAfter.map(YearSummary.init)
         summary.withoutNewWorkers = plan.withoutNewWorkers.map(sentenceWithoutNewWorkers)
-        let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
-        summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(cost: cost, restartDowntime: restart)
-        if let cost, cost.failure == nil {
-            summary.rolloutSeconds = cost.seconds
-            summary.rolloutDowntimeSeconds = cost.downtime
-            summary.rolloutClients = cost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
+        let restartDowntime = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
+        summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(
+            cost: rolloutCost, restartDowntime: restartDowntime)
+        if let rolloutCost, rolloutCost.failure == nil {
+            summary.rolloutSeconds = rolloutCost.seconds
+            summary.rolloutDowntimeSeconds = rolloutCost.downtime
+            summary.rolloutClients = rolloutCost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
         }
         return summary
     }
@@ -156,7 +172,7 @@ struct PlanReport {
         let reason =
             switch left.cause {
             case .harmful(let kinds, let regression):
-                "--with \(ids(kinds)) would help, but then \(text.clause(regression))."
+                "--with \(ids(kinds)) would help, but then \(deficitText.clause(regression))."
             case .skipped(let kinds): "You have skipped \(ids(kinds))."
             case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
             case .unwritable(let why): "\(why.capitalizedFirst)."
@@ -165,7 +181,7 @@ struct PlanReport {
             case .noFix: remedy(for: left.deficit)
             }
         return .init(
-            id: left.deficit.id, status: left.deficit.status, finding: text.clause(left.deficit),
+            id: left.deficit.id, status: left.deficit.status, finding: deficitText.clause(left.deficit),
             reason: reason)
     }
 
@@ -177,7 +193,7 @@ struct PlanReport {
     }
 
     /// A capacity limit that is still exceeded after the plan. It makes every event fail, but is listed only once.
-    private var capacityLeft: [PlanSummary.Leftover] {
+    private var capacityLeftovers: [PlanSummary.Leftover] {
         guard let left = plan.left.first(where: \.deficit.isOfCapacity), let overload = plan.after.overload else {
             return []
         }
@@ -190,7 +206,7 @@ struct PlanReport {
         ]
     }
 
-    /// The change that would help, although no patch can make it.
+    /// Advice for a deficit that no step of a plan can remove.
     private func remedy(for deficit: Deficit) -> String {
         let after = plan.after.state
         switch deficit.kind {
@@ -215,7 +231,7 @@ struct PlanReport {
     private static let noFix = "No step that Rehearse knows removes that."
 
     /// A warning if all servers are in one zone or on one host. That loss is not simulated, so no event reports it.
-    private var domainsLeft: [PlanSummary.Leftover] {
+    private var singleDomainLeftovers: [PlanSummary.Leftover] {
         let after = plan.after.state
         for kind in [FaultKind.loseWorker, .loseZone] where plan.goal.events.contains(kind) {
             let hasEvent = plan.events.contains { $0.kind == kind }
@@ -233,9 +249,9 @@ struct PlanReport {
 
     /// - Parameter misses: the deficits of the best plan on today's workers.
     private func sentenceWithoutNewWorkers(_ misses: [Deficit]) -> String {
-        let further = misses.filter { miss in !plan.left.contains { $0.deficit.id == miss.id } }
+        let extraDeficits = misses.filter { miss in !plan.left.contains { $0.deficit.id == miss.id } }
         let parts = [ClusterOverview.Status.down, .warn, .unknown].compactMap { status -> String? in
-            let ids = further.filter { $0.status == status }.map(\.id)
+            let ids = extraDeficits.filter { $0.status == status }.map(\.id)
             return ids.isEmpty ? nil : "\(Phrase.list(ids)) \(status.rawValue.uppercased())"
         }
         let lead = "On today's \(Phrase.count(state.usableWorkers.count, "worker")) (--skip \(PlanRequest.newWorkers))"
@@ -243,6 +259,7 @@ struct PlanReport {
         return "\(lead), the best plan leaves \(parts.joined(separator: ", and "))."
     }
 
+    /// Describes an optional step that is not part of the plan.
     private func offer(_ fix: Proposal) -> PlanSummary.Offer {
         let effect =
             switch fix.kind {
@@ -270,13 +287,14 @@ extension BestChange {
         let titles = plan.fixes.enumerated().map { index, fix in
             index == 0 ? fix.title : fix.title.lowercasedFirst
         }
-        let isShort = plan.fixes.count == 1 && plan.fixes[0].layout == nil
+        let isSingleSimpleFix = plan.fixes.count == 1 && plan.fixes[0].layout == nil
         self.init(
             title: titles.joined(separator: "; "), measure: measure, apply: plan.fixes.flatMap(reader.instructions),
-            command: isShort ? nil : "advise")
+            command: isSingleSimpleFix ? nil : "advise")
     }
 
-    /// The plan with the first of these events whose downtime it shortens; nil if it has no steps.
+    /// The plan as one change, measured by the first event whose downtime it shortens, or else by the first event that
+    /// can be compared. Nil if the plan has no steps or no event can be compared.
     ///
     /// - Parameter events: today's results, each with the words that name it in the measure.
     init?(_ plan: Plan, downtimeOf events: [(result: FaultResult, name: String)], _ reader: FilePatchReader) {

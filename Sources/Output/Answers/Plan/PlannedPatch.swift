@@ -11,7 +11,8 @@ import Settings
 import SystemModel
 import Wording
 
-/// The fixes of a plan, ready to be written as a folder.
+/// The fixes of a plan, ready to be written as the folder of `--patch`. The folder has the changed files, the rollout
+/// plan for `rehearse apply`, and a README.
 package struct PlannedPatch {
     /// The command that shows the cluster with the patch.
     struct Preview {
@@ -25,7 +26,7 @@ package struct PlannedPatch {
     var preview = Preview()
     /// The reason for each fix, if a planner has chosen them.
     var benefits: [String] = []
-    /// The options that accept the risks with which the plan was made.
+    /// The `--accept` arguments that the plan was made with. Later forecasts of the patch need them too.
     var acceptance: [String] = []
     /// A sentence about a part that the plan leaves to the user.
     var omission: String?
@@ -34,7 +35,8 @@ package struct PlannedPatch {
 
     /// Writes the whole patch or nothing, and returns the lines that describe it.
     package func write(to folder: String) throws -> [String] {
-        guard !input.overrides.contains(where: { Override($0, log: DiagnosticLog())?.reach == .workers }) else {
+        let overridesWorkers = input.overrides.contains { Override($0, log: DiagnosticLog())?.reach == .workers }
+        guard !overridesWorkers else {
             throw UsageError(
                 "--patch writes nothing with cluster.workers, because the plan would not fit the real cluster: "
                     + "change the workers first, and save a new dump")
@@ -53,22 +55,22 @@ package struct PlannedPatch {
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
         // A restart would undo settings that only the running servers have, so they are written to the files too.
         let keptFiles = FixRollout(fixes, of: reader.loaded).keptFiles
-        let kept = Proposal(kind: .connection, title: "Keep the running settings", files: keptFiles)
-        let files = reader.files(with: [kept] + fixes)
-        let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
+        let keepRunningSettings = Proposal(kind: .connection, title: "Keep the running settings", files: keptFiles)
+        let changedFiles = reader.files(with: [keepRunningSettings] + fixes)
+        let layout = PatchLayout(changedFiles, reader.loaded, outcome: reader.outcome(of: fixes))
         let rollout = PatchRollout(
-            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.absoluteOverrides,
+            fixes, changedFiles, layout, model: reader.loaded, chart: input.chart, overrides: input.absoluteOverrides,
             patched: reader.loadedModel(with: fixes))
         var plan = rollout.plan
         plan.forecastOptions += acceptance
         plan.setCost(plan.servers.isEmpty ? nil : reader.cost(of: fixes))
         var readme = PlanReadme(plan: plan, model: reader.loaded.model)
         readme.describe(rollout, benefits: benefits)
-        let applied = layout.files.filter { layout.changedPaths.contains($0.path) }
-        let others = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
+        let filesToApply = layout.files.filter { layout.changedPaths.contains($0.path) }
+        let supportingFiles = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
         let recoveryFiles = rollout.recovery?.files(isRecovery: true) ?? []
-        let allFiles = plan.folder(applying: applied) + others + recoveryFiles
-        return (allFiles, summary(of: folder, files, layout, rollout.steps))
+        let allFiles = plan.folder(applying: filesToApply) + supportingFiles + recoveryFiles
+        return (allFiles, summary(of: folder, changedFiles, layout, rollout.steps))
     }
 
     private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout)

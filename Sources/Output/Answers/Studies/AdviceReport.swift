@@ -13,9 +13,12 @@ import SystemModel
 import Wording
 
 /// The output of `advise`: the overview's events, the rules behind their verdicts, and its plan step by step.
+///
+/// The initializer runs the simulations and the planner. The extension below converts their results to `AdviseResult`.
 struct AdviceReport {
     @Indirect private var loaded: LoadedModel
-    private let table: SafetyTable
+    /// The effect of losing each worker, zone or server, derived from quorum and replica counts without simulation.
+    private let safetyTable: SafetyTable
     private var study: OverviewStudy
     /// The simulated loss of single servers.
     private var lostServers: [AdviseResult.Fault] = []
@@ -31,10 +34,10 @@ struct AdviceReport {
     private var state: ClusterState { study.assessment.state }
     private var model: SystemModel { loaded.model }
     /// The assumption about roles that the advice depends on.
-    private var onlyIf: String? { RoleCondition(state).forAdvice }
+    private var roleAssumption: String? { RoleCondition(state).forAdvice }
 
     init(_ today: Assessment, _ reader: FilePatchReader, _ request: PlanRequest) {
-        table = SafetyTable(today.state)
+        safetyTable = SafetyTable(today.state)
         study = OverviewStudy(today)
         loaded = reader.loaded
         do {
@@ -60,21 +63,22 @@ struct AdviceReport {
     }
 
     /// The events that an interruption has left unsimulated.
-    private var pending: [FaultKind] {
+    private var unsimulatedKinds: [FaultKind] {
         FaultKind.allCases.filter { study.hasEvents(of: $0) && study.results[$0] == nil }
     }
 
     private func answer(accepting accepted: Set<FaultKind>) -> String {
         let headline = OverviewHeadline(
-            study: study, pending: pending, accepted: accepted, ignoresZones: state.hasNoZones)
-        let first = onlyIf.map { "If \($0), first" } ?? "First"
-        let advice = plan?.plan.fixes.first.map { " \(first): \($0.title.lowercasedFirst)." } ?? ""
+            study: study, pending: unsimulatedKinds, accepted: accepted, ignoresZones: state.hasNoZones)
+        let adviceLead = roleAssumption.map { "If \($0), first" } ?? "First"
+        let advice = plan?.plan.fixes.first.map { " \(adviceLead): \($0.title.lowercasedFirst)." } ?? ""
         return "\(headline.text.capitalizedFirst).\(advice)"
     }
 
     /// The footnotes to which an undecided headline refers.
     private var notes: [String] {
-        let needs = MissingEvidence.allCases.filter(study.events.flatMap(\.verdict.needs).contains)
+        let needsOfEvents = study.events.flatMap(\.verdict.needs)
+        let needs = MissingEvidence.allCases.filter(needsOfEvents.contains)
         return MissingEvidenceText(state: state, rolesCommand: nil).joined(needs).map { "* Unknown: \($0.text)." }
     }
 }
@@ -85,8 +89,8 @@ extension AdviceReport {
         let envelope = options.envelope("advise", loaded, arguments: arguments)
         let losses = study.losses
         let answer = answer(accepting: Set(request.accepted.keys))
-        // The rules alone may miss a failure that the simulation finds.
-        let isSimulated = !pending.contains(.loseWorker) && !pending.contains(.loseZone)
+        // Survival is reported only once the losses are simulated, because `safetyTable` alone may miss a failure.
+        let isSimulated = !unsimulatedKinds.contains(.loseWorker) && !unsimulatedKinds.contains(.loseZone)
         let simulatedLosses = isSimulated ? losses.losses + losses.domains : []
         let lostWorkers = simulatedLosses.compactMap { loss in
             loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) }
@@ -98,9 +102,9 @@ extension AdviceReport {
             dangerous: losses.fatal.map(\.name), survivesAnyMachine: losses.anySurvived.finite(decimals: 6),
             dangerousZones: losses.fatalDomains.map(\.name),
             survivesAnyZone: losses.anyDomainSurvived?.finite(decimals: 6), placement: placement,
-            machines: table.workers.map { safety($0, simulatedLosses) },
-            zones: table.domains.compactMap { zone($0, simulatedLosses) },
-            servers: table.servers.map { safety($0, simulatedLosses) },
+            machines: safetyTable.workers.map { safety($0, simulatedLosses) },
+            zones: safetyTable.domains.compactMap { zone($0, simulatedLosses) },
+            servers: safetyTable.servers.map { safety($0, simulatedLosses) },
             faults: lostWorkers + lostServers + otherEvents.map { .init($0.phrase, $0.result) }, proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
@@ -112,6 +116,7 @@ extension AdviceReport {
         return result
     }
 
+    /// The worker and role of each server. The shard is -1 for a server that belongs to none.
     private func servers(of situation: Situation, name: (Int) -> String?) -> [AssumedPlacement.Server] {
         situation.workers.indices.map { server in
             AssumedPlacement.Server(
@@ -140,20 +145,23 @@ extension AdviceReport {
     }
 
     private var placement: AssumedPlacement {
-        let situations = table.situations
+        let situations = safetyTable.situations
         // The likeliest placement comes first. It says little if others are nearly as likely, so those are counted.
-        let all = situations.all
-        let alike = situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
+        let candidates = situations.all
+        let similarProbability = 0.9 * candidates[0].probability
+        let similarlyLikelyCount = situations.isKnown ? 1 : candidates.count { $0.probability > similarProbability }
         return AssumedPlacement(
-            known: situations.isKnown, probability: all[0].probability.rounded(decimals: 6), trials: situations.trials,
+            known: situations.isKnown, probability: candidates[0].probability.rounded(decimals: 6),
+            trials: situations.trials,
             servers: servers(of: situations.likeliest, name: model.name(ofProcess:)), slots: slots,
-            fullCoverage: model.conf.requireFullCoverage, alike: alike > 1 ? alike : nil)
+            fullCoverage: model.conf.requireFullCoverage, alike: similarlyLikelyCount > 1 ? similarlyLikelyCount : nil)
     }
 
     private func names(_ servers: [Int]) -> [String] { servers.map(model.name(ofProcess:)) }
 
+    /// Combines a row of the safety table with the simulation of the same loss, if there is one.
     private func safety(_ row: SafetyTable.Row, _ losses: [WorkerLosses.Loss]) -> PermanentLoss {
-        let shards = table.situations.likeliest.shards
+        let shards = safetyTable.situations.likeliest.shards
         let loss = losses.first { $0.name == row.name }
         let probabilities = PermanentLoss.Probabilities(
             losesMajority: row.losesMajority.finite(decimals: 6), losesShard: row.losesShard.finite(decimals: 6),
@@ -186,6 +194,7 @@ extension AdviceReport {
         return planned + offers.map { ProposedChange(alone: evaluation($0, step: nil, benefit: nil)) }
     }
 
+    /// - Parameter step: the number of the step in the plan, from 1; nil for an optional change.
     private func evaluation(_ judged: JudgedProposal, step: Int?, benefit: String?) -> ChangeTrial {
         let fix = judged.proposal
         var evaluation = ChangeTrial(
@@ -206,18 +215,19 @@ extension AdviceReport {
         let risk = 1 - min(losses.anySurvived, losses.anyDomainSurvived ?? 1)
         let nouns = [state.kubernetes == nil ? "host" : "worker", losses.state.domainKindsText]
         let noun = nouns.filter { !$0.isEmpty }.joined(separator: " or ")
+        let roundingError = 1e-9
         var text = "No \(noun) is a single point of failure afterwards."
         if !fatal.isEmpty {
             text = "Single points of failure afterwards: \(fatal.joined(separator: ", "))."
-        } else if risk > 1e-9 {
+        } else if risk > roundingError {
             text = "Afterwards, a \(noun) is a single point of failure with a probability of \(Phrase.percent(risk))."
         }
         return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(text.lowercasedFirst)"
     }
 
     private func verdict(_ judged: JudgedProposal) -> String {
-        guard [.helps, .costs].contains(judged.verdict), let onlyIf else { return judged.verdict.rawValue }
-        return judged.verdict.conditional(onlyIf)
+        guard [.helps, .costs].contains(judged.verdict), let roleAssumption else { return judged.verdict.rawValue }
+        return judged.verdict.conditional(roleAssumption)
     }
 
     /// Intervals cover only simulation noise, so a verdict that depends on an estimated value says so.
@@ -236,6 +246,7 @@ extension AdviceReport {
             + "based on estimates (environment.\(section)), and its interval covers only simulation noise."
     }
 
+    /// Whether any value in this section of `environment` is an estimate or a default.
     private func isEstimated(_ section: String?) -> Bool {
         guard let section else { return false }
         return loaded.assumptions.contains {

@@ -11,7 +11,11 @@ import Survival
 import SystemModel
 import Wording
 
-/// The result of `clients`.
+/// Builds the result of `clients`: how long applications with each client library are affected by an event.
+///
+/// An event is either a failure or planned maintenance. The result describes the first failure in full, and the other
+/// events more briefly. A row of a study is one library with one kind of seed address, and its `back` is the time until
+/// the application recovers. The studies give times in nanoseconds.
 struct ClientsReport {
     /// One fault, and each client's recovery time after it.
     struct Answer {
@@ -30,7 +34,7 @@ struct ClientsReport {
     let arguments: [String]
 
     /// The best change for the first fault that a client's settings can mitigate.
-    private var ending: BestChangeReport { options.ending(answers.compactMap(\.study.bestChange).first) }
+    private var bestChangeReport: BestChangeReport { options.ending(answers.compactMap(\.study.bestChange).first) }
 
     private var notes: [String] {
         [
@@ -51,7 +55,8 @@ struct ClientsReport {
         guard study.event.isPlanned, let downtime = study.downtime?.p50.value, downtime.isFinite else { return nil }
         let rows = study.rows.filter { $0.quiet != nil }
         guard let slowest = rows.max(by: { $0.worst < $1.worst }) else { return nil }
-        let slowCount = rows.count { $0.worst > downtime + ClientWaitText.tolerable * 1e9 }
+        let longestTolerableWait = downtime + ClientWaitText.tolerable * 1e9
+        let slowCount = rows.count { $0.worst > longestTolerableWait }
         let lead =
             "In \(study.event.scenario.name), the servers are down for \(ClientWaitText.time(downtime / 1e9)) (p50)"
         let predicate = slowest.worst.isFinite ? "waits up to \(Phrase.duration(slowest.worst))" : "can get stuck"
@@ -63,32 +68,36 @@ struct ClientsReport {
     private func answer(_ answer: Answer) -> String {
         if let sentence = plannedAnswer(answer.study) { return sentence }
         let name = answer.scenario.name
-        guard let servers = answer.study.servers,
-            let best = answer.study.rows.min(by: { $0.back.p50.value < $1.back.p50.value }),
-            let worst = answer.study.rows.max(by: { rank($0) < rank($1) })
+        guard let serverRecovery = answer.study.servers,
+            let fastest = answer.study.rows.min(by: { $0.back.p50.value < $1.back.p50.value }),
+            let slowest = answer.study.rows.max(by: { slowness($0) < slowness($1) })
         else { return "No results yet." }
         let lead = answers.count == 1 ? "The servers" : "After \(name), the servers"
         let horizon = horizon(answer)
-        guard servers.p50.value.isFinite else {
+        guard serverRecovery.p50.value.isFinite else {
             let why = answer.study.remains.map { " \($0.sentence)" } ?? ""
             return "\(lead) don't recover all slots within \(horizon), so no application recovers.\(why)"
         }
         func recoveryTime(_ row: ClientStudy.Row) -> String {
             row.back.p50.value.isFinite ? Phrase.duration(row.back.p50.value) : "more than \(horizon)"
         }
-        let isOneClient = best.client.name == worst.client.name
+        let isOneClient = fastest.client.name == slowest.client.name
         func label(_ row: ClientStudy.Row) -> String {
-            let showsAccess = row.access == .service || (isOneClient && best.access != worst.access)
+            let showsAccess = row.access == .service || (isOneClient && fastest.access != slowest.access)
             return showsAccess ? "\(row.client.name) (\(row.access.phrase))" : row.client.name
         }
         let opening =
-            "\(lead) are back after \(Phrase.duration(servers.p50.value)) (p50). The application is back after "
-            + recoveryTime(best)
-        if isOneClient, recoveryTime(best) == recoveryTime(worst) { return "\(opening) with \(best.client.name)." }
-        return "\(opening) with \(label(best)) and after \(recoveryTime(worst)) with \(label(worst))."
+            "\(lead) are back after \(Phrase.duration(serverRecovery.p50.value)) (p50). The application is back after "
+            + recoveryTime(fastest)
+        if isOneClient, recoveryTime(fastest) == recoveryTime(slowest) {
+            return "\(opening) with \(fastest.client.name)."
+        }
+        return "\(opening) with \(label(fastest)) and after \(recoveryTime(slowest)) with \(label(slowest))."
     }
 
-    private func rank(_ row: ClientStudy.Row) -> (Double, Double) { (row.back.p50.value, row.back.p90.value) }
+    private func slowness(_ row: ClientStudy.Row) -> (p50: Double, p90: Double) {
+        (row.back.p50.value, row.back.p90.value)
+    }
 
     private func horizon(_ answer: Answer) -> String {
         DurationText.text(ofNanoseconds: Double(answer.scenario.horizon))
@@ -111,8 +120,8 @@ struct ClientsReport {
             header: envelope.header, study: summary, scenario: first.scenario.name,
             horizon: first.scenario.horizon.inMilliseconds, servers: first.study.servers.map { DurationSummary($0) },
             clients: first.study.rows.map(client),
-            others: answers.dropFirst().filter { !$0.study.event.isPlanned }.flatMap(others),
-            advice: envelope.advice(ending.change), provenance: envelope.provenance)
+            others: answers.dropFirst().filter { !$0.study.event.isPlanned }.flatMap(briefRows),
+            advice: envelope.advice(bestChangeReport.change), provenance: envelope.provenance)
         let planned = answers.compactMap { plannedEvent($0.study) }
         result.planned = planned.isEmpty ? nil : planned
         result.settings = settings.isEmpty ? nil : settings
@@ -135,10 +144,10 @@ struct ClientsReport {
 
     /// The recommended settings of each library, if they help in some event.
     private var settings: [ClientsResult.Settings] {
-        let cures = answers.map(\.study).flatMap { study in
+        let helpfulPresets = answers.map(\.study).flatMap { study in
             study.rows.compactMap { study.cure(for: $0)?.row?.client }
         }
-        return ClientBehaviour.presets.filter(cures.contains).compactMap { preset in
+        return ClientBehaviour.presets.filter(helpfulPresets.contains).compactMap { preset in
             preset.advice.map { advice in
                 let lines = advice.code.split(separator: "\n").map { String($0) }
                 return ClientsResult.Settings(client: preset.name, language: advice.language, code: lines)
@@ -162,7 +171,7 @@ struct ClientsReport {
     }
 
     /// A row for the servers, and one for each client.
-    private func others(_ answer: Answer) -> [ClientsResult.OtherRow] {
+    private func briefRows(_ answer: Answer) -> [ClientsResult.OtherRow] {
         func row(_ client: String?, _ access: ClientAccess?, _ back: Durations) -> ClientsResult.OtherRow {
             ClientsResult.OtherRow(
                 scenario: answer.scenario.name, horizon: answer.scenario.horizon.inMilliseconds, client: client,
@@ -195,24 +204,26 @@ extension ClientsResult {
     package static func answer(_ options: StudyOptions, scenario: String?, clients: [String]) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation(scenario: scenario)
         let model = loaded.model
-        let standard = ClientFaults(model)
-        let faults = try scenario.map { [try options.input.scenario($0, of: loaded)] } ?? standard.all
-        let planned = scenario == nil ? ClientEvent.plannedKinds.compactMap(standard.planned) : []
+        let standardFaults = ClientFaults(model)
+        let faults = try scenario.map { [try options.input.scenario($0, of: loaded)] } ?? standardFaults.all
+        let planned = scenario == nil ? ClientEvent.plannedKinds.compactMap(standardFaults.planned) : []
         let libraries = LibrariesInUse(model, named: clients)
-        var chosen = libraries.isKnown ? libraries.presets : ClientBehaviour.presets
-        for case let advised? in chosen.map(\.advised) where clients.isEmpty && !chosen.contains(advised) {
-            chosen.append(advised)
+        var presets = libraries.isKnown ? libraries.presets : ClientBehaviour.presets
+        if clients.isEmpty {
+            for advised in presets.compactMap(\.advised) where !presets.contains(advised) {
+                presets.append(advised)
+            }
         }
         // Each run of a planned event has five clients of each library, so fewer runs suffice.
         let plannedRuns =
             options.hasRequestedRuns ? options.runCount : min(options.runCount, SampleSize(model).runsWithFix)
-        let total = faults.count * options.runCount + planned.count * plannedRuns
-        let answers = options.study(total: total) { effort in
+        let totalRuns = faults.count * options.runCount + planned.count * plannedRuns
+        let answers = options.study(total: totalRuns) { effort in
             let faultStudies = faults.map {
-                ClientStudy(model, ClientEvent($0), clients: chosen, extras: [.advised, .addressSeeds], effort)
+                ClientStudy(model, ClientEvent($0), clients: presets, extras: [.advised, .addressSeeds], effort)
             }
             let plannedStudies = planned.map {
-                ClientStudy(model, $0, clients: chosen, extras: .advised, effort.limited(to: plannedRuns))
+                ClientStudy(model, $0, clients: presets, extras: .advised, effort.limited(to: plannedRuns))
             }
             return (faultStudies + plannedStudies).map { ClientsReport.Answer(study: $0) }
         }

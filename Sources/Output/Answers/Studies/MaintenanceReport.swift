@@ -12,8 +12,8 @@ import Survival
 import SystemModel
 import Wording
 
-/// The result of `maintenance`: the overview's maintenance events for each worker, with and without the plan's steps
-/// `hook` and `pdb`.
+/// Builds the result of `maintenance`: the downtime of rolling restarts, drains and worker upgrades, with and without
+/// two safeguards. These are a preStop failover hook (`.handOver`) and a PodDisruptionBudget (`.disruptionBudget`).
 struct MaintenanceReport {
     let loaded: LoadedModel
     let planner: Planner
@@ -36,13 +36,15 @@ struct MaintenanceReport {
         if let sets = state.kubernetes?.roster.sets, sets.count > 1 { faults.append(.restartInTurn) }
         faults += drains
         if !SampleSize(state.model).isLarge { faults += state.faults(of: .upgradeWorkers) }
-        let cases = faults.flatMap { fault in
-            var choices: [Set<Proposal.Kind>] = [[], [.handOver]]
-            if fault.kind.evictsPods { choices += choices.map { $0.union([.disruptionBudget]) } }
-            return choices.compactMap { fixes in planner.assessment(with: fixes).map { (fault, fixes, $0) } }
+        let combinations = faults.flatMap { fault in
+            var safeguardSets: [Set<Proposal.Kind>] = [[], [.handOver]]
+            if fault.kind.evictsPods { safeguardSets += safeguardSets.map { $0.union([.disruptionBudget]) } }
+            return safeguardSets.compactMap { safeguards in
+                planner.assessment(with: safeguards).map { (fault, safeguards, $0) }
+            }
         }
-        let operations = planner.today.effort.finishedResults(of: cases) { fault, fixes, cluster in
-            try MaintenanceResult.Operation(fault, with: fixes, in: cluster)
+        let operations = planner.today.effort.finishedResults(of: combinations) { fault, safeguards, cluster in
+            try MaintenanceResult.Operation(fault, with: safeguards, in: cluster)
         }
         // The outer nil is an interruption, and the inner one a fault without an operation.
         return operations.compactMap { $0 ?? nil }
@@ -52,19 +54,22 @@ struct MaintenanceReport {
     func answer(_ study: OverviewStudy) -> String {
         let headline = OverviewHeadline(study: study, pending: [])
         let state = study.assessment.state
-        // The overview divides its runs among similar workers, so a full set of runs for each one may find more
-        // problems.
-        let drained = try? drains.map(study.assessment.result(of:))
-        let all = (study.events + EventGrouping(assessment: study.assessment).events(drained ?? [])).worstFirst
+        // The overview divides its runs among similar workers. Here the drain of each worker gets a full set of runs,
+        // which may find more problems.
+        let drainResults = try? drains.map(study.assessment.result(of:))
+        let eventsWorstFirst = (study.events + EventGrouping(assessment: study.assessment).events(drainResults ?? []))
+            .worstFirst
         let sentences = Self.events.compactMap { kind -> String? in
-            let events = study.results[kind] == nil ? [] : all.filter { $0.kind == kind }
+            let events = study.results[kind] == nil ? [] : eventsWorstFirst.filter { $0.kind == kind }
             let problematic = events.first { $0.problem() != nil }
             guard let event = problematic ?? study.events.first(where: { $0.kind == kind }) else {
                 return kind.isExpected(in: state.model) ? "UNKNOWN \(kind.rawValue): not simulated." : nil
             }
-            let gaps = MissingEvidenceText(state: state, rolesCommand: nil).joined(event.verdict.needs).map(\.text)
+            let missingFacts = MissingEvidenceText(state: state, rolesCommand: nil)
+                .joined(event.verdict.needs).map(\.text)
+            // Each of these reasons replaces the less serious one before it.
             var reason = "writes stop for \(Phrase.duration(event.result.downtime.p50.value))"
-            if !gaps.isEmpty { reason = "the input does not show \(Phrase.list(gaps, "or"))" }
+            if !missingFacts.isEmpty { reason = "the input does not show \(Phrase.list(missingFacts, "or"))" }
             if let problem = event.problem() { reason = DeficitText(state: state).clause(.event(kind, problem)) }
             if let consequence = headline.consequence(of: event) {
                 // The consequence of these problems names them again, with their extent.
@@ -76,7 +81,8 @@ struct MaintenanceReport {
         return sentences.joined(separator: " ")
     }
 
-    /// The hook, unless an operator would undo it. For a chart, this also says where the hook goes.
+    /// The YAML lines of the preStop hook; empty without replicas. If a chart or an operator writes the pod template, a
+    /// YAML comment says so, and for an operator that comment is all.
     var hook: [String] {
         guard loaded.model.shape.isReplicated else { return [] }
         let lines = FailoverHook.lines(for: loaded.model)

@@ -12,10 +12,14 @@ import SystemModel
 import Wording
 
 /// The result of `restart`: how soon a master must be back to keep its slots, before its replica takes over.
+///
+/// A restarting master races against the failover. `race` has a curve for each way to come back (old or new address),
+/// which gives the fraction of runs with a failover for each time that the master is away.
 struct RestartReport {
     let race: RestartRace
-    /// The overview's events in which a master comes back; nil without Kubernetes.
+    /// The results of deleting a master's pod; nil without Kubernetes.
     let deleted: FaultResult?
+    /// The results of a crash of a master's process; nil without Kubernetes.
     let crashed: FaultResult?
     let options: StudyOptions
     let loaded: LoadedModel
@@ -41,27 +45,28 @@ struct RestartReport {
 
     private var answer: String {
         if let outage = CurrentDowntime(ClusterState(loaded.model)) { return outage.sentence }
-        guard let emptied = [crashed, deleted].compactMap(\.self).first(where: { $0.emptiedShards > 0 }) else {
+        guard let eventLosingKeys = [crashed, deleted].compactMap(\.self).first(where: { $0.emptiedShards > 0 }) else {
             return raceSummary
         }
-        return "A master can come back empty, and then \(emptied.lostKeysClause(in: loaded.model)). \(raceSummary)"
+        return
+            "A master can come back empty, and then \(eventLosingKeys.lostKeysClause(in: loaded.model)). \(raceSummary)"
     }
 
     private var raceSummary: String {
         guard loaded.model.shape.isReplicated else { return answerWithoutReplicas }
         // A single point, as after Ctrl-C, does not describe a curve.
         let curves = race.curves.filter { $0.points.count > 1 }
-        let races = curves.map(RestartReport.race)
-        guard let first = races.first else { return "No results yet." }
+        let curveClauses = curves.map(RestartReport.clause)
+        guard let first = curveClauses.first else { return "No results yet." }
         let timeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         var text = "With a node timeout of \(timeout)"
-        if races.allSatisfy({ $0 == first }) {
+        if curveClauses.allSatisfy({ $0 == first }) {
             text += ", \(first)."
         } else {
-            let clauses = zip(curves, races).map { curve, race in "\(phrase(curve.how)), \(race)" }
+            let clauses = zip(curves, curveClauses).map { curve, race in "\(phrase(curve.how)), \(race)" }
             text += ": \(clauses.joined(separator: "; "))."
         }
-        if let asModelled { text += " \(asModelled)" }
+        if let failoverRatesSentence { text += " \(failoverRatesSentence)" }
         return text
     }
 
@@ -70,7 +75,7 @@ struct RestartReport {
     private static let nearlyAlways: Double = 0.95
 
     /// "a master that is back within 6 s keeps its slots, one that is away for 8 s loses them to its replica (...)".
-    private static func race(_ curve: RestartRace.Curve) -> String {
+    private static func clause(_ curve: RestartRace.Curve) -> String {
         func time(_ point: RestartRace.Point) -> String { Phrase.setting(Double(point.away)) }
         let longestSafe = curve.points.prefix { $0.promoted.value <= seldom }.last
         let shortestLost = curve.points.reversed().prefix { $0.promoted.value >= nearlyAlways }.last
@@ -91,8 +96,8 @@ struct RestartReport {
         }
     }
 
-    /// The results of both kinds of restart with the environment's durations.
-    private var asModelled: String? {
+    /// How often a pod deletion and a crash cause a failover, given the restart times in the model's environment.
+    private var failoverRatesSentence: String? {
         guard let deleted = deleted?.promoted, let crashed = crashed?.promoted else { return nil }
         return
             "Deleting a master's pod causes a failover in \(Phrase.share(deleted)) of runs, and a "
@@ -101,14 +106,14 @@ struct RestartReport {
 
     private var notes: [String] {
         let isKubernetes = StandardFaults(loaded.model).isKubernetes
-        let returns =
+        let addressNote =
             if isKubernetes {
                 "A deleted pod comes back with a new address; a restarted container keeps its address."
             } else {
                 "A server that restarts on the same host keeps its address; on another host it gets a new one."
             }
         return [
-            returns,
+            addressNote,
             "Without a failover, the downtime also includes the loading of the data, and 2 s in which a restarted "
                 + "master refuses writes (CLUSTER_WRITABLE_DELAY in cluster.c).",
             "A master is \"down\" from its exit to its next start. \"Keeps\" and \"loses\" mean in at least "
@@ -145,9 +150,9 @@ extension RestartResult {
     /// - Parameter times: how long the server is down; nil for multiples of the node timeout.
     package static func answer(_ options: StudyOptions, times: DurationList?) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation()
-        let timeout = loaded.model.conf.nodeTimeout * 1_000_000
+        let timeoutNanoseconds = loaded.model.conf.nodeTimeout * 1_000_000
         let tenthsOfTimeout: [Int64] = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
-        let downtimes = times?.values ?? tenthsOfTimeout.map { timeout / 10 * $0 }
+        let downtimes = times?.values ?? tenthsOfTimeout.map { timeoutNanoseconds / 10 * $0 }
         let reader = options.input.patchReader(of: loaded)
         return options.study(total: nil) { effort in
             let race = RestartRace(loaded.model, times: downtimes, effort)
@@ -170,5 +175,6 @@ extension RestartResult {
 }
 
 extension FaultResult {
+    /// The fraction of runs in which a replica was promoted.
     fileprivate var promoted: Share? { Share(runs.count(where: \.outcome.promoted), of: runs.count) }
 }

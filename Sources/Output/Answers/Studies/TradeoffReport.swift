@@ -9,6 +9,8 @@ import SystemModel
 import Wording
 
 /// The result of `tradeoff`, which compares node timeouts: a short one cuts downtime, but causes false failovers.
+///
+/// Each point of `tradeoff` is one simulated timeout, in milliseconds. The knee is the point with the best trade-off.
 struct TradeoffReport {
     let tradeoff: TimeoutTradeoff
     let options: StudyOptions
@@ -16,7 +18,7 @@ struct TradeoffReport {
     /// This command's own arguments, as given.
     let arguments: [String]
 
-    private var ending: BestChangeReport {
+    private var bestChangeReport: BestChangeReport {
         options.ending(tradeoff.bestChange(for: loaded.model))
     }
 
@@ -60,15 +62,15 @@ struct TradeoffReport {
             return "Can't find the best trade-off with \(Phrase.count(tradeoff.points.count, "timeout")): pass at "
                 + "least 3 with --timeouts (the model has \(currentTimeout))."
         }
-        guard let index = tradeoff.knee else {
-            let ends = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
+        guard let kneeIndex = tradeoff.knee else {
+            let extremes = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
                 "\(timeoutText(point)) means \(Phrase.duration(point.outage.p50.value)) of downtime (p50) and "
                     + "\(Phrase.small(point.falseFailovers.total.value)) false failovers a month"
             }
-            return "No timeout is a clear best trade-off: \(ends.joined(separator: ", ")) "
+            return "No timeout is a clear best trade-off: \(extremes.joined(separator: ", ")) "
                 + "(the model has \(currentTimeout))."
         }
-        let point = tradeoff.points[index]
+        let point = tradeoff.points[kneeIndex]
         guard let current else {
             return
                 "\(timeoutText(point)) is the best trade-off: \(Phrase.duration(point.outage.p50.value)) of downtime "
@@ -88,26 +90,29 @@ struct TradeoffReport {
     }
 
     private func recommendation(from current: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
-        func outage(_ point: TimeoutTradeoff.Point) -> String { Phrase.duration(point.outage.p50.value) }
+        func downtime(_ point: TimeoutTradeoff.Point) -> String { Phrase.duration(point.outage.p50.value) }
         func monthlyRate(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
         guard knee.timeout != current.timeout else {
             return
-                "Keep \(timeoutText(current)): it costs \(outage(current)) of downtime per failure and "
+                "Keep \(timeoutText(current)): it costs \(downtime(current)) of downtime per failure and "
                 + "\(monthlyRate(current)) false failovers a month, "
                 + "and no other timeout is a clearly better trade-off."
         }
-        let time = Phrase.duration((current.outage.p50.value - knee.outage.p50.value).magnitude)
-        let failovers = Phrase.small((current.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
+        let downtimeChange = Phrase.duration((current.outage.p50.value - knee.outage.p50.value).magnitude)
+        let failoverChange = Phrase.small(
+            (current.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
         let change =
             if knee.timeout < current.timeout {
-                "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
+                "saves \(downtimeChange) of downtime per failure and costs \(failoverChange) more "
+                    + "false failovers a month"
             } else {
-                "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
+                "saves \(failoverChange) false failovers a month and costs \(downtimeChange) more downtime per failure"
             }
         return "Going from \(timeoutText(current)) to \(timeoutText(knee)) \(change)."
     }
 
-    private static func monthly(_ part: FalseFailovers.Part) -> Estimate {
+    /// The monthly rate of one kind of disturbance, times the probability that it causes a failover.
+    private static func falseFailoversPerMonth(_ part: FalseFailovers.Part) -> Estimate {
         let interval = part.probability.interval
         return Estimate(
             value: part.perMonth * part.probability.value,
@@ -119,7 +124,7 @@ struct TradeoffReport {
             cause: part.disturbance.rawValue, words: part.disturbance.phrase,
             eventsPerMonth: part.perMonth.rounded(decimals: 6),
             probability: EstimateValue(part.probability, decimals: 9),
-            perMonth: EstimateValue(monthly(part)))
+            perMonth: EstimateValue(falseFailoversPerMonth(part)))
     }
 
     var result: TradeoffResult {
@@ -136,7 +141,7 @@ struct TradeoffReport {
             study: options.summary(loaded, answer: answer, notes: notes, isComplete: tradeoff.isComplete),
             modelTimeout: Int(loaded.model.conf.nodeTimeout), knee: tradeoff.knee.map { points[$0].timeout },
             shortestQuiet: shortestWithRareFailovers.map { Int($0.timeout) }, points: points,
-            advice: envelope.advice(ending.change),
+            advice: envelope.advice(bestChangeReport.change),
             provenance: envelope.provenance)
     }
 }

@@ -12,12 +12,16 @@ import Wording
 
 /// One alternative of `what-if`: today's cluster with changed settings, and with any steps of a plan that the user
 /// named.
+///
+/// The initializer applies the settings, and `addSteps` then applies the steps. If the resulting cluster can't run,
+/// `description.obstacle` says why, and `WhatIfSurvey` does not simulate it.
 struct AlternativeCluster {
     /// The settings whose main effect may be on the latency of requests.
     private static let latencySettings: [String] = ["appendfsync", "nfs-latency", "traffic", "cpu"]
 
     let settings: [Setting]
     let draft: InputDraft
+    /// The changed cluster, or today's if the changed input can't be read.
     private(set) var loaded: LoadedModel
     private(set) var description: DiffResult.Alternative
     /// The steps as a folder; nil if there are none.
@@ -39,6 +43,7 @@ struct AlternativeCluster {
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
         if question.takesPlan { stepNames.append("the plan") }
+        // If the question has several alternatives, each is labelled with only the words in which they differ.
         let labelWords = alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied
         description = DiffResult.Alternative(
             label: labelWords.joined(separator: " "),
@@ -90,7 +95,8 @@ struct AlternativeCluster {
         }
     }
 
-    /// An error in the files means that they don't suit the change, as with a directive that the new version lacks.
+    /// Describes an error from reading the changed input. An error in a file means that the file does not suit the
+    /// change, as with a directive that the new Redis version lacks.
     ///
     /// - Throws: if the error is in a setting itself.
     private func obstacle(_ problem: Diagnostic, _ question: WhatIfQuestion) throws(QuestionError) -> String {
@@ -137,16 +143,20 @@ struct AlternativeCluster {
         description.next = CommandText.followUp("capacity", input.arguments, input.overrides)
     }
 
+    /// Whether this alternative changes today's masters or their replicas, while today's roles are unsafe and could be
+    /// made safe.
     private func repairsRoles(of today: SystemModel) -> Bool {
-        func shards(_ model: SystemModel) -> [[String]] {
+        func serverNamesByShard(_ model: SystemModel) -> [[String]] {
             Situation(workers: [], shape: model.shape).shards.map { $0.map(model.name(ofProcess:)) }
         }
-        let after = shards(loaded.model)
-        let keepsRoles = shards(today).allSatisfy { old in after.contains { $0.starts(with: old) } }
+        let newShards = serverNamesByShard(loaded.model)
+        let keepsRoles = serverNamesByShard(today).allSatisfy { oldShard in
+            newShards.contains { $0.starts(with: oldShard) }
+        }
         return !keepsRoles && today.repairedRoles != nil
     }
 
-    /// Makes the steps for the cluster with the settings, and reads their patch back as the planner does.
+    /// Plans the requested steps on top of the changed settings, and replaces `loaded` with the patched cluster.
     mutating func addSteps(of question: WhatIfQuestion, gate: Gate, _ options: StudyOptions) throws {
         guard question.hasSteps, description.obstacle == nil else { return }
         let reader = input.patchReader(of: loaded)

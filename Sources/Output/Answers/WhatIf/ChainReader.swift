@@ -12,11 +12,12 @@ import Wording
 ///
 /// A single event that the overview also has reuses the overview's runs. Any other chain becomes one scenario, which
 /// joins the timelines of its events. A "place" here is a worker or a zone.
+/// A derived event is a variant of a scenario, such as the same fault on a replica.
 struct ChainReader {
     enum Simulation {
-        /// A line of the overview, which covers every worker or master.
+        /// An event of the overview, simulated for every worker or master that it can hit.
         case kind(FaultKind)
-        /// The same for one worker or zone.
+        /// An event of the overview, simulated for one worker or zone.
         case fault(Fault)
         case scenario(Scenario, on: SystemModel)
     }
@@ -25,6 +26,7 @@ struct ChainReader {
     private static let defaultDelay: Double = 30e9
     /// The longest duration or delay, in ns. Servers that can't reach each other keep the simulation busy.
     private static let longestTime: Double = 24 * 3600e9
+    /// The largest value of an event's `count` parameter.
     private static let maxCount: Int = 16
 
     let question: WhatIfQuestion
@@ -34,13 +36,13 @@ struct ChainReader {
     var assumptions: [String] = []
 
     mutating func simulation(of chain: [AskedEvent]) throws(QuestionError) -> Simulation {
-        if chain.count == 1, let simple = simulationOfOverview(chain[0]) { return simple }
+        if chain.count == 1, let overviewSimulation = simulationOfOverview(chain[0]) { return overviewSimulation }
         var combined = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
-        var start: Int64 = 0
+        var startNanoseconds: Int64 = 0
         var usedPlaces: [String] = chain.compactMap { ($0["node"] ?? $0["zone"])?.value }
         for (index, var event) in chain.enumerated() {
             if index > 0 {
-                start += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
+                startNanoseconds += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
                 if event["after"] == nil { assumptions.append("the events begin 30 s apart") }
                 event.parameters.removeAll { $0.name == "after" }
             }
@@ -50,23 +52,25 @@ struct ChainReader {
                         at: event.positions, "its steps refer to each other, so it can't be chained",
                         use: ["kill-master"])
                 }
-                combined.timeline += part.timeline.map { Scenario.Step(at: start + $0.at, action: $0.action) }
-                combined.horizon = max(combined.horizon, start + part.horizon)
+                combined.timeline += part.timeline.map {
+                    Scenario.Step(at: startNanoseconds + $0.at, action: $0.action)
+                }
+                combined.horizon = max(combined.horizon, startNanoseconds + part.horizon)
             }
         }
         combined.timeline.sort { $0.at < $1.at }
-        let placed = chain.reduce(loaded) { model, event in
+        let laidOutModel = chain.reduce(loaded) { model, event in
             model.withLayout(forScenario: event.derived?.scenario ?? event.name)
         }
         let needsWrites = combined.timeline.contains { $0.action.kind == .storageFault }
-        return .scenario(combined, on: needsWrites ? placed.withWrites.model : placed.model)
+        return .scenario(combined, on: needsWrites ? laidOutModel.withWrites.model : laidOutModel.model)
     }
 
     /// Nil unless the overview has the same event, whose runs can then be used.
     private func simulationOfOverview(_ event: AskedEvent) -> Simulation? {
-        guard let kind = FaultKind(rawValue: event.name),
-            !(loaded.isScenarioGiven && loaded.firstScenario == event.name)
-        else { return nil }
+        guard let kind = FaultKind(rawValue: event.name) else { return nil }
+        let isUsersScenario = loaded.isScenarioGiven && loaded.firstScenario == event.name
+        if isUsersScenario { return nil }
         let faults = state.faults(of: kind)
         guard let parameter = event.parameters.first else { return faults.isEmpty ? nil : .kind(kind) }
         guard event.parameters.count == 1 else { return nil }
@@ -79,6 +83,7 @@ struct ChainReader {
         return fault.map(Simulation.fault)
     }
 
+    /// Parses the value as a duration, in ns.
     private func duration(_ parameter: AskedEvent.Parameter) throws(QuestionError) -> Double {
         guard let time = AmountUnit.duration.parse(parameter.value), time <= Self.longestTime else {
             let example = UInt16(parameter.value).map { "\($0)s" } ?? "10min"
@@ -112,36 +117,37 @@ struct ChainReader {
         -> [Scenario]
     {
         let template = try template(of: event)
-        let declared = template.parameters.map(\.name)
-        let place = template.parameters.first { ["node", "zone"].contains($0.name) }
+        let declaredNames = template.parameters.map(\.name)
+        let placeParameter = template.parameters.first { ["node", "zone"].contains($0.name) }
         let hitsOneServer = template.timeline.count == 1 && template.timeline[0].action.hitting(.all) != nil
         // The parameters that `what-if` supports although the scenario does not declare them.
         var extras: [String] = []
         if hitsOneServer { extras.append("pod") }
-        if hitsOneServer || place != nil { extras.append("count") }
+        if hitsOneServer || placeParameter != nil { extras.append("count") }
         if template.timeline.count == 1, !template.timeline[0].action.drainedWorkers.isEmpty { extras.append("for") }
-        extras.removeAll(where: declared.contains)
+        extras.removeAll(where: declaredNames.contains)
         var overrides: [String] = []
         for parameter in event.parameters where !extras.contains(parameter.name) {
             overrides.append(try override(parameter, of: event, template, extras: extras))
         }
         let count = extras.contains("count") ? try count(of: event) : 1
         // Several workers or zones need a scenario each. Several servers are one target of a single scenario.
-        let scenarioCount = place == nil ? 1 : count
+        let scenarioCount = placeParameter == nil ? 1 : count
         var scenarios: [Scenario] = []
-        var chosen: [String] = []
+        var chosenPlaces: [String] = []
         for index in 0..<scenarioCount {
             var scenarioOverrides = overrides
-            if let place {
+            if let placeParameter {
                 let name: String
-                if index == 0, let stated = event[place.name] {
+                if index == 0, let stated = event[placeParameter.name] {
                     name = stated.value
                 } else {
-                    name = try nextPlace(place.name, preferring: place.value, besides: used, for: event)
-                    chosen.append(name)
+                    name = try nextPlace(
+                        placeParameter.name, preferring: placeParameter.value, besides: used, for: event)
+                    chosenPlaces.append(name)
                 }
                 used.append(name)
-                let prefix = "scenario.\(place.name)="
+                let prefix = "scenario.\(placeParameter.name)="
                 scenarioOverrides.removeAll { $0.hasPrefix(prefix) }
                 scenarioOverrides.append(prefix + name)
             }
@@ -164,12 +170,12 @@ struct ChainReader {
             }
             scenarios.append(scenario)
         }
-        describe(event, template, victims: chosen)
+        recordAssumptions(event, template, victims: chosenPlaces)
         return scenarios
     }
 
     /// Records the choices that were made for the user.
-    private mutating func describe(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
+    private mutating func recordAssumptions(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
             let remark = state.situations.isKnown ? " (the riskiest)" : ""
             assumptions.append("\(event.name) hits \(Phrase.list(victims))\(remark)")
@@ -230,21 +236,25 @@ struct ChainReader {
         return count
     }
 
-    /// The worker or zone whose loss is worst after the earlier ones, by the rules of quorum and replicas.
+    /// The unused worker or zone whose loss is worst after the earlier ones, by the rules of quorum and replicas.
+    ///
+    /// - Parameter kind: "node" or "zone".
     private func nextPlace(
         _ kind: String, preferring defaultValue: String, besides used: [String], for event: AskedEvent
     )
         throws(QuestionError) -> String
     {
         let workers = state.servers.compactMap(\.worker.value) + state.usableWorkers
-        let names = [defaultValue] + (kind == "zone" ? state.zones.map(\.name) : workers)
+        let candidates = [defaultValue] + (kind == "zone" ? state.zones.map(\.name) : workers)
         let situation = state.situations.likeliest
         func harm(_ name: String) -> (fatal: Int, lostShards: Int, lostMasters: Int) {
-            let lost = (used + [name]).flatMap { place in state.zones.first { $0.name == place }?.workers ?? [place] }
-            let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
+            let lostWorkers = (used + [name]).flatMap { place in
+                state.zones.first { $0.name == place }?.workers ?? [place]
+            }
+            let loss = situation.losing { situation.workers[$0].map(lostWorkers.contains) ?? false }
             return (loss.recovers ? 0 : 1, loss.shardsWithoutCopy.count, loss.mastersLost.count)
         }
-        let unused = names.filter { !used.contains($0) }
+        let unused = candidates.filter { !used.contains($0) }
         // If the scheduler places the pods, the scenario's own choice is the best.
         let worst = state.situations.isKnown ? unused.max { harm($0) < harm($1) } : unused.first
         guard let name = worst else {
@@ -254,7 +264,7 @@ struct ChainReader {
         return name
     }
 
-    /// Nil if the scenario's own target applies.
+    /// The servers that the event hits; nil if the scenario's own target applies.
     private func target(of event: AskedEvent, count: Int, extras: [String]) throws(QuestionError) -> Target? {
         let shape = loaded.model.shape
         if extras.contains("pod"), let pod = event["pod"] {
@@ -296,7 +306,7 @@ extension Action {
         }
     }
 
-    /// Whether it depends on its position in a timeline.
+    /// Whether the action depends on its position in a timeline, which chaining would change.
     fileprivate var refersToStep: Bool {
         self == .create || (targets + [partner ?? .all]).contains(where: \.refersToStep)
     }

@@ -6,7 +6,8 @@ import Statistics
 import Survival
 import SystemModel
 
-/// The runs of a scenario as a line of the overview, so that `diff` can compare it.
+/// Simulates a scenario for `what-if`, and summarizes its runs as a `ClusterOverview.Event`. In that form it can be
+/// compared like the overview's standard events.
 struct ScenarioEvent {
     let outcomes: [Outcome]
     private let scenario: Scenario
@@ -20,10 +21,11 @@ struct ScenarioEvent {
         self.model = model
         self.assessment = assessment
         let actions = scenario.timeline.map(\.action)
-        let drained = actions.flatMap(\.drainedWorkers)
-        let goal = model.kubernetes.map { MaintenanceGoal(work: .drain(workers: drained), deployment: $0) }
+        let drainedWorkers = actions.flatMap(\.drainedWorkers)
+        let drainGoal = model.kubernetes.map { MaintenanceGoal(work: .drain(workers: drainedWorkers), deployment: $0) }
         // The cluster looks settled between the steps of maintenance, so such runs go on to the horizon.
-        guard actions.contains(where: { $0.kind == .maintenance || $0.kind == .creation }) else {
+        let runsToHorizon = actions.contains { $0.kind == .maintenance || $0.kind == .creation }
+        guard runsToHorizon else {
             guard let outcomes = assessment.effort.settledOutcomes(model, scenario) else { throw Interrupted() }
             self.outcomes = outcomes
             blockedRuns = 0
@@ -31,7 +33,7 @@ struct ScenarioEvent {
         }
         let runs = assessment.effort.map(model, scenario) { simulation, run in
             let outcome = simulation.replicate(run)
-            return (outcome: outcome, isBlocked: goal?.isReached(outcome, simulation) == false)
+            return (outcome: outcome, isBlocked: drainGoal?.isReached(outcome, simulation) == false)
         }
         guard let runs else { throw Interrupted() }
         outcomes = runs.map(\.outcome)
@@ -45,16 +47,19 @@ struct ScenarioEvent {
             inRun: median.runNumber)
     }
 
-    /// Why no failover helps while the workers that are lost first stay away; nil if one does.
+    /// The reason why the cluster stays down until the workers that fail at time 0 return; nil if a failover restores
+    /// it without them.
     private var reasonForWaiting: String? {
-        let lost = scenario.timeline.filter { $0.at == 0 && $0.action.kind == .workerFault }.flatMap(\.action.workers)
+        let lostWorkers = scenario.timeline.filter { $0.at == 0 && $0.action.kind == .workerFault }
+            .flatMap(\.action.workers)
         let situation = assessment.state.situations.likeliest
-        let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
+        let loss = situation.losing { situation.workers[$0].map(lostWorkers.contains) ?? false }
         guard !loss.recovers else { return nil }
         let harm: Harm = loss.hasMajority ? .shardLost : .noQuorum
         return "meanwhile \(harm.phrase)"
     }
 
+    /// The first of these harms that any run shows; nil if there is none.
     private var harm: Harm? {
         if outcomes.contains(where: \.unservedAtHorizon) { return .noRecovery }
         if outcomes.contains(where: { $0.missing.contains(.keys) }), !assessment.model.evidence.acceptsLostKeys {
@@ -68,7 +73,7 @@ struct ScenarioEvent {
 
     /// The facts that the input lacks for a verdict. The survival rules don't cover arbitrary scenarios, so these are
     /// the facts that they need for a crash and, if workers are hit, for the loss of a worker.
-    private var needs: [MissingEvidence] {
+    private var missingEvidence: [MissingEvidence] {
         let hitsWorkers = scenario.timeline.contains { !$0.action.workers.isEmpty || $0.action.kind == .workerFault }
         let kinds: [FaultKind] = hitsWorkers ? [.crash, .loseWorker] : [.crash]
         return kinds.flatMap { assessment.state.verdict(of: $0).needs }
@@ -83,8 +88,8 @@ struct ScenarioEvent {
         if let harm {
             verdict = VerdictValue(.fails(harm))
             status = harm == .hangs ? .warn : .down
-        } else if !needs.isEmpty {
-            verdict = VerdictValue(.undecided(needs: needs))
+        } else if !missingEvidence.isEmpty {
+            verdict = VerdictValue(.undecided(needs: missingEvidence))
             status = .unknown
         }
         var ending: ClusterOverview.Event.Ending = blockedRuns == outcomes.count ? .never : .alone
@@ -94,7 +99,7 @@ struct ScenarioEvent {
             survived: ShareValue(aftermath.recovered), downtime: DurationSummary(downtime), ends: ending,
             limit: Double(scenario.horizon) / 1e6, withoutReplica: ShareValue(aftermath.withoutReplica),
             withoutPod: ShareValue(aftermath.withoutPod), withoutKeys: ShareValue(aftermath.withoutKeys),
-            dependsOnRoles: needs.contains(.roles),
+            dependsOnRoles: missingEvidence.contains(.roles),
             consequence: Outcome.Obstacle.mostFrequent(in: outcomes)?.rawValue ?? harm?.phrase ?? reasonForWaiting)
     }
 }

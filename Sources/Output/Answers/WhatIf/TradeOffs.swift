@@ -11,7 +11,8 @@ import Studies
 import SystemModel
 import Wording
 
-/// The effects of a change that are not downtime. No gate judges them, because they are what the user weighs.
+/// Compares an alternative of `what-if` with today's cluster in everything but downtime: false failovers, shards down,
+/// lost writes and resources. These figures are for the user to weigh, so they never fail a `--fail-on` check.
 struct TradeOffs {
     private typealias Figure = DiffResult.Figure
 
@@ -24,7 +25,7 @@ struct TradeOffs {
     init(today: WhatIfSide.Results) { self.today = today }
 
     func figures(with other: WhatIfSide.Results) throws(Interrupted) -> [DiffResult.Figure] {
-        func count(_ id: String, _ kind: Figure.Kind, _ words: String, _ value: (SystemModel) -> Int) -> Figure {
+        func countFigure(_ id: String, _ kind: Figure.Kind, _ words: String, _ value: (SystemModel) -> Int) -> Figure {
             let before = Double(value(today.report.loaded.model))
             let after = Double(value(other.report.loaded.model))
             var figure = Self.figure(id, words, from: before, to: after, differs: before != after)
@@ -33,13 +34,16 @@ struct TradeOffs {
         }
         let figures: [Figure?] = [
             try falseFailovers(with: other), shardsDown(with: other), lostWrites(with: other),
-            count("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
-            count("workers", .resource, "workers to run", \.workerCount),
-            count("servers", .resource, "servers to run", \.shape.nodes),
+            countFigure("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
+            countFigure("workers", .resource, "workers to run", \.workerCount),
+            countFigure("servers", .resource, "servers to run", \.shape.nodes),
         ]
         return figures.compactMap(\.self)
     }
 
+    /// A figure for which higher is worse.
+    ///
+    /// - Parameter differs: whether the difference is significant. If not, the figure has no verdict.
     private static func figure(_ id: String, _ words: String, from before: Double, to after: Double, differs: Bool)
         -> Figure
     {
@@ -54,7 +58,7 @@ struct TradeOffs {
             verdict: differs ? direction : nil)
     }
 
-    /// - Parameter minimum: the smallest difference that matters.
+    /// Whether two estimates differ by at least `minimum`, and by more than sampling noise.
     private static func differ(_ one: Estimate, _ other: Estimate, by minimum: Double) -> Bool {
         let first = SampledFigure(one)
         let second = SampledFigure(other)
@@ -64,7 +68,7 @@ struct TradeOffs {
 
     /// Nil if the node timeout, the disturbances, and the delays of the network and NFS are all unchanged.
     private func falseFailovers(with other: WhatIfSide.Results) throws(Interrupted) -> Figure? {
-        func causes(_ side: WhatIfSide.Results) -> [String] {
+        func relevantSettings(_ side: WhatIfSide.Results) -> [String] {
             let model = side.report.loaded.model
             let delays = model.environment.provenance.filter {
                 ["disturbances.", "network.", "nfs."].contains(where: $0.path.hasPrefix)
@@ -77,7 +81,7 @@ struct TradeOffs {
             guard let rate = FalseFailovers.estimate(side.report.loaded.model, limited) else { throw Interrupted() }
             return rate.total
         }
-        guard causes(today) != causes(other) else { return nil }
+        guard relevantSettings(today) != relevantSettings(other) else { return nil }
         let before = try falseFailoversToday.value { () throws(Interrupted) in try estimate(today) }
         let after = try estimate(other)
         return Self.figure(
@@ -85,7 +89,8 @@ struct TradeOffs {
             differs: Self.differ(before, after, by: TimeoutTradeoff.negligible))
     }
 
-    /// The mean for the event in which it changes most. Lost writes can be counted only once a cluster has recovered.
+    /// The mean number of lost writes, for the event in which it changes most; nil without a write load. Events that a
+    /// cluster does not always recover from are skipped, because lost writes are counted after recovery.
     private func lostWrites(with other: WhatIfSide.Results) -> Figure? {
         guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return nil }
         let figures = today.outcomes.keys.sorted().compactMap { id -> Figure? in

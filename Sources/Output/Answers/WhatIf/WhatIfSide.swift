@@ -7,7 +7,10 @@ import Studies
 import Survival
 import SystemModel
 
-/// Today's cluster or one alternative, with the events of a question.
+/// One side of a `what-if` comparison: today's cluster or an alternative.
+///
+/// A question has any number of chains, which are sequences of events such as `drain then kill-master`. The initializer
+/// prepares a simulation for each chain, and `simulate` runs them.
 struct WhatIfSide {
     let loaded: LoadedModel
     /// By the index of the question's chain. An error means that this version of the cluster has no such event.
@@ -21,8 +24,9 @@ struct WhatIfSide {
         var diffSide: DiffSide
         /// The runs of each event, by its ID.
         var outcomes: [String: [Outcome]] = [:]
-        /// The most shards that refuse writes at once, in the median run of the only event or else of a hung master.
-        /// An event that can hit several workers or zones counts with the worst of them.
+        /// The most shards that refuse writes at once in a median run. The event is the question's only chain, or a
+        /// hung master if it has no chains. Nil if it has several. If the event can hit different workers or zones,
+        /// this is the maximum over them.
         var shardsDown: Int?
 
         fileprivate mutating func countShards(in faults: [FaultResult]) {
@@ -54,6 +58,9 @@ struct WhatIfSide {
         return question.chains[index].allSatisfy { $0.name.split(separator: "-").contains("nfs") }
     }
 
+    /// Simulates the question's chains, or all events of the overview if it has none.
+    ///
+    /// - Parameter sets: the StatefulSets that select the cluster; nil if the input has only one.
     func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
         var survey = survey
         survey.findsBreakingPoints = false
@@ -73,14 +80,16 @@ struct WhatIfSide {
         results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
         try survey.options.study(total: nil) { _ in
             for case (let chain, .success(let simulation)) in zip(question.chains, simulations) {
-                try add(simulation, id: chain.text, to: &results)
+                try simulateChain(simulation, id: chain.text, to: &results)
             }
         }
         return results
     }
 
     /// Simulates one chain, unless the overview has done so, and adds it to the results as an event with this ID.
-    private func add(_ simulation: ChainReader.Simulation, id: String, to results: inout Results) throws(Interrupted) {
+    private func simulateChain(_ simulation: ChainReader.Simulation, id: String, to results: inout Results)
+        throws(Interrupted)
+    {
         let assessment = results.report.study.assessment
         var study = OverviewStudy(assessment)
         switch simulation {
@@ -101,6 +110,7 @@ struct WhatIfSide {
             if question.chains.count == 1 { results.shardsDown = runs.shardsDown }
         }
         try study.findInterventions()
+        // The study is empty for a scenario, whose event was added above.
         guard let worst = study.events.first else { return }
         var event = results.report.event(worst)
         event.id = id

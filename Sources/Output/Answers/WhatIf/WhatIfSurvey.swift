@@ -11,14 +11,20 @@ import SystemModel
 import Wording
 
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
+///
+/// For each cluster in the input, `answer` parses the question, builds its `AlternativeCluster`s, simulates each as a
+/// `WhatIfSide`, and compares it with today's cluster.
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
-    private static let repairedRoles: String = "today's roles are made safe too, as by the steps replicate and failover"
+    private static let repairedRolesAssumption: String =
+        "today's roles are made safe too, as by the steps replicate and failover"
 
     private let options: StudyOptions
+    /// The question as command-line arguments, such as `timeout=2s` and `drain`.
     private let words: [String]
     package var gate = DiffGate()
     package var isStrict: Bool = false
+    /// Whether `--patch` was given.
     package var makesPlan: Bool = false
     /// The options that a suggested command keeps.
     package var arguments: [String] = []
@@ -82,20 +88,20 @@ package struct WhatIfSurvey {
 
     /// - Throws: a `QuestionError` if a word can't be used.
     package func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
-        let choices = overviewSurvey.choices
-        guard choices.count == 1 || !makesPlan else {
+        let clusterChoices = overviewSurvey.choices
+        guard clusterChoices.count == 1 || !makesPlan else {
             throw UsageError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
-        let comparisons = try choices.map(comparison(choosing:))
+        let comparisons = try clusterChoices.map(comparison(choosing:))
         let clusters = comparisons.flatMap(\.clusters)
         let overviews = overviewSurvey.result(of: comparisons.flatMap(\.reports))
-        let runs = options.requestedRuns.map { ["--runs", "\($0)"] } ?? []
+        let runsOption = options.requestedRuns.map { ["--runs", "\($0)"] } ?? []
         let input = options.input
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion,
             roles: DiffSurvey.roles(query: overviews.clusters.first?.roles.query, use: "and pass that file too"),
             command: CommandText.of(
-                "what-if", input.paths + words + input.demandOption + runs + gate.arguments, input.overrides),
+                "what-if", input.paths + words + input.demandOption + runsOption + gate.arguments, input.overrides),
             seed: UInt64(options.seed), replications: overviews.replications, old: input.name,
             new: words.joined(separator: " "), answer: clusters.byName.map(\.summary).joined(separator: " "),
             clusters: clusters, gone: [],
@@ -116,14 +122,15 @@ package struct WhatIfSurvey {
         let alternatives = try addingSteps(of: question, to: reading.alternatives)
         // If every alternative also gets safer roles, the baseline gets them too. Roles can be fixed without the
         // change, so the change must not get the credit for them.
-        let repaired = alternatives.allSatisfy(\.hasSaferRoles) ? loaded.model.repairedRoles : nil
-        let baseline = repaired.map { loaded.replacingModel(by: loaded.model.placed($0)) } ?? loaded
+        let safeRoles = alternatives.allSatisfy(\.hasSaferRoles) ? loaded.model.repairedRoles : nil
+        let baseline = safeRoles.map { loaded.replacingModel(by: loaded.model.placed($0)) } ?? loaded
         let today = WhatIfSide(baseline, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
         let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
         var comparison = Comparison()
-        let canRun = alternatives.contains { $0.description.obstacle == nil }
-        let tradeOffs = canRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
+        let canAnyAlternativeRun = alternatives.contains { $0.description.obstacle == nil }
+        let tradeOffs =
+            canAnyAlternativeRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
         comparison.reports = [tradeOffs?.today.report].compactMap(\.self)
         for (alternative, side) in zip(alternatives, sides) {
             var cluster = DiffResult.Cluster(
@@ -140,8 +147,8 @@ package struct WhatIfSurvey {
                     }
                 }
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
-                headline.hasSaferRoles = alternative.hasSaferRoles && repaired == nil
-                if repaired != nil { cluster.alternative?.assumptions.append(Self.repairedRoles) }
+                headline.hasSaferRoles = alternative.hasSaferRoles && safeRoles == nil
+                if safeRoles != nil { cluster.alternative?.assumptions.append(Self.repairedRolesAssumption) }
             }
             if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
             cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
@@ -181,6 +188,7 @@ package struct WhatIfSurvey {
         return "The time of \(kind.rawValue) is the servers'. \(slow)"
     }
 
+    /// Compares the simulated `results` of an alternative with today's, which are in `tradeOffs.today`.
     private func compare(
         _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
         _ tradeOffs: TradeOffs
@@ -196,19 +204,19 @@ package struct WhatIfSurvey {
             if isNFSFault, sides.old.loaded.model.isOnNFS != sides.new.loaded.model.isOnNFS { continue }
             diff.leaveOut(id, because: "\(error.word) is simulated on one side only: \(error.reason).")
         }
-        if let cache = results.diffSide.overview.cache, cache != tradeOffs.today.diffSide.overview.cache {
-            diff.notes.append(cache)
+        if let cacheNote = results.diffSide.overview.cache, cacheNote != tradeOffs.today.diffSide.overview.cache {
+            diff.notes.append(cacheNote)
         }
-        let shown = diff.result.changes.map(\.id) + alternative.description.events
-        if let note = try clientNote(about: shown, in: results.report) { diff.notes.append(note) }
+        let shownEventIDs = diff.result.changes.map(\.id) + alternative.description.events
+        if let note = try clientNote(about: shownEventIDs, in: results.report) { diff.notes.append(note) }
         var cluster = diff.result
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
         cluster.figures? += try tradeOffs.figures(with: results)
         var description = alternative.description
-        let assumed = sides.new.assumptions
-        let onlyToday = sides.old.assumptions.filter { !assumed.contains($0) }.map { "today \($0)" }
-        for clause in assumed + onlyToday where !description.assumptions.contains(clause) {
+        let newAssumptions = sides.new.assumptions
+        let onlyToday = sides.old.assumptions.filter { !newAssumptions.contains($0) }.map { "today \($0)" }
+        for clause in newAssumptions + onlyToday where !description.assumptions.contains(clause) {
             description.assumptions.append(clause)
         }
         description.missing = results.diffSide.overview.missing?.map(\.text) ?? []

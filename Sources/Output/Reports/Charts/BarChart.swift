@@ -3,7 +3,7 @@ import Wording
 /// Labelled rows of bars on a common scale from zero. It is plain HTML, so it fits any width and needs no gnuplot.
 struct BarChart {
     enum Mark: Equatable {
-        /// A bar from zero in the row's tone. Nil has no end, and is hatched.
+        /// A bar from zero to the value, in the row's colour. Nil is an unbounded value, drawn hatched at full width.
         case bar(Double?)
         case segment(from: Double, to: Double, Look)
         /// A faint bar for a forecast range.
@@ -48,10 +48,18 @@ struct BarChart {
     /// Whether the values are times in ms, with an axis below the rows.
     var hasTimeAxis = false
 
-    /// Empty if there are no rows.
+    /// The default right edge, as a multiple of the largest value.
+    private static let headroom: Double = 1.08
+    /// If label and value together have more characters, a narrow page puts them above the bar.
+    private static let maxCharactersBesideBar: Int = 24
+    /// Ticks end at this fraction of the axis, which leaves room for the last label.
+    private static let lastTickFraction: Double = 0.96
+
+    /// The HTML; empty if there are no rows.
     var markup: String {
         guard !rows.isEmpty else { return "" }
-        let scale = end ?? 1.08 * (rows.flatMap(\.marks).compactMap(\.end).max() ?? 0)
+        let largestValue = rows.flatMap(\.marks).compactMap(\.end).max() ?? 0
+        let scale = end ?? Self.headroom * largestValue
         let items = rows.map { row in
             let track = Self.track(row.marks, scale: scale > 0 ? scale : 1)
             let detail = Markup.group("small", class: "muted", [Markup.escaped(row.detail)])
@@ -60,19 +68,23 @@ struct BarChart {
         }
         let axis = hasTimeAxis ? Markup.group("li", [Self.axis(to: scale / 1e3, unit: " s")]) : ""
         // Each column is as wide as its longest text.
-        let hasLongTexts = (rows.map(\.label.count).max() ?? 0) + (rows.map(\.value.count).max() ?? 0) > 24
+        let longestLabel = rows.map(\.label.count).max() ?? 0
+        let longestValue = rows.map(\.value.count).max() ?? 0
+        let hasLongTexts = longestLabel + longestValue > Self.maxCharactersBesideBar
         return Markup.element("ul", class: hasLongTexts ? "bars long" : "bars", items + [axis]) + Markup.note(note)
     }
 
     /// A horizontal axis from zero, with round numbers.
     static func axis(to end: Double, unit: String = "") -> String {
         guard let step = ChartScript.step(of: Chart.Axis(""), [0, end]) else { return "" }
-        let ticks = stride(from: 0, to: 0.96 * end, by: step).map { value in
+        let ticks = stride(from: 0, to: lastTickFraction * end, by: step).map { value in
             "<span style=\"left:\(Markup.percent(value / end))\">\(Digits.shortest(value, 3))\(unit)</span>"
         }
         return Markup.element("div", class: "axis", ticks)
     }
 
+    /// The HTML of one row's marks.
+    ///
     /// - Parameter scale: the value at the right edge.
     static func track(_ marks: [Mark], scale: Double = 1) -> String {
         func left(_ value: Double) -> String { "left:\(Markup.percent(value / scale))" }

@@ -24,7 +24,7 @@ package struct Chart: Sendable, Equatable {
     ///
     /// - Parameter marks: the marks to draw, which extend at most 0.32 above and below each row's position.
     static func rows(_ names: [String], x: Axis, marks: [Mark], rightMargin: Double = 0.02) -> Chart {
-        let y = Axis("", low: 0.4, ticks: names.enumerated().map { Tick(Double($0 + 1), $1) })
+        let y = Axis("", low: 0.4, ticks: names.enumerated().map { index, name in Tick(Double(index + 1), name) })
         var chart = Chart(x: x, y: y, marks: marks, rightMargin: rightMargin)
         chart.hasRows = true
         chart.layOutRows(longestBeside: 34)
@@ -34,23 +34,28 @@ package struct Chart: Sendable, Equatable {
     /// The vertical extent of a bar in a chart of rows. The bottom row has the index 0, and its centre at y = 1.
     static func extent(ofRow index: Int) -> ClosedRange<Double> { (Double(index) + 0.7)...(Double(index) + 1.3) }
 
+    /// Whether the chart was made by `rows`.
     private var hasRows = false
 
     /// - Parameter longestBeside: the most characters that a name may have to be drawn beside its row.
     private mutating func layOutRows(longestBeside: Int) {
         let names = y.ticks ?? []
         y.hasLabelsAboveTicks = names.contains { $0.text.count > longestBeside }
-        y.high = Double(names.count) + (y.hasLabelsAboveTicks ? 0.8 : 0.6)
-        height = 90 + (y.hasLabelsAboveTicks ? 58 : 34) * names.count
+        let rowsAboveLastTick = y.hasLabelsAboveTicks ? 0.8 : 0.6
+        y.high = Double(names.count) + rowsAboveLastTick
+        let marginPixels = 90
+        let pixelsPerRow = y.hasLabelsAboveTicks ? 58 : 34
+        height = marginPixels + pixelsPerRow * names.count
     }
 
     /// The chart for a phone: labels move from beside the plot into it.
     var forNarrowScreens: Chart {
         var chart = self
         if hasRows { chart.layOutRows(longestBeside: 9) }
-        // The font size stays the same.
+        // The font size stays the same, so the margin must keep its width in pixels.
         chart.rightMargin *= Double(ChartScript.width) / Double(ChartScript.narrowWidth)
-        chart.x.ticks = x.ticks(apartOn: Double(ChartScript.narrowWidth) - 80)
+        let marginPixels = 80.0
+        chart.x.ticks = x.ticks(apartOn: Double(ChartScript.narrowWidth) - marginPixels)
         return chart
     }
 
@@ -103,7 +108,7 @@ package struct Chart: Sendable, Equatable {
 
     package struct Tick: Sendable, Equatable {
         /// The approximate width of a character in pixels.
-        fileprivate static let letter = 8.0
+        fileprivate static let characterWidth: Double = 8
 
         package var at: Double
         package var text: String
@@ -214,7 +219,7 @@ extension Chart.Axis {
         var shown: [Chart.Tick] = []
         for tick in ticks.sorted(by: { $0.at > $1.at }) {
             let fraction = isLogarithmic ? log(tick.at / low) / log(high / low) : (tick.at - low) / (high - low)
-            let halfLabelWidth = Double(tick.text.count + 1) * Chart.Tick.letter / 2
+            let halfLabelWidth = Double(tick.text.count + 1) * Chart.Tick.characterWidth / 2
             guard fraction * width + halfLabelWidth <= previousLabelStart else { continue }
             previousLabelStart = fraction * width - halfLabelWidth
             shown.append(tick)

@@ -11,11 +11,15 @@ struct ChartScript {
     /// Widths in pixels. A page shows the narrow drawing if the text of the wide one would be too small to read.
     static let width = 760
     static let narrowWidth = 380
+    private static let pixelsPerCharacter: Int = 8
+    private static let maxTickCharacters: Int = 44
+    /// The distance of a label above its tick, in rows. It clears the row's marks.
+    private static let labelOffset: Double = 0.47
 
     var text: String {
         var lines = header
         lines += axis(chart.x, "x") + axis(chart.y, "y")
-        lines += texts
+        lines += annotations
         var data: [String] = []
         var plots: [String] = []
         for mark in chart.marks {
@@ -30,18 +34,22 @@ struct ChartScript {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    private var isNarrow: Bool { width < ChartScript.width }
+
     private var header: [String] {
-        [
+        // Half of the last tick's text lies beyond the axis, so a narrow drawing needs a minimum margin.
+        let rightMargin = max(chart.rightMargin, isNarrow ? 0.07 : 0)
+        return [
             "set terminal svg size \(width),\(chart.height) noenhanced font 'sans-serif,14'",
             "set encoding utf8", "set decimalsign '.'", "set border 3 \(colour(.muted))",
             "set tics nomirror scale 0.5 textcolor \(rgb(.text))",
-            // Half of the last tick's text lies beyond the axis.
-            "set rmargin at screen \(number(1 - max(chart.rightMargin, width < ChartScript.width ? 0.07 : 0)))",
+            "set rmargin at screen \(number(1 - rightMargin))",
             // gnuplot omits names if it lacks room, so the page shows the legend instead.
             "unset key", "set tmargin 1",
         ]
     }
 
+    /// The commands that set up an axis. Its `name` is "x" or "y".
     private func axis(_ axis: Chart.Axis, _ name: String) -> [String] {
         var lines = ["set \(name)label \(quoted(axis.label)) textcolor \(rgb(.text))"]
         let low = axis.low.map(number) ?? ""
@@ -51,17 +59,20 @@ struct ChartScript {
         if axis.hasLabelsAboveTicks {
             lines.append("unset \(name)tics")
             for tick in axis.ticks ?? [] {
-                let position = "graph 0.005,first \(number(tick.at + 0.47))"
-                lines.append(label(shortened(tick.text, to: width / 8), position, .left, .text))
+                let position = "graph 0.005,first \(number(tick.at + Self.labelOffset))"
+                lines.append(label(shortened(tick.text, to: width / Self.pixelsPerCharacter), position, .left, .text))
             }
         } else if let ticks = axis.ticks {
             // gnuplot treats a tick's text as a format string.
-            let list = ticks.map { "\(quoted(shortened($0.text, to: 44).replacing("%", with: "%%"))) \(number($0.at))" }
-                .joined(separator: ", ")
+            let entries = ticks.map { tick -> String in
+                let format = shortened(tick.text, to: Self.maxTickCharacters).replacing("%", with: "%%")
+                return "\(quoted(format)) \(number(tick.at))"
+            }
+            let list = entries.joined(separator: ", ")
             lines.append(ticks.isEmpty ? "unset \(name)tics" : "set \(name)tics (\(list))")
         } else {
-            let most = name == "x" && width < ChartScript.width ? 3 : 6
-            if let step = ChartScript.step(of: axis, name == "x" ? positions.x : positions.y, most: most) {
+            let maxTicks = name == "x" && isNarrow ? 3 : 6
+            if let step = ChartScript.step(of: axis, name == "x" ? positions.x : positions.y, most: maxTicks) {
                 lines.append("set \(name)tics \(number(step))")
             }
             lines.append("set grid \(name)tics linetype 1 linewidth 1 \(colour(.grid))")
@@ -101,12 +112,13 @@ struct ChartScript {
         else { return nil }
         let rough = (high - low) / Double(most)
         let magnitude = pow(10, floor(log10(rough)))
+        // Round up to 1, 2 or 5 times a power of ten. The factor 0.999 allows for floating-point error.
         let digit = [1.0, 2, 5, 10].first { $0 * magnitude >= rough * 0.999 } ?? 10
         return digit * magnitude
     }
 
     /// Labels, and rules as arrows without heads.
-    private var texts: [String] {
+    private var annotations: [String] {
         var lines: [String] = []
         var rules: [String] = []
         for mark in chart.marks {
@@ -196,7 +208,9 @@ struct ChartScript {
         for scalar in text.unicodeScalars {
             switch scalar {
             case "'": quoted += "''"
+            // Control characters, and the line and paragraph separators.
             case "\u{0}"..<"\u{20}", "\u{7f}"..<"\u{a0}", "\u{2028}", "\u{2029}": quoted += " "
+            // Characters that change the direction of text.
             case "\u{202a}"..."\u{202e}", "\u{2066}"..."\u{2069}": quoted += "?"
             default: quoted.unicodeScalars.append(scalar)
             }

@@ -25,6 +25,7 @@ struct ComparisonNotes {
         }
     }
 
+    /// A sentence with the assumptions of all alternatives; nil if there are none.
     var assumed: String? {
         let clauses = table.clusters.flatMap { $0.alternative?.assumptions ?? [] }.distinct
         return clauses.isEmpty ? nil : "Assumed: \(clauses.joined(separator: "; "))."
@@ -32,12 +33,12 @@ struct ComparisonNotes {
 
     /// The events that have no row because they don't change. Those that stay DOWN are named.
     var unchanged: String? {
-        let shown = table.mainRows.map(\.first.id)
-        let rows = table.allRows.filter { $0.first.kind == .event && !shown.contains($0.first.id) }
-        guard !rows.isEmpty else { return nil }
-        let down = rows.filter { $0.first.after.isDown == true }.map(\.first.id)
-        return "No change in \(Phrase.count(rows.count, "event"))."
-            + (down.isEmpty ? "" : " Still DOWN: \(down.joined(separator: ", ")).")
+        let shownIDs = table.mainRows.map(\.first.id)
+        let hiddenEvents = table.allRows.filter { $0.first.kind == .event && !shownIDs.contains($0.first.id) }
+        guard !hiddenEvents.isEmpty else { return nil }
+        let stillDownIDs = hiddenEvents.filter { $0.first.after.isDown == true }.map(\.first.id)
+        return "No change in \(Phrase.count(hiddenEvents.count, "event"))."
+            + (stillDownIDs.isEmpty ? "" : " Still DOWN: \(stillDownIDs.joined(separator: ", ")).")
     }
 
     /// Details on the events that the user named, such as the state that each leaves behind.
@@ -59,6 +60,7 @@ struct ComparisonNotes {
             alternative.obstacle.map { "\(alternative.label) can't run: \($0)." }
         }
         let missing = alternatives.flatMap(\.missing).distinct
+        // A single alternative's obstacle is in the headline already.
         var caveats = clusters.count > 1 ? obstacles : []
         caveats += otherRegressions
         caveats += clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
@@ -66,6 +68,7 @@ struct ComparisonNotes {
         return caveats + clusters.flatMap { $0.notes ?? [] }.distinct
     }
 
+    /// At most one line, about events that get worse although the user did not ask about them.
     private var otherRegressions: [String] {
         let changes = alternatives.flatMap(\.otherRegressions)
         guard let first = changes.first else { return [] }
@@ -76,9 +79,11 @@ struct ComparisonNotes {
         return ["Also WORSE\(condition): \(events.joined(separator: ", ")). Ask without an event to see all."]
     }
 
+    /// A line for each new finding. A finding that only some alternatives have ends with their labels.
+    ///
     /// - Parameters:
-    ///   - isBrief: without the consequences.
-    ///   - isFull: with the advice, the notes and the resolved findings.
+    ///   - isBrief: gives only the headline of each finding.
+    ///   - isFull: adds the advice, the notes and the resolved findings. It overrides `isBrief`.
     func findings(isBrief: Bool = false, isFull: Bool = false) -> [String] {
         func lines(_ cluster: DiffResult.Cluster) -> [String] {
             if isFull { return cluster.items(withOpenPoints: false).map { "\($0.label.capitalizedFirst): \($0.text)" } }

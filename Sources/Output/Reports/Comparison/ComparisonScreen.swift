@@ -2,6 +2,9 @@ package import Results
 import Wording
 
 /// The result of `what-if` or `diff` on a terminal.
+///
+/// The output of `what-if` is rendered and shortened repeatedly until it fits one screen. That of `diff` is never
+/// shortened in this way.
 package struct ComparisonScreen {
     /// The answer of `what-if` fits in this many lines at 100 columns. A narrower terminal gets the same content.
     private static let height: Int = 24
@@ -18,8 +21,9 @@ package struct ComparisonScreen {
         var omitted: [ComparisonTable.Row] = []
         var omittedFindings: Int = 0
 
-        /// The row to omit next: further limits, further yearly figures and resources, then events that don't get
-        /// worse, then other events. The first event always stays.
+        /// The index of the row to omit next; nil if none can go. The order is: limits after the first two, yearly
+        /// figures after the first, resources, events that don't get worse, and other events. The first event always
+        /// stays.
         private var leastImportantRow: Int? {
             func indices(of kind: DiffResult.Figure.Kind) -> [Int] {
                 rows.indices.filter { rows[$0].first.kind == kind }
@@ -65,11 +69,11 @@ package struct ComparisonScreen {
 
     package var lines: [StyledLine] {
         let screens = result.clusters.byName.map { lines(of: ComparisonNotes($0)) }
-        let others =
+        let unmatchedClusters =
             result.gone.map { "\($0): WORSE: it is only in the old files, so the change deletes it." }
             + result.added.map { "\($0): only in the new files." }
-        return Array(screens.joined(separator: [StyledLine()])) + others.map { StyledLine($0, .strong) }
-            + closing(width: width)
+        return Array(screens.joined(separator: [StyledLine()])) + unmatchedClusters.map { StyledLine($0, .strong) }
+            + closingLines(width: width)
     }
 
     private func lines(of notes: ComparisonNotes) -> [StyledLine] {
@@ -77,7 +81,7 @@ package struct ComparisonScreen {
         var content = Content(
             changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
             findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true))
-        let maxLines = Self.height - closing(width: Self.usualWidth).count
+        let maxLines = Self.height - closingLines(width: Self.usualWidth).count
         while !isFull, lines(of: notes, content, width: Self.usualWidth).count > maxLines {
             guard content.shorten() else { break }
         }
@@ -99,10 +103,10 @@ package struct ComparisonScreen {
         }
         let summary = [notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content)]
             .compactMap(\.self)
-        let below =
+        let linesBelowTable =
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
             + paragraphs(content.details + content.findings + notes.caveats)
-        if !below.isEmpty { lines += [StyledLine()] + below }
+        if !linesBelowTable.isEmpty { lines += [StyledLine()] + linesBelowTable }
         lines += fieldLines(of: notes, width: width)
         // A command is never wrapped, so that it can be copied.
         if let command = notes.nextCommand { lines.append(StyledLine("Try: \(command)")) }
@@ -125,11 +129,14 @@ package struct ComparisonScreen {
         return lines
     }
 
+    /// A sentence on the rows and findings that were left out; nil if none were.
     private func omission(in content: Content) -> String? {
-        let worse = content.omitted.count { $0.isWorse && !$0.isOfCost }
+        let omittedRegressions = content.omitted.count { $0.isWorse && !$0.isOfCost }
         var parts: [String] = []
         if !content.omitted.isEmpty {
-            parts.append(Phrase.count(content.omitted.count, "more row") + (worse > 0 ? " (\(worse) WORSE)" : ""))
+            parts.append(
+                Phrase.count(content.omitted.count, "more row")
+                    + (omittedRegressions > 0 ? " (\(omittedRegressions) WORSE)" : ""))
         }
         if content.omittedFindings > 0 { parts.append(Phrase.count(content.omittedFindings, "more finding")) }
         return parts.isEmpty ? nil : "-o wide shows \(Phrase.list(parts))."
@@ -144,7 +151,8 @@ package struct ComparisonScreen {
         return StyledLine(label, styles[label] ?? .plain) + StyledLine(String(line.dropFirst(label.count)))
     }
 
-    private func closing(width: Int) -> [StyledLine] {
+    /// The warning about assumed roles, and the verdict of `--fail-on`.
+    private func closingLines(width: Int) -> [StyledLine] {
         var lines: [StyledLine] = []
         if let notice = result.roles?.notice, let command = result.roles?.command {
             lines += StyledLine.paragraph(notice, .unknown, width: width) + [StyledLine("  \(command)")]

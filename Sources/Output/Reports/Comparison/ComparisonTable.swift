@@ -33,18 +33,21 @@ struct ComparisonTable {
 
     /// `what-if` was asked about today's cluster alone.
     var hasNoChange: Bool { clusters.first?.alternative?.label.isEmpty == true }
+    /// The table belongs to `diff`, not to `what-if`. It must have a cluster.
+    private var isDiff: Bool { clusters[0].alternative == nil }
     /// The user named specific events.
     var isNarrowed: Bool { clusters.first?.alternative?.events.isEmpty == false }
 
-    /// The rows that change or that were asked for, the downtime of the year, and the first limit.
+    /// The rows shown by default: those that change or were asked for, the yearly downtime, and the capacity limit that
+    /// is reached first.
     var mainRows: [Row] {
         allRows.filter { row in
             switch row.first.kind {
             case .event: row.differs || isNarrowed || hasNoChange
             case .year: row.differs || row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
-            case .limit: clusters[0].alternative == nil || row.figures.contains { $0?.verdict != nil }
-            case .tradeOff: row.differs || isNarrowed && ["writesLost", "shardsDown"].contains(row.first.id)
+            case .limit: isDiff || row.figures.contains { $0?.verdict != nil }
+            case .tradeOff: row.differs || (isNarrowed && ["writesLost", "shardsDown"].contains(row.first.id))
             case .resource: row.differs
             }
         }
@@ -58,7 +61,8 @@ struct ComparisonTable {
         if labels.count == 1 {
             let hasSharedChanges = clusters[0].alternative?.shared.isEmpty == false
             if hasSharedChanges { return ["today", "... \(labels[0])"] }
-            return ["today", labels[0].count > 30 ? "with the changes" : labels[0]]
+            let maxHeaderLength = 30
+            return ["today", labels[0].count > maxHeaderLength ? "with the changes" : labels[0]]
         }
         return ["today"] + labels.map(Self.columnName)
     }
@@ -73,13 +77,15 @@ struct ComparisonTable {
         [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after })
     }
 
+    /// With one alternative, each row starts with a verdict. With several, each cell gets a mark (see `legend`).
     func table(of rows: [Row]) -> Report.Table {
-        let hasLabels = clusters.count == 1 && !hasNoChange
-        let header = (hasLabels ? [""] : []) + ["event (median downtime)"] + names
+        let hasVerdictColumn = clusters.count == 1 && !hasNoChange
+        let header = (hasVerdictColumn ? [""] : []) + ["event (median downtime)"] + names
         let body = rows.map { row -> [String] in
             var texts = cells(of: row).map { $0?.text ?? "-" }
-            if hasLabels { return [label(of: row), row.first.words] + texts }
+            if hasVerdictColumn { return [label(of: row), row.first.words] + texts }
             for (index, figure) in row.figures.enumerated() where !hasNoChange {
+                // The first cell is today's.
                 if let verdict = figure?.verdict { texts[index + 1] += verdict == .worse ? " !" : " +" }
             }
             return [row.first.words] + texts

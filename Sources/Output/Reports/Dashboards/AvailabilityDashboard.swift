@@ -1,32 +1,36 @@
 import Results
 import Wording
 
-/// The first screen of a year: its downtime against the SLO and by cause, before and after the plan.
+/// The top of the HTML page of `availability`: the yearly downtime against the SLO and by cause, before and after the
+/// plan of fixes.
 struct AvailabilityDashboard {
     let result: AvailabilityResult
 
     private static let maxCauses = 6
 
+    /// Today's expected downtime, in minutes a year.
     private var minutes: Double { result.downtimeMinutes.value }
 
     var dashboard: Dashboard {
         let plan = Card("Steps of the plan", [PlanCards.steps(result.fixes)])
         return Dashboard(
-            tone: tone, verdict: verdict, explanation: [result.study.answer], tiles: tiles, cards: [year, causes, plan]
+            tone: tone, verdict: verdict, explanation: [result.study.answer], tiles: tiles,
+            cards: [downtimeCard, causes, plan]
         ).gated(by: result.gate?.conditions).interrupted(if: !result.study.complete)
     }
 
     private var tone: Tone {
-        guard let budget = result.slo?.budgetMinutes else { return .neutral }
+        guard let errorBudget = result.slo?.budgetMinutes else { return .neutral }
         if let verdict = result.slo?.verdict { return Tone(verdict.status) }
         // An older result has no `slo.verdict`. Its figures alone never make the page green, since they leave out
         // lost keys.
-        let gate = result.gate?.conditions.filter { $0.id == "availability" }.map { Tone($0.verdict.status) }.max()
+        let gateTone = result.gate?.conditions.filter { $0.id == "availability" }.map { Tone($0.verdict.status) }.max()
         // If the zones are unknown, the downtime from their failures is only a worst case.
-        let doubtful = result.causes.filter { $0.cause == "zoneFailure" && result.exposure.zone.value == nil }
-        if minutes - doubtful.map(\.minutes).reduce(0, +) > budget { return gate == .unknown ? .unknown : .down }
-        if result.downtimeMinutes.high > budget || !result.missing.isEmpty { return .unknown }
-        return gate ?? .neutral
+        let uncertainCauses = result.causes.filter { $0.cause == "zoneFailure" && result.exposure.zone.value == nil }
+        let certainMinutes = minutes - uncertainCauses.map(\.minutes).reduce(0, +)
+        if certainMinutes > errorBudget { return gateTone == .unknown ? .unknown : .down }
+        if result.downtimeMinutes.high > errorBudget || !result.missing.isEmpty { return .unknown }
+        return gateTone ?? .neutral
     }
 
     private var verdict: String {
@@ -53,7 +57,8 @@ struct AvailabilityDashboard {
         }
         if let exposure = result.exposure.worker.value {
             let meaning = "of the year, losing one \(result.header.workerNoun) is fatal"
-            tiles.append(Tile(YearFormat.percent(exposure), meaning, exposure >= 0.01 ? .warn : .neutral))
+            let warningFraction = 0.01
+            tiles.append(Tile(YearFormat.percent(exposure), meaning, exposure >= warningFraction ? .warn : .neutral))
         }
         if let after = result.withFixes {
             let availability = YearFormat.availability(1 - after.downtimeMinutes / YearSummary.minutesPerYear)
@@ -62,29 +67,29 @@ struct AvailabilityDashboard {
         return tiles
     }
 
-    private var year: Card {
+    private var downtimeCard: Card {
         var rows = [BarChart.Row("Today", minutes: minutes, tone: tone)]
         if let after = result.withFixes {
             rows.append(BarChart.Row("After the plan", minutes: after.downtimeMinutes, tone: toneAfterPlan))
         }
         var note = "No SLO was given. To compare with one, add --slo 99.95%."
-        var chances = ""
+        var sloSentence = ""
         if let slo = result.slo {
             for index in rows.indices { rows[index].marks.append(.rule(slo.budgetMinutes)) }
             note = "The vertical mark is the error budget of \(YearFormat.time(minutes: slo.budgetMinutes))."
             let after = result.withFixes?.sloYear.map { ", and in \(YearFormat.percent($0)) after the plan" } ?? ""
-            chances = "The SLO is met in \(YearFormat.percent(slo.year.value)) of years today\(after). "
+            sloSentence = "The SLO is met in \(YearFormat.percent(slo.year.value)) of years today\(after). "
         }
-        let range =
+        let rangeSentence =
             "Today's downtime is \(YearFormat.time(minutes: result.downtimeMinutes.low)) at low failure rates, and "
             + "\(YearFormat.time(minutes: result.downtimeMinutes.high)) at high ones."
         let chart = BarChart(rows: rows, note: note)
-        return Card("Downtime in a year", width: .half, [chart.markup, Markup.text("p", chances + range)])
+        return Card("Downtime in a year", width: .half, [chart.markup, Markup.text("p", sloSentence + rangeSentence)])
     }
 
     private var causes: Card {
-        func largest(_ cause: DowntimeByCause) -> Double { max(cause.minutes, cause.minutesWithFixes ?? 0) }
-        let causes = result.causes.filter { largest($0) > 0 }.sorted { largest($0) > largest($1) }
+        func peakMinutes(_ cause: DowntimeByCause) -> Double { max(cause.minutes, cause.minutesWithFixes ?? 0) }
+        let causes = result.causes.filter { peakMinutes($0) > 0 }.sorted { peakMinutes($0) > peakMinutes($1) }
         let rows = causes.prefix(Self.maxCauses).map { cause in
             var row = BarChart.Row(
                 cause.words.capitalizedFirst, minutes: cause.minutes, tone: cause.lasting ? .down : .neutral)

@@ -1,7 +1,10 @@
 import Results
 import Wording
 
-/// The first screen of a sizing: how long the workload fits, its growth towards the limits, and the options.
+/// The top of the HTML page of `capacity`: how long the workload fits, and which resources to raise.
+///
+/// A limit's `factor` is the multiple of today's workload that reaches it, and its `months` is the time until then. A
+/// size is the configured and the needed amount of one resource, such as the memory limit.
 struct CapacityDashboard {
     let result: CapacityResult
 
@@ -9,17 +12,19 @@ struct CapacityDashboard {
     private static let mebibyte: Double = 1_048_576
 
     /// The planning period of `--in`; 0 if only today's workload is sized.
-    private var months: Double { result.later?.months ?? 0 }
+    private var plannedMonths: Double { result.later?.months ?? 0 }
     private var isUnknown: Bool { result.fits == nil || !result.unknown.isEmpty || outgrowsRequest }
     /// The resources that are smaller than the workload needs.
-    private var shortSizes: [ResourceSize] { SizeSections(result: result).sizes.filter(\.isShort) }
+    private var undersized: [ResourceSize] { SizeSections(result: result).sizes.filter(\.isShort) }
 
-    /// A pod always gets its request. If it needs more later, the answer depends on the size of its worker.
+    /// Whether a pod will need more than its request, on a worker of unknown size. Only the request is guaranteed, so
+    /// it is then unknown whether the workload fits.
     private var outgrowsRequest: Bool {
-        let used = result.workers.filter { worker in result.servers.contains { $0.worker == worker.name } }
-        let short = months > 0 ? shortSizes.map(\.resource) : []
-        return short.contains("memory.request") && used.contains { $0.memory == nil }
-            || short.contains("cpu.request") && used.contains { $0.cores == nil }
+        let usedWorkers = result.workers.filter { worker in result.servers.contains { $0.worker == worker.name } }
+        let outgrown = plannedMonths > 0 ? undersized.map(\.resource) : []
+        let isMemoryUnknown = outgrown.contains("memory.request") && usedWorkers.contains { $0.memory == nil }
+        let isCPUUnknown = outgrown.contains("cpu.request") && usedWorkers.contains { $0.cores == nil }
+        return isMemoryUnknown || isCPUUnknown
     }
 
     /// The earliest first. Limits without a date keep their order, which is by workload.
@@ -32,7 +37,7 @@ struct CapacityDashboard {
     private func monthsLeft(_ limit: CapacityLimit) -> Double { limit.exceeded ? 0 : limit.months ?? .infinity }
 
     private func tone(of limit: CapacityLimit) -> Tone {
-        if monthsLeft(limit) <= months { return limit.kind == .hard ? .down : .warn }
+        if monthsLeft(limit) <= plannedMonths { return limit.kind == .hard ? .down : .warn }
         let hasLittleHeadroom = (limit.factor ?? .infinity) < 1.1
         if hasLittleHeadroom || monthsLeft(limit) < 1 { return .close }
         return isUnknown ? .neutral : .ok
@@ -40,7 +45,11 @@ struct CapacityDashboard {
 
     /// The events that are no longer survived within the period.
     private var fatalEvents: [EventLimit] {
-        (result.breakingPoints ?? []).filter { ($0.factor ?? 1) < 1 || ($0.months ?? .infinity) <= months }
+        (result.breakingPoints ?? []).filter { event in
+            let failsToday = (event.factor ?? 1) < 1
+            let failsInPeriod = (event.months ?? .infinity) <= plannedMonths
+            return failsToday || failsInPeriod
+        }
     }
 
     private var tone: Tone {
@@ -58,24 +67,24 @@ struct CapacityDashboard {
             tone: tone, verdict: verdict,
             explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1)
                 + BreakingPointSection([], failing: result.failingEvents).sentences, tiles: tiles,
-            cards: [growth, options, nearestLimits]
+            cards: [growthCard, sizesCard, nearestLimits]
         ).gated(by: result.gate?.conditions).interrupted(if: result.interrupted == true)
     }
 
     private var verdict: String {
         if result.fits == false { return "The workload does not fit today" }
         if isUnknown, tone != .down { return "The input does not show whether the workload fits" }
-        if !fatalEvents.isEmpty, limits.allSatisfy({ monthsLeft($0) > months }) {
+        if !fatalEvents.isEmpty, limits.allSatisfy({ monthsLeft($0) > plannedMonths }) {
             return "The workload fits while nothing fails, but is too large for some failures"
         }
-        guard let first = limits.first else { return "The workload fits, and no limit is in sight" }
-        if first.exceeded { return "The workload already exceeds the \(first.subject)" }
-        guard let left = first.months else {
-            return "The workload fits, up to \(Phrase.factor(first.factor ?? .infinity)) times its size today"
+        guard let firstLimit = limits.first else { return "The workload fits, and no limit is in sight" }
+        if firstLimit.exceeded { return "The workload already exceeds the \(firstLimit.subject)" }
+        guard let monthsToLimit = firstLimit.months else {
+            return "The workload fits, up to \(Phrase.factor(firstLimit.factor ?? .infinity)) times its size today"
         }
-        let period = first.date.map { "until \($0)" } ?? "for \(SizeSections.span(left))"
-        return left <= months
-            ? "The workload fits only \(period), short of the \(SizeSections.span(months)) planned"
+        let period = firstLimit.date.map { "until \($0)" } ?? "for \(SizeSections.span(monthsToLimit))"
+        return monthsToLimit <= plannedMonths
+            ? "The workload fits only \(period), short of the \(SizeSections.span(plannedMonths)) planned"
             : "The workload fits \(period)"
     }
 
@@ -91,9 +100,9 @@ struct CapacityDashboard {
             ]
         }
         if result.sizes != nil {
-            let period = months > 0 ? "the next \(SizeSections.span(months))" : "today's workload"
-            let count = Phrase.count(shortSizes.count, "size")
-            tiles.append(Tile(count, "to raise for \(period)", shortSizes.isEmpty ? .neutral : .warn))
+            let period = plannedMonths > 0 ? "the next \(SizeSections.span(plannedMonths))" : "today's workload"
+            let count = Phrase.count(undersized.count, "size")
+            tiles.append(Tile(count, "to raise for \(period)", undersized.isEmpty ? .neutral : .warn))
         }
         let demand = result.demand
         let rates = "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes"
@@ -114,36 +123,39 @@ struct CapacityDashboard {
         return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
     }
 
-    private var growth: Card {
+    private var growthCard: Card {
         Card("Growth against the limits", width: .half, [GrowthChart(result).markup(marking: limits.first)])
     }
 
     /// The tables of the sizes that are too small or not set.
-    private var options: Card {
-        let period = months > 0 ? SizeSections.span(months) : "today's workload"
+    private var sizesCard: Card {
+        let period = plannedMonths > 0 ? SizeSections.span(plannedMonths) : "today's workload"
         let sizes = SizeSections(result: result).sizes
         // Don't suggest a memory limit that is below the memory request suggested for next year.
-        let requests = (sizes + nextYear).filter { $0.resource == "memory.request" }
-        let request = requests.map { max($0.needed, $0.today ?? 0) }.max() ?? 0
-        let unset = sizes.filter { $0.today == nil && ($0.resource != "memory.limit" || $0.needed >= request) }
-        var parts = [table(of: shortSizes + unset, "for \(period)", "needed")]
+        let requests = (sizes + outgrownSizes).filter { $0.resource == "memory.request" }
+        let largestRequest = requests.map { max($0.needed, $0.today ?? 0) }.max() ?? 0
+        let unset = sizes.filter { $0.today == nil && ($0.resource != "memory.limit" || $0.needed >= largestRequest) }
+        var parts = [table(of: undersized + unset, "for \(period)", "needed")]
         if case .table(let cures)? = SizeSections(result: result).cures.blocks.first {
             parts.insert(Markup.table(cures), at: 0)
         } else if let span = GrowthChart(result).curves.first?.last.months {
-            parts.insert(table(of: nextYear, "for \(SizeSections.span(span))", "at least"), at: 0)
+            parts.insert(table(of: outgrownSizes, "for \(SizeSections.span(span))", "at least"), at: 0)
         }
         if result.sizes != nil, parts.allSatisfy(\.isEmpty) {
             parts = [Markup.text("p", "No size has to be raised for \(period).")]
         } else if !parts.allSatisfy(\.isEmpty) {
             parts.append(Markup.note("Each size is for one server or worker. \"Whole cluster\" is the sum to add."))
         }
-        if months == 0 { parts.append(Markup.note("For a year's sizes with a safety margin, add --in 12months.")) }
+        if plannedMonths == 0 {
+            parts.append(Markup.note("For a year's sizes with a safety margin, add --in 12months."))
+        }
         return Card("Sizes to raise or set", width: .half, parts)
     }
 
-    /// The sizes that the chart's period outgrows. Only `--in` adds a margin, so these are lower bounds.
-    private var nextYear: [ResourceSize] {
-        guard months == 0 else { return [] }
+    /// Without `--in`, the sizes that are too small by the end of the growth chart. They have no safety margin, so they
+    /// are lower bounds.
+    private var outgrownSizes: [ResourceSize] {
+        guard plannedMonths == 0 else { return [] }
         let curves = GrowthChart(result).curves.filter { $0.size.unit == .bytes && $0.last.limit == $0.size.today }
         let sizes = curves.map { curve in
             var size = curve.size
@@ -153,12 +165,12 @@ struct CapacityDashboard {
         return sizes.filter(\.isShort)
     }
 
-    private func table(of sizes: [ResourceSize], _ title: String, _ needed: String) -> String {
+    private func table(of sizes: [ResourceSize], _ title: String, _ neededHeader: String) -> String {
         let rows = sizes.map { size in
             let today = size.today.map { Self.text($0, size.unit) } ?? "-"
             return [size.name, today, Self.text(size.needed, size.unit), addition(for: size)]
         }
-        return Markup.table(Report.Table(header: [title, "today", needed, "whole cluster"], rows: rows))
+        return Markup.table(Report.Table(header: [title, "today", neededHeader, "whole cluster"], rows: rows))
     }
 
     /// Bytes are in binary units even if the manifest says `200M`, so that the figures of a row can be compared.
@@ -175,7 +187,7 @@ struct CapacityDashboard {
         let isWorker = size.resource.hasPrefix("worker.")
         let countResource = isWorker ? "workers" : "shards"
         let countToday = isWorker ? result.workers.count : result.servers.count
-        let raisedCount = shortSizes.first { $0.resource == countResource }
+        let raisedCount = undersized.first { $0.resource == countResource }
         let countFactor = raisedCount.map { $0.needed / max(1, $0.today ?? 1) } ?? 1
         let added = (size.needed * countFactor - today) * Double(countToday)
         return "+" + (size.unit == .bytes ? KubernetesUnits.approximate(added) : "\(Digits.shortest(added, 2)) cores")

@@ -1,31 +1,32 @@
 import Results
 import Wording
 
-// The first screens of the results that judge a cluster's files and layout.
+// The dashboards (the top of an HTML page) of the results that judge a cluster's files and layout. A tone is a status
+// colour. Tones are ordered from best to worst, so `max` picks the worst.
 
 extension CheckResult {
     var dashboard: Dashboard {
-        let problems = findings.count { $0.severity == .problem } + scenarioErrors.count
-        let warnings = findings.count { $0.severity == .warning }
+        let problemCount = findings.count { $0.severity == .problem } + scenarioErrors.count
+        let warningCount = findings.count { $0.severity == .warning }
         var counts: [String] = []
-        if problems > 0 { counts.append(Phrase.count(problems, "problem")) }
-        if warnings > 0 { counts.append(Phrase.count(warnings, "warning")) }
+        if problemCount > 0 { counts.append(Phrase.count(problemCount, "problem")) }
+        if warningCount > 0 { counts.append(Phrase.count(warningCount, "warning")) }
         var tone = Tone.ok
         // Findings about the placement can't be ruled out if the roles are assumed.
         if header.roles?.notice != nil { tone = .unknown }
-        if warnings > 0 { tone = .warn }
-        if problems > 0 { tone = .down }
+        if warningCount > 0 { tone = .warn }
+        if problemCount > 0 { tone = .down }
         let errors = scenarioErrors.map { Markup.element("li", [Tone.down.line("PROBLEM", $0)]) }
-        let serious = errors + findings.filter { $0.severity != .note }.map(\.markup)
+        let seriousItems = errors + findings.filter { $0.severity != .note }.map(\.markup)
         let notes = findings.filter { $0.severity == .note }.map(\.markup)
         let lists = [
-            Markup.group("ul", class: "events", serious),
+            Markup.group("ul", class: "events", seriousItems),
             Markup.folded(Phrase.count(notes.count, "note"), [Markup.group("ul", class: "events", notes)]),
         ]
         return Dashboard(
             tone: tone, verdict: "The check found \(counts.isEmpty ? "no problems" : Phrase.list(counts))",
             tiles: [
-                Tile(count: problems, "problems", .down), Tile(count: warnings, "warnings", .warn),
+                Tile(count: problemCount, "problems", .down), Tile(count: warningCount, "warnings", .warn),
                 Tile(count: notes.count, "notes", .neutral), Tile(count: guessed.count, "estimated inputs", .neutral),
             ], cards: [Card("Findings", lists)]
         ).gated(by: gate?.conditions)
@@ -52,9 +53,9 @@ extension CheckResult.Finding {
 
 extension AdviseResult {
     var dashboard: Dashboard {
-        let worker = header.workerNoun
+        let workerNoun = header.workerNoun
         let allGroups: [(losses: [PermanentLoss], noun: String)] = [
-            (machines, worker), ((zones ?? []).map(\.loss), zones?.first?.kind ?? "zone"), (servers, "server"),
+            (machines, workerNoun), ((zones ?? []).map(\.loss), zones?.first?.kind ?? "zone"), (servers, "server"),
         ]
         let groups = allGroups.filter { !$0.losses.isEmpty }
         var tiles = groups.map { losses, noun in
@@ -63,10 +64,11 @@ extension AdviseResult {
                 "\(tones.count { $0 == .down }) of \(losses.count)", "\(noun)s are known single points of failure",
                 tones.max() ?? .unknown)
         }
-        let judged = machines + (zones ?? []).map(\.loss) + servers.filter { !$0.recovers }
-        var tone = judged.map(Self.tone).max() ?? .unknown
-        var verdict = "The cluster survives the loss of any one \(worker)"
-        let steps = proposals.map(\.alone).filter(\.isAdvised)
+        // A server whose loss is survived has only a neutral tone, which would keep the page from being green.
+        let decisiveLosses = machines + (zones ?? []).map(\.loss) + servers.filter { !$0.recovers }
+        var tone = decisiveLosses.map(Self.tone).max() ?? .unknown
+        var verdict = "The cluster survives the loss of any one \(workerNoun)"
+        let advisedChanges = proposals.map(\.alone).filter(\.isAdvised)
         if let fatal = groups.first(where: { $0.losses.map(Self.tone).contains(.down) }) {
             verdict = "The loss of one \(fatal.noun) can stop writes until you act"
         } else if tone == .unknown {
@@ -74,17 +76,17 @@ extension AdviseResult {
         } else if tone == .warn || faults.contains(where: { $0.aftermath.recovered.value != 1 }) {
             tone = .warn
             verdict = "The cluster does not always survive a single failure"
-        } else if !steps.isEmpty || plan?.meetsGoal == false {
+        } else if !advisedChanges.isEmpty || plan?.meetsGoal == false {
             tone = .warn
             verdict = "\(verdict), but other risks remain"
         }
-        tiles.append(Tile(count: steps.count, "changes are advised", .neutral))
+        tiles.append(Tile(count: advisedChanges.count, "changes are advised", .neutral))
         let rows = faults.map { fault in
             BarChart.Row(
                 fault.fault, downtime: fault.outage.p50, tone: fault.aftermath.recovered.value == 1 ? .neutral : .down)
         }
         let chart = BarChart(rows: rows, note: "After a red fault, some runs don't recover.")
-        let list = Markup.group("ol", class: "fixes", steps.map { Markup.text("li", $0.title) })
+        let list = Markup.group("ol", class: "fixes", advisedChanges.map { Markup.text("li", $0.title) })
         let cards = [
             Card("Median write downtime", width: .half, [chart.markup]), Card("Advised changes", width: .half, [list]),
         ]
@@ -119,7 +121,8 @@ extension PlaceResult {
         }
         var tone = tiles.map(\.tone).max() ?? .unknown
         var verdict = "The scheduler spreads the masters and their replicas across workers"
-        if today.map(PlacementMap.init(placement:))?.remarks.isEmpty == false {
+        let isUnsafeToday = today.map(PlacementMap.init(placement:))?.remarks.isEmpty == false
+        if isUnsafeToday {
             tone = .down
             verdict = "The current placement puts a quorum, or a master and its replica, on one worker"
         } else if tone == .warn {
@@ -157,11 +160,12 @@ extension PodPlacementResult {
 
 extension DesignResult {
     var dashboard: Dashboard {
-        let subject = designs.first.map { "A cluster on \(Phrase.count($0.workers, "worker"))" }
-        let changed = changes.isEmpty ? "The cluster" : "With \(Phrase.count(changes.count, "change")), the cluster"
+        let newCluster = designs.first.map { "A cluster on \(Phrase.count($0.workers, "worker"))" }
+        let existingCluster =
+            changes.isEmpty ? "The cluster" : "With \(Phrase.count(changes.count, "change")), the cluster"
         let (tone, verdict): (Tone, String) =
             switch outcome {
-            case .met: (.ok, "\(subject ?? changed) meets the goal")
+            case .met: (.ok, "\(newCluster ?? existingCluster) meets the goal")
             case .unmet: (.down, "No design that was tested meets the goal")
             case .undecided: (.unknown, "It is undecided whether the goal can be met")
             }

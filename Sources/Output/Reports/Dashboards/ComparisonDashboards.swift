@@ -1,14 +1,15 @@
 import Results
 import Wording
 
-// The first screens of the results that compare versions, models or settings.
+// The dashboards (the top of an HTML page) of the results that compare versions, models or settings. A difference is
+// "visible" if it is larger than sampling noise. The tone `.unknown` is also used for its grey colour.
 
 extension DiffResult {
     var dashboard: Dashboard {
         let regressions = conditions.count { $0.verdict == .failed }
         let undecided = conditions.count { $0.verdict == .undecided }
         let stillDown = clusters.reduce(0.0) { $0 + Double($1.stillDown) }
-        let gains = clusters.flatMap(\.changes).count { $0.verdict == .better }
+        let improvements = clusters.flatMap(\.changes).count { $0.verdict == .better }
         var tone = Tone.ok
         var verdict = "The change makes nothing worse"
         if regressions > 0 {
@@ -26,7 +27,7 @@ extension DiffResult {
         }
         let tiles = [
             Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),
-            Tile(count: gains, "events get better", .ok),
+            Tile(count: improvements, "events get better", .ok),
             Tile(Amounts.grouped(stillDown), "unchanged events are DOWN", stillDown > 0 ? .warn : .unknown),
         ]
         return Dashboard(
@@ -38,7 +39,7 @@ extension DiffResult {
 
 extension ModelComparisonResult {
     var dashboard: Dashboard {
-        let differing = scenarios.count { $0.statistics.values.contains { $0.difference?.visible == true } }
+        let differingCount = scenarios.count { $0.statistics.values.contains { $0.difference?.visible == true } }
         let cards = scenarios.map { scenario in
             let unequal = scenario.statistics.entries.filter { $0.value.first.value != $0.value.second.value }
             let charts = unequal.map { name, statistic in
@@ -53,15 +54,15 @@ extension ModelComparisonResult {
             return Card(scenario.scenario, width: .half, charts + [Markup.note(note)])
         }
         let verdict =
-            differing == 0
+            differingCount == 0
             ? "The results of the two models don't differ visibly"
-            : "The models differ visibly in \(differing) of \(Phrase.count(scenarios.count, "scenario"))"
+            : "The models differ visibly in \(differingCount) of \(Phrase.count(scenarios.count, "scenario"))"
         return Dashboard(
             tone: scenarios.isEmpty ? .unknown : .neutral,
             verdict: scenarios.isEmpty ? "The models have no scenario in common" : verdict,
             tiles: [
                 Tile("\(differences.count)", "settings differ"),
-                Tile("\(differing) of \(scenarios.count)", "scenarios have different results"),
+                Tile("\(differingCount) of \(scenarios.count)", "scenarios have different results"),
             ], cards: cards)
     }
 }
@@ -84,7 +85,9 @@ extension SweepTable {
     var dashboard: Dashboard {
         let expectations = alternatives.flatMap(\.expectations)
         let names = alternatives.first?.statistics.keys ?? []
-        let tiles = (names.filter(varies) + names.filter { !varies($0) }).prefix(4).map { name in
+        let varyingFirst = names.filter(varies) + names.filter { !varies($0) }
+        let maxTiles = 4
+        let tiles = varyingFirst.prefix(maxTiles).map { name in
             Tile(range(of: name), StatisticText(name).title + (varies(name) ? "" : ", in all alternatives"))
         }
         var verdict = "The alternatives have the same results"
@@ -98,6 +101,7 @@ extension SweepTable {
         ).depending(on: header.roles).interrupted(if: !complete)
     }
 
+    /// The lowest and highest value of a statistic across the alternatives, as text.
     private func range(of name: String) -> String {
         let values = alternatives.compactMap { $0.statistics[name] }.map { StatisticValue($0, unit: $0.unit) }
             .sorted { $0.number < $1.number }

@@ -1,29 +1,32 @@
 import Results
 import Wording
 
-/// The first screen of a comparison with a real cluster: the verdict, and the observations in their forecast ranges.
+/// The top of the HTML page of `replay`, which compares recordings of a real cluster with their simulations. It has the
+/// verdict, and shows each observed time within its forecast range.
 struct ReplayDashboard {
     let result: ReplayResult
 
+    /// The most dots in a row of transitions. A row with more observations shows an even sample.
     private static let maxDots = 120
 
     private var headline: ReplayHeadline? { ReplayHeadline(result) }
 
     var dashboard: Dashboard {
-        let check = result.modelCheck.map(ModelCheckText.init)
+        let modelCheck = result.modelCheck.map(ModelCheckText.init)
         let effect = ReplayHeadline.effectOfDifferences(in: result)
         var tone = agreement.tone
+        // The first sentence becomes the verdict. If the model differs from the recorded cluster, that comes first.
         var sentences: [String] = [headline?.text, agreement.verdict].compactMap(\.self)
-        var cards = [stages, transitions]
-        if let check, check.differs {
+        var cards = [stagesCard, transitionsCard]
+        if let modelCheck, modelCheck.differs {
             tone = max(tone, .warn)
             let problem = result.verdict == .agrees ? nil : agreement.verdict
-            sentences = [check.heading, headline?.text, problem].compactMap(\.self)
-            cards.insert(check.card(effect: [effect]), at: 0)
-        } else if let check {
-            cards.append(check.card(effect: []))
+            sentences = [modelCheck.heading, headline?.text, problem].compactMap(\.self)
+            cards.insert(modelCheck.card(effect: [effect]), at: 0)
+        } else if let modelCheck {
+            cards.append(modelCheck.card(effect: []))
         }
-        if check?.differs != true || result.verdict != .agrees {
+        if modelCheck?.differs != true || result.verdict != .agrees {
             sentences += result.reasons.prefix(2).map(\.capitalizedFirst)
         }
         if let cause = result.pointsTo { sentences.append("It would fit better if \(cause.ifOnly)") }
@@ -55,21 +58,21 @@ struct ReplayDashboard {
     }
 
     private func tiles(_ tone: Tone) -> [Tile] {
-        let good: Tone = tone == .ok ? .ok : .neutral
+        let passingTone: Tone = tone == .ok ? .ok : .neutral
         var tiles = timeTiles
         if let band = result.bands.first(where: { $0.nominal == 0.9 }), let covered = band.covered {
             let meaning = "of \(Phrase.count(band.count, "transition")) are in their 90 % range"
-            tiles.append(Tile(Phrase.percent(covered), meaning, good))
+            tiles.append(Tile(Phrase.percent(covered), meaning, passingTone))
         }
         let unexpected = result.recordings.count { $0.violation != nil || $0.unpredicted != nil }
         let meaning = "recordings have an unexpected event"
-        return tiles + [Tile("\(unexpected)", meaning, unexpected > 0 ? max(tone, .warn) : good)]
+        return tiles + [Tile("\(unexpected)", meaning, unexpected > 0 ? max(tone, .warn) : passingTone)]
     }
 
     // MARK: Stages
 
     /// Each recording has its own forecast, so several recordings are compared by their medians.
-    private var stages: Card {
+    private var stagesCard: Card {
         guard result.recordings.count == 1, let recording = result.recordings.first, !recording.stages.isEmpty else {
             let note = "The dot is the observed median after the fault, and the vertical mark is the forecast median."
             return Card(
@@ -87,9 +90,10 @@ struct ReplayDashboard {
         var marks: [BarChart.Mark] = []
         if let forecast = stage.predictedMedian { marks.append(.rule(forecast)) }
         if let observed = stage.observedMedian { marks.append(.dot(observed, disagrees ? .down : .neutral)) }
-        let times = [stage.observedMedian, stage.predictedMedian].map { $0.map(Amounts.duration) ?? "none" }
+        let observedText = stage.observedMedian.map(Amounts.duration) ?? "none"
+        let forecastText = stage.predictedMedian.map(Amounts.duration) ?? "none"
         return BarChart.Row(
-            label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(times[0]), forecast \(times[1])",
+            label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(observedText), forecast \(forecastText)",
             marks: marks)
     }
 
@@ -114,14 +118,14 @@ struct ReplayDashboard {
     private static func isInRange(_ rank: Double) -> Bool { (0.05...0.95).contains(rank) }
     private static func tone(ofRank rank: Double) -> Tone { isInRange(rank) ? .neutral : .warn }
 
-    private var transitions: Card {
+    private var transitionsCard: Card {
         let byKind = Dictionary(grouping: result.recordings.flatMap(\.transitions), by: \.kind)
-        var isThinned = false
+        var isSampled = false
         let rows = result.transitions.compactMap { kind -> BarChart.Row? in
             let ranks = (byKind[kind.kind] ?? []).compactMap(\.timing.rank).sorted()
             guard !ranks.isEmpty else { return nil }
             let step = (ranks.count + Self.maxDots - 1) / Self.maxDots
-            if step > 1 { isThinned = true }
+            if step > 1 { isSampled = true }
             let dots = stride(from: step / 2, to: ranks.count, by: step).map { index in
                 BarChart.Mark.dot(ranks[index], Self.tone(ofRank: ranks[index]))
             }
@@ -132,7 +136,7 @@ struct ReplayDashboard {
         }
         let note =
             "Each dot is an observed transition, at its percentile in its own forecast. The band is p5 to p95, so 1 "
-            + "dot in 10 falls outside by chance." + (isThinned ? " Long rows show an even sample." : "")
+            + "dot in 10 falls outside by chance." + (isSampled ? " Long rows show an even sample." : "")
         let chart = BarChart(rows: rows, note: note, end: 1)
         return Card("Transitions in their forecast ranges", width: .half, [chart.markup])
     }

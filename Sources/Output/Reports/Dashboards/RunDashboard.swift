@@ -2,14 +2,18 @@ import Quantities
 import Results
 import Wording
 
-/// The first screen of a forecast: the downtime against its limit, a typical run, and the distribution.
+/// The top of the HTML page of `run`: the write downtime against its limit, a typical run, and the distribution.
+///
+/// Expectations are the user's conditions, as given with `--expect`. Times are in ms. A nil time means that the
+/// downtime had not ended at the horizon, which is the end of the simulated time.
 struct RunDashboard {
     let result: RunResult
 
     private var downtime: Downtime { result.outage.anySlot }
     private var expectations: [ExpectationOutcome] { result.expectations ?? [] }
     private var limits: [DowntimeLimit] { expectations.compactMap(DowntimeLimit.init) }
-    /// It applies only if the user has set no limit, and never makes the page green.
+    /// The limit on p99 if the user has set none. Exceeding it is a warning, but meeting it does not make the page
+    /// green.
     private var defaultLimit: Double? { limits.isEmpty ? result.defaultLimit : nil }
     private var exceedsDefault: Bool { defaultLimit.map { (downtime.p99 ?? .infinity) > $0 } ?? false }
     private var unrecoveredFraction: Double { 1 - (result.probabilities.recovered.value ?? 0) }
@@ -25,13 +29,13 @@ struct RunDashboard {
     }
 
     private var tone: Tone {
-        let expected = expectations.map { Tone($0.verdict) }.max() ?? .neutral
+        let expectationsTone = expectations.map { Tone($0.verdict) }.max() ?? .neutral
         // The user's expectations may allow some runs to fail.
-        if unrecoveredFraction > 0 || keyLossFraction > 0 { return expected == .ok ? .warn : .down }
+        if unrecoveredFraction > 0 || keyLossFraction > 0 { return expectationsTone == .ok ? .warn : .down }
         let outcomes = result.probabilities
         let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
         let needsAttention = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
-        return needsAttention || exceedsDefault ? max(expected, .warn) : expected
+        return needsAttention || exceedsDefault ? max(expectationsTone, .warn) : expectationsTone
     }
 
     private var verdict: String {
@@ -84,8 +88,10 @@ struct RunDashboard {
 
     private var distribution: Card {
         let limits = limits
-        let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
-        var rows = unlimited.map { statistic in
+        let statisticsWithoutLimit = [SummaryStatistic.p50, .p90, .p99].filter {
+            !limits.map(\.statistic).contains($0.rawValue)
+        }
+        var rows = statisticsWithoutLimit.map { statistic in
             var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
             if statistic == .p99, downtime.p99 != nil, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
             return row
@@ -123,14 +129,15 @@ private struct DowntimeLimit {
     /// In ms.
     let time: Double
 
-    /// A result has the expectation only in the syntax of `--expect`. Nil for any other kind of expectation.
+    /// Parses the expectation's text as `QUANTITY STATISTIC < TIME`. Nil unless it is an upper limit on write downtime.
     init?(_ outcome: ExpectationOutcome) {
-        guard let match = outcome.expectation.wholeMatch(of: /(\S+)\s+([^\s<]+)\s*<=?(.+)/),
-            case .anySlotUnserved? = Quantity(named: String(match.1)),
-            let time = SweepCurves.number(in: String(match.3).filter { !$0.isWhitespace })
+        guard let match = outcome.expectation.wholeMatch(of: /(\S+)\s+([^\s<]+)\s*<=?(.+)/) else { return nil }
+        let (_, quantityName, statisticName, limitText) = match.output
+        guard case .anySlotUnserved? = Quantity(named: String(quantityName)),
+            let time = SweepCurves.number(in: String(limitText).filter { !$0.isWhitespace })
         else { return nil }
         self.outcome = outcome
-        statistic = String(match.2)
+        statistic = String(statisticName)
         self.time = time
     }
 
@@ -151,8 +158,8 @@ extension [ExpectationOutcome] {
     var summary: String? {
         guard let worst = map(\.verdict).max(by: { Tone($0) < Tone($1) }) else { return nil }
         guard count > 1 else { return "The expectation is \(worst.rawValue)." }
-        let alike = count { $0.verdict == worst }
-        return "\(alike) of \(count) expectations \(alike == 1 ? "is" : "are") \(worst.rawValue)."
+        let worstCount = count { $0.verdict == worst }
+        return "\(worstCount) of \(count) expectations \(worstCount == 1 ? "is" : "are") \(worst.rawValue)."
     }
 }
 

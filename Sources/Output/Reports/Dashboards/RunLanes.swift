@@ -9,7 +9,7 @@ struct RunLanes {
     private let run: RunResult.Example
     /// The right edge, in ms after the fault.
     private let end: Double
-    /// Empty if the result has no picture.
+    /// The cluster's state after each change, with the time in ms. Empty if the result did not record the states.
     private let scenes: [(time: Double, scene: ClusterScene)]
 
     /// A cluster with more servers shows only the lanes that change.
@@ -25,11 +25,12 @@ struct RunLanes {
         guard let run = result.cases.typical, result.picture != nil || run.anySlotUnserved > 0 else { return nil }
         // The axis ends 40 % after the last event, and spans at least 10 s. On an axis over the whole simulated time,
         // the stages would be too narrow to see.
-        let edges = run.unserved.flatMap { [$0.low, $0.high] } + Self.stages.map { run.milestones[$0.end.name] }
-        let last = edges.compactMap(\.self).filter { $0 < result.horizon }.max() ?? result.picture?.changes.last?.time
+        let eventTimes = run.unserved.flatMap { [$0.low, $0.high] } + Self.stages.map { run.milestones[$0.end.name] }
+        let lastEventTime =
+            eventTimes.compactMap(\.self).filter { $0 < result.horizon }.max() ?? result.picture?.changes.last?.time
         self.result = result
         self.run = run
-        end = min(result.horizon, max(10_000, 1.4 * (last ?? 0)))
+        end = min(result.horizon, max(10_000, 1.4 * (lastEventTime ?? 0)))
         scenes = result.picture.map(SceneHistory.init)?.scenes(until: end) ?? []
     }
 
@@ -43,12 +44,12 @@ struct RunLanes {
             let mark = BarChart.Mark.segment(from: period.from, to: period.to, Look(text: period.name, ink: .muted))
             return BarChart.Row(label: period.name, value: length, marks: [mark])
         }
-        let replies = Set(scenes.flatMap(\.scene.slots).filter { $0.master == nil }.map(\.reply)).sorted()
+        let errorReplies = Set(scenes.flatMap(\.scene.slots).filter { $0.master == nil }.map(\.reply)).sorted()
         var note = "Run \(run.replication), from the start of the event. Clients can't write while their lane is red"
-        note += replies.isEmpty ? "." : " (\(replies.joined(separator: ", ")))."
+        note += errorReplies.isEmpty ? "." : " (\(errorReplies.joined(separator: ", ")))."
         if run.unended { note += " Writes do not resume." }
         if !scenes.isEmpty { note += " A master is solid, a replica pale, and a server that is not serving hatched." }
-        let chart = BarChart(rows: stages + servers + clients, note: note, end: end, hasTimeAxis: true)
+        let chart = BarChart(rows: stages + serverLanes + clientLanes, note: note, end: end, hasTimeAxis: true)
         return Card(isUsual ? "A typical run" : "One run", width: .twoThirds, [chart.markup])
     }
 
@@ -56,13 +57,15 @@ struct RunLanes {
     private var periods: [(name: String, from: Double, to: Double)] {
         guard result.work == nil else { return [] }
         let ends = Self.stages.map { run.milestones[$0.end.name] }
-        return zip(Self.stages, [0] + ends).compactMap { stage, from in
+        // Each stage starts when the one before it ends.
+        let starts: [Double?] = [0] + ends
+        return zip(Self.stages, starts).compactMap { stage, from in
             guard let from, let to = run.milestones[stage.end.name], to > from else { return nil }
             return (stage.name, from, to)
         }
     }
 
-    private var servers: [BarChart.Row] {
+    private var serverLanes: [BarChart.Row] {
         let byShard = (scenes.first?.scene.servers ?? []).enumerated().sorted { $0.element.shard < $1.element.shard }
         return byShard.compactMap { index, initial in
             lane(initial.name) { scene in
@@ -77,7 +80,7 @@ struct RunLanes {
         }
     }
 
-    private var clients: [BarChart.Row] {
+    private var clientLanes: [BarChart.Row] {
         guard let slots = scenes.first?.scene.slots else {
             let look = Look(text: "no writes", ink: .alert)
             let marks = run.unserved.map {
@@ -85,9 +88,10 @@ struct RunLanes {
             }
             return [BarChart.Row(label: "Clients", value: "", marks: marks)]
         }
-        return Dictionary(grouping: slots.indices) { slots[$0].shard }.sorted { $0.key < $1.key }.compactMap { shard in
-            lane("Clients, shard \(shard.key)") { scene in
-                let refused = shard.value.map { scene.slots[$0] }.first { $0.master == nil }
+        let rangeIndicesByShard = Dictionary(grouping: slots.indices) { slots[$0].shard }
+        return rangeIndicesByShard.sorted { $0.key < $1.key }.compactMap { shard, rangeIndices in
+            lane("Clients, shard \(shard)") { scene in
+                let refused = rangeIndices.map { scene.slots[$0] }.first { $0.master == nil }
                 return refused.map { Look(text: $0.reply, ink: .alert) } ?? Look(text: "OK", ink: .third, fill: .faint)
             }
         }
@@ -98,8 +102,9 @@ struct RunLanes {
         var starts: [(time: Double, look: Look)] = []
         for (time, scene) in scenes where look(scene) != starts.last?.look { starts.append((time, look(scene))) }
         guard starts.count > 1 || scenes[0].scene.servers.count <= Self.maxServers else { return nil }
-        let marks = zip(starts, starts.dropFirst().map(\.time) + [end]).compactMap { start, end in
-            end > start.time ? BarChart.Mark.segment(from: start.time, to: end, start.look) : nil
+        let endTimes = starts.dropFirst().map(\.time) + [end]
+        let marks = zip(starts, endTimes).compactMap { start, endTime in
+            endTime > start.time ? BarChart.Mark.segment(from: start.time, to: endTime, start.look) : nil
         }
         return BarChart.Row(label: label, value: "", marks: marks)
     }

@@ -1,7 +1,8 @@
 import Results
 import Wording
 
-// The first screens of the studies that have no goal to pass or fail, so none of them is ever green.
+// The dashboards (the top of an HTML page) of the studies of node timeouts, restarts, maintenance, lost writes and
+// clients. These have no goal to pass or fail, so none of them is ever green. Times are in ms.
 
 extension Dashboard {
     /// A study's first screen, with its best fix after the cards. Its full answer is folded.
@@ -35,7 +36,7 @@ extension TradeoffResult {
                 ? "Keep the node timeout at \(current)" : "The best trade-off is a node timeout of \(best)"
             tiles.append(Tile(best, "best trade-off"))
         }
-        if let point = points.first(where: { $0.timeout == knee ?? modelTimeout }) {
+        if let point = points.first(where: { $0.timeout == (knee ?? modelTimeout) }) {
             let timeout = Amounts.setting(Double(point.timeout))
             tiles.append(Tile(downtime: point.outage.p50, "median downtime at \(timeout)"))
             tiles.append(Tile(Self.rate(point), "false failovers a month at \(timeout)"))
@@ -103,12 +104,12 @@ extension RestartResult {
 extension MaintenanceResult {
     var dashboard: Dashboard {
         // The other variants have safeguards that the cluster lacks today.
-        let unchanged = works.filter { !$0.failoverFirst && !$0.budget }
-        let worst = unchanged.max { (tone($0), $0.anySlot.p50 ?? 0) < (tone($1), $1.anySlot.p50 ?? 0) }
+        let operationsToday = works.filter { !$0.failoverFirst && !$0.budget }
+        let worst = operationsToday.max { (tone($0), $0.anySlot.p50 ?? 0) < (tone($1), $1.anySlot.p50 ?? 0) }
         let rows = works.map { operation in
             let isEndless = operation.end == .hangs || operation.end == .stillRunning
             return BarChart.Row(
-                label: operation.name.capitalizedFirst, value: figure(operation), tone: tone(operation),
+                label: operation.name.capitalizedFirst, value: downtimeText(operation), tone: tone(operation),
                 marks: [.bar(isEndless ? nil : operation.anySlot.p50)])
         }
         let note =
@@ -117,21 +118,24 @@ extension MaintenanceResult {
         return Dashboard(
             header, study, advice, tone: worst.map(tone) ?? .unknown,
             verdict: worst.map(verdict) ?? "Nothing was simulated",
-            tiles: unchanged.prefix(4).map { Tile(figure($0), "downtime: \($0.name)", tone($0)) },
+            tiles: operationsToday.prefix(4).map { Tile(downtimeText($0), "downtime: \($0.name)", tone($0)) },
             cards: [Card("Write downtime of each operation", [BarChart(rows: rows, note: note).markup])])
     }
 
     private func tone(_ operation: Operation) -> Tone {
         switch operation.end {
-        case .hangs: .down
-        case .stillRunning, .nothingReplaced: .unknown
-        case .done where operation.aftermath.recovered.value != 1 || (operation.aftermath.withoutKeys?.value ?? 0) > 0:
-            .down
-        case .done: operation.remains == nil && operation.drift == nil ? .neutral : .warn
+        case .hangs: return .down
+        case .stillRunning, .nothingReplaced: return .unknown
+        case .done:
+            let alwaysRecovers = operation.aftermath.recovered.value == 1
+            let losesKeys = (operation.aftermath.withoutKeys?.value ?? 0) > 0
+            if !alwaysRecovers || losesKeys { return .down }
+            let leavesProblem = operation.remains != nil || operation.drift != nil
+            return leavesProblem ? .warn : .neutral
         }
     }
 
-    private func figure(_ operation: Operation) -> String {
+    private func downtimeText(_ operation: Operation) -> String {
         switch operation.end {
         case .done: operation.anySlot.p50.map(Amounts.duration) ?? "no recovery"
         case .hangs: "hangs"
@@ -143,7 +147,7 @@ extension MaintenanceResult {
     private func verdict(_ operation: Operation) -> String {
         let subject = "The worst operation (\(operation.name))"
         switch operation.end {
-        case .hangs, .nothingReplaced: return "\(subject) \(figure(operation))"
+        case .hangs, .nothingReplaced: return "\(subject) \(downtimeText(operation))"
         case .stillRunning: return "\(subject) does not finish in the simulated time"
         case .done:
             guard let downtime = operation.anySlot.p50 else { return "\(subject) stops writes, and they don't resume" }
@@ -155,21 +159,21 @@ extension MaintenanceResult {
 
 extension LossesResult {
     var dashboard: Dashboard {
-        func lost(_ row: Row) -> Double { row.lost.mean.value ?? .infinity }
+        func meanLost(_ row: Row) -> Double { row.lost.mean.value ?? .infinity }
         let unprotected = rows.filter { $0.protection == "none" }
-        let lossy = unprotected.filter { lost($0) > 0 }
+        let lossy = unprotected.filter { meanLost($0) > 0 }
         let tone: Tone = lossy.isEmpty ? .neutral : .warn
         var verdict = "No run lost an acknowledged write without protection"
         var tiles = [Tile("\(lossy.count) of \(unprotected.count)", "faults lose acknowledged writes", tone)]
         var cards: [Card] = []
-        if let worst = lossy.max(by: { lost($0) < lost($1) }) {
+        if let worst = lossy.max(by: { meanLost($0) < meanLost($1) }) {
             verdict =
-                "The worst fault (\(worst.fault)) loses \(Phrase.small(lost(worst))) acknowledged "
+                "The worst fault (\(worst.fault)) loses \(Phrase.small(meanLost(worst))) acknowledged "
                 + "writes on average"
             tiles.append(Tile(Phrase.small(worst.lost.p99.value ?? .infinity), "writes are lost in it at p99", tone))
             func bar(_ label: String, _ row: Row) -> BarChart.Row {
                 BarChart.Row(
-                    label: label, value: Phrase.small(lost(row)), tone: lost(row) > 0 ? .warn : .neutral,
+                    label: label, value: Phrase.small(meanLost(row)), tone: meanLost(row) > 0 ? .warn : .neutral,
                     marks: [.bar(row.lost.mean.value)])
             }
             let faults = BarChart(rows: unprotected.map { bar($0.fault, $0) })
@@ -190,37 +194,40 @@ extension ClientsResult {
     var dashboard: Dashboard {
         // After a failure, `back` is a client's time to recover. In a planned event, the time since its start is no
         // downtime, so the chart shows the busy client's longest gap in its place.
-        let event = planned?.first { $0.scenario == scenario }
-        let servers = event?.downtime ?? self.servers
+        let plannedEvent = planned?.first { $0.scenario == scenario }
+        let servers = plannedEvent?.downtime ?? self.servers
         var clients = self.clients
-        if let event {
-            clients = event.clients.compactMap { waits in
+        if let plannedEvent {
+            clients = plannedEvent.clients.compactMap { waits in
                 var client = self.clients.last { $0.client == waits.client }
                 client?.back = waits.busy.longest
                 return client
             }
         }
         let sorted = clients.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }
-        let hasSeveralEntries = Set(clients.map(\.access)).count > 1
+        let hasSeveralSeedKinds = Set(clients.map(\.access)).count > 1
         let rows = sorted.map { client in
-            let entry = hasSeveralEntries ? " (\(client.words ?? client.access.rawValue))" : ""
-            let star = unmeasuredClients.contains(client.client) ? " *" : ""
-            var row = BarChart.Row(client.client + star + entry, downtime: client.back.p50)
+            let seedKind = hasSeveralSeedKinds ? " (\(client.words ?? client.access.rawValue))" : ""
+            let untestedMark = unmeasuredClients.contains(client.client) ? " *" : ""
+            var row = BarChart.Row(client.client + untestedMark + seedKind, downtime: client.back.p50)
             if let recovery = servers?.p50 { row.marks.append(.rule(recovery)) }
             return row
         }
         var tiles = servers.map { [Tile(downtime: $0.p50, "for the servers, at the median")] } ?? []
         var verdict = "No client was simulated"
-        if let first = sorted.first, let last = sorted.last {
-            tiles.append(Tile(downtime: first.back.p50, "with \(first.client)"))
-            if sorted.count > 1 { tiles.append(Tile(downtime: last.back.p50, "with \(last.client), the slowest")) }
-            let outcome = last.back.p50.map { "writes again within \(Amounts.duration($0))" } ?? "does not recover"
+        if let fastest = sorted.first, let slowest = sorted.last {
+            tiles.append(Tile(downtime: fastest.back.p50, "with \(fastest.client)"))
+            if sorted.count > 1 {
+                tiles.append(Tile(downtime: slowest.back.p50, "with \(slowest.client), the slowest"))
+            }
+            let outcome = slowest.back.p50.map { "writes again within \(Amounts.duration($0))" } ?? "does not recover"
             verdict = "After \(scenario), the slowest client \(outcome) in the median run"
         }
         let recoveries = clients.map(\.back) + (others ?? []).filter { $0.client != nil }.map(\.back)
-        let stuck = recoveries.count { $0.unended > 0 }
-        let tone: Tone = stuck > 0 ? .warn : .neutral
-        tiles.append(Tile("\(stuck) of \(recoveries.count)", "pairs of client and fault don't always recover", tone))
+        let stuckCount = recoveries.count { $0.unended > 0 }
+        let tone: Tone = stuckCount > 0 ? .warn : .neutral
+        tiles.append(
+            Tile("\(stuckCount) of \(recoveries.count)", "pairs of client and fault don't always recover", tone))
         let note = "The median of each client. The vertical mark is that of the servers."
         let chart = BarChart(rows: rows, note: unmeasuredClients.isEmpty ? note : "\(note) \(ClientsPage.untestedNote)")
         return Dashboard(

@@ -9,7 +9,8 @@ struct EventBars {
     /// Distinguishes the clusters of one page.
     let id: String
 
-    /// The downtime of a full bar, ms. It leaves room, so that a bar without an end is the longest.
+    /// The downtime of a full-width bar, in ms. It is 20 % above the longest median (at least 1 s), so that only a
+    /// downtime that never ends fills the width.
     private var scale: Double {
         let times = cluster.events.flatMap { [$0.downtime.p50, $0.fix?.downtime.p50] }.compactMap(\.self)
         return 1.2 * max(times.max() ?? 0, 1000)
@@ -30,13 +31,13 @@ struct EventBars {
             Markup.group("ul", class: "events", needingAttention),
             needingAttention.isEmpty ? passedList : Markup.folded("Events that are OK (\(passed.count))", [passedList]),
         ]
-        let others =
+        let footnotes =
             cluster.verdictNotes.map { note in
                 Markup.statusLine(
                     note.isAccepted ? .unknown : note.status, label: note.isAccepted ? "ACCEPTED" : nil,
                     note.text.capitalizedFirst)
             } + cluster.sharedNotes.map { Markup.text("p", class: "muted", "Note on \($0).") }
-        return ([Markup.note(note)] + lists + others).joined(separator: "\n")
+        return ([Markup.note(note)] + lists + footnotes).joined(separator: "\n")
     }
 
     private func row(_ event: Event, id: String) -> String {
@@ -60,21 +61,26 @@ struct EventBars {
         return Markup.element("li", [summary, recovery(event), replay(event, id: id)])
     }
 
+    /// The bar of today's downtime and, if a fix helps, the bar after the plan.
     private func bars(_ event: Event) -> [String] {
-        let limit = event.limit < scale ? event.limit / scale : nil
-        let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
-        let now = bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
-        guard let fix = event.fix, let downtimeAfterFix = fix.downtime.p50 else { return [now] }
+        let limitFraction = event.limit < scale ? event.limit / scale : nil
+        let barFraction = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
+        let barToday = bar(barFraction, event.status, label: "now", value: event.downtimeText, limit: limitFraction)
+        guard let fix = event.fix, let downtimeAfterFix = fix.downtime.p50 else { return [barToday] }
         let status: ClusterOverview.Status = cluster.statusAfterPlan(of: event)
         let value = "\(Event.time(downtimeAfterFix)) (fix \(fix.step))"
         let remark: String? = fix.remark.map {
             Markup.text("p", class: "muted", "After the plan (\(status.label)): \($0).")
         }
-        return [now, bar(downtimeAfterFix / scale, status, label: "fixed", value: value, limit: limit), remark]
-            .compactMap(\.self)
+        return [
+            barToday, bar(downtimeAfterFix / scale, status, label: "fixed", value: value, limit: limitFraction), remark,
+        ]
+        .compactMap(\.self)
     }
 
-    /// - Parameter fraction: the bar's length; nil for one that has no end.
+    /// - Parameters:
+    ///   - fraction: the bar's length, as a fraction of the width; nil for a downtime that does not end by itself.
+    ///   - limit: the position of the limit's mark, also as a fraction; nil if it is off the scale.
     private func bar(
         _ fraction: Double?, _ status: ClusterOverview.Status, label: String, value: String, limit: Double?
     ) -> String {

@@ -2,7 +2,7 @@ import Glibc
 import Results
 import Wording
 
-/// The availability in a year, on a scale of nines with the objective.
+/// The card of the overview's HTML page that shows the yearly availability and the SLO, on a scale of nines.
 struct AvailabilityCard {
     let cluster: ClusterOverview
 
@@ -43,13 +43,16 @@ struct AvailabilityCard {
         return BarChart.track(marks) + Markup.element("div", class: "ticks", labels)
     }
 
-    /// The position on a logarithmic scale from one nine to five.
+    /// The position on the scale: 0 for one nine (90 %), and 1 for five nines.
     private static func position(_ availability: Double) -> Double {
-        (-log10(max(1 - availability, 1e-9)) - 1) / Double(ticks.count - 1)
+        // The lower bound keeps the logarithm finite at 100 %.
+        let nines = -log10(max(1 - availability, 1e-9))
+        return (nines - 1) / Double(ticks.count - 1)
     }
 }
 
-/// Zones, workers and servers, with those marked whose loss is fatal.
+/// The card of the overview's HTML page that draws zones, workers and servers as nested boxes. A box gets a badge if
+/// its loss is, or may be, fatal.
 struct TopologyCard {
     private typealias Mark = (status: ClusterOverview.Status, label: String)
 
@@ -57,19 +60,20 @@ struct TopologyCard {
 
     var card: Card {
         guard let topology = cluster.topology else { return Card("Topology", []) }
-        var names: [String?] = []
-        for zone in topology.workers.map(\.zone) where !names.contains(zone) { names.append(zone) }
-        let zones = names.map { name in
+        var zoneNames: [String?] = []
+        for zone in topology.workers.map(\.zone) where !zoneNames.contains(zone) { zoneNames.append(zone) }
+        let zones = zoneNames.map { name in
             let workers = Markup.element(
                 "div", class: "workers", topology.workers.filter { $0.zone == name }.map(worker))
             guard let name else { return workers }
             return box("area", name, mark: cluster.zones?.first { $0.name == name }.flatMap(mark), [workers])
         }
-        let key = "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
-        let placement = topology.observed ? "" : " The input has no placement, so this is one example."
+        let legend =
+            "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
+        let placementNote = topology.observed ? "" : " The input has no placement, so this is one example."
         let parts = [
             Markup.element("div", class: "areas", zones + [topology.nfs.map(storage)].compactMap(\.self)),
-            Markup.text("p", class: "muted", key + placement),
+            Markup.text("p", class: "muted", legend + placementNote),
         ]
         return Card("Topology", width: .twoThirds, parts)
     }
@@ -98,21 +102,22 @@ struct TopologyCard {
         return Markup.element("div", class: "workers", [server])
     }
 
-    private func box(_ kind: String, _ name: String, mark: Mark?, _ parts: [String]) -> String {
+    private func box(_ cssClass: String, _ name: String, mark: Mark?, _ parts: [String]) -> String {
         let badge = mark.map { Markup.badge($0.status, label: $0.label) } ?? ""
         let title = Markup.element("p", [Markup.text("span", name), badge])
-        return Markup.element("div", class: "\(kind) \(mark?.status.rawValue ?? "none")", [title] + parts)
+        return Markup.element("div", class: "\(cssClass) \(mark?.status.rawValue ?? "none")", [title] + parts)
     }
 
-    private var sample: String { cluster.topology?.observed == true ? "runs" : "placements" }
+    private var sampleNoun: String { cluster.topology?.observed == true ? "runs" : "placements" }
 
+    /// The badge of a worker or zone; nil if its loss is survived. `loss.survival` is the probability of that.
     private func mark(_ loss: ClusterOverview.Loss) -> Mark? {
         switch loss.verdict.verdict {
         case .survives: nil
         case .undecided, nil: (.unknown, loss.survival < 0.5 ? "FATAL?" : "UNKNOWN")
         case .fails where loss.survival <= 0: (.down, "FATAL")
         case .fails where loss.survival < 1:
-            (.down, "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(sample)")
+            (.down, "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(sampleNoun)")
         case .fails: (.warn, "AT RISK")
         }
     }

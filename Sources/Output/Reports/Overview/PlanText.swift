@@ -18,15 +18,18 @@ extension PlanSummary {
     var leftovers: [String] {
         let left: [Leftover] = leftByStatus
         return left.indices.compactMap { index in
-            let first = left[index]
-            func isAlike(_ other: Leftover) -> Bool { other.reason == first.reason && other.status == first.status }
-            guard !left[..<index].contains(where: isAlike) else { return nil }
-            let ids = left.filter(isAlike).map(\.id)
+            let risk = left[index]
+            func sharesParagraph(_ other: Leftover) -> Bool {
+                other.reason == risk.reason && other.status == risk.status
+            }
+            guard !left[..<index].contains(where: sharesParagraph) else { return nil }
+            let ids = left.filter(sharesParagraph).map(\.id)
             let subject = ids.count > 1 ? "\(ids.joined(separator: ", ")); for example, " : ""
-            return "Left (\(first.status.label)): \(subject)\(first.finding). \(first.reason)"
+            return "Left (\(risk.status.label)): \(subject)\(risk.finding). \(risk.reason)"
         }
     }
 
+    /// The risks that remain after the plan, DOWN first.
     var leftByStatus: [Leftover] { left.filter { $0.status == .down } + left.filter { $0.status != .down } }
 
     /// Nil if nothing that is left can be accepted.
@@ -38,9 +41,10 @@ extension PlanSummary {
 
     /// The lines after the steps and the outcome.
     var remarks: [String] {
-        let further = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
-        let choices = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
-        return leftovers + [acceptanceHint, withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
+        let saferStep = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
+        let optionalSteps = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
+        return leftovers + [acceptanceHint, withoutNewWorkers, rollout, saferStep].compactMap(\.self) + optionalSteps
+            + notes
     }
 }
 
@@ -48,6 +52,7 @@ extension ClusterOverview {
     /// The sentences that follow the steps.
     var planNotes: [String] {
         guard let plan else { return [unfixedNote].compactMap(\.self) }
+        // Skip the cautions that a step's own condition already states.
         let cautions = (plan.cautions ?? []).filter { text in !fixes.contains { $0.condition?.contains(text) == true } }
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
     }
@@ -55,12 +60,15 @@ extension ClusterOverview {
     /// A step with its saving, or else with an event that it helps with if the line has room for that.
     func line(for fix: Fix, width: Int) -> String {
         let effect: String? = effect(of: fix)
-        let fits = fix.heading.count + 2 + (effect?.count ?? 0) <= width
-        let parts = ["\(fix.heading).", fix.saving ?? (fits ? effect : nil), fix.price.map { "Trade-off: \($0)." }]
+        let effectFits = fix.heading.count + ". ".count + (effect?.count ?? 0) <= width
+        let parts = [
+            "\(fix.heading).", fix.saving ?? (effectFits ? effect : nil), fix.price.map { "Trade-off: \($0)." },
+        ]
         return parts.compactMap(\.self).joined(separator: " ")
     }
 
-    /// "Cures" an event that is OK after the plan for every worker or zone, and otherwise "Improves" it.
+    /// "Cures ID." for the first event that the fix helps with and that is OK after the plan, or else "Improves ID."
+    /// Nil if the fix helps with no event.
     private func effect(of fix: Fix) -> String? {
         let helped: [Event] = events.filter { $0.fix?.step == fix.id }
         let cured: Event? = helped.first { event in
@@ -92,6 +100,7 @@ extension ClusterOverview.Fix {
 
     var notes: [String] { [benefit, saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
 
+    /// `savingClause` as a sentence.
     var saving: String? { savingClause.map { "\($0.capitalizedFirst)." } }
 
     /// "steps 1-5 save 7.6 h a year". It is nil for a saving below a second, or a rise below a minute.

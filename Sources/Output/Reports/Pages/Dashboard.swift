@@ -11,7 +11,7 @@ struct Dashboard: Sendable, Equatable {
     var cards: [Card] = []
     /// The line above the verdict.
     var subject: String?
-    /// The facts on which the whole answer depends; nil for the report's notice.
+    /// A warning on which the whole answer depends, such as assumed roles. If it is nil, `Report.notice` is shown.
     var notice: [Report.Block]?
     /// Details that are folded below the cards.
     var details: [Card] = []
@@ -62,7 +62,11 @@ enum Tone: String, CaseIterable, Comparable, Sendable {
     case ok
     /// There is no limit to compare with, so the value is neither good nor bad.
     case neutral
-    case close, unknown, warn, down
+    /// Near a limit.
+    case close
+    /// Undecided. Its grey is also used for figures that should not stand out.
+    case unknown
+    case warn, down
 
     init(_ status: ClusterOverview.Status) {
         switch status {
@@ -82,7 +86,10 @@ enum Tone: String, CaseIterable, Comparable, Sendable {
         }
     }
 
-    static func < (one: Tone, other: Tone) -> Bool { allCases.prefix { $0 != other }.contains(one) }
+    static func < (one: Tone, other: Tone) -> Bool {
+        let betterThanOther = allCases.prefix { $0 != other }
+        return betterThanOther.contains(one)
+    }
 
     /// The word for readers who can't tell the colours apart.
     var label: String {
@@ -156,7 +163,7 @@ struct Card: Sendable, Equatable {
 }
 
 extension Report {
-    /// Adds the first screen, which only files have.
+    /// Adds the dashboard if the report is for a file. For a terminal, the dashboard is not even computed.
     func headed(by dashboard: @autoclosure () -> Dashboard, in room: Room) -> Report {
         var report = self
         if room == .file { report.dashboards = [dashboard()] }

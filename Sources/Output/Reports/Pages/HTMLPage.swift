@@ -16,14 +16,16 @@ package struct HTMLPage {
     }
 
     private var recordingSets: [RecordingSet] { reports.compactMap(\.recordings) }
+    /// Whether there are several reports, and all compare the simulation with recordings of real clusters.
     private var hasOnlyRecordings: Bool { recordingSets.count > 1 && recordingSets.count == reports.count }
 
     private var title: String {
         if hasOnlyRecordings {
             return "Real clusters of \(Phrase.list(Set(recordingSets.flatMap(\.engines)).sorted()))"
         }
-        let others = reports.count > 3 ? ["and \(reports.count - 3) more"] : []
-        return (reports.prefix(3).map(\.title) + others).joined(separator: "; ")
+        let maxTitles = 3
+        let others = reports.count > maxTitles ? ["and \(reports.count - maxTitles) more"] : []
+        return (reports.prefix(maxTitles).map(\.title) + others).joined(separator: "; ")
     }
 
     private var masthead: String {
@@ -33,7 +35,7 @@ package struct HTMLPage {
 
     package func text() throws(Gnuplot.Failure) -> String {
         let body = try body()
-        // Escaped text can't contain these tags.
+        // A script is included only if the body has an element that needs it. User text is escaped, so it can't match.
         var scripts: [PageScript] = []
         if body.contains(HTMLPage.storyTag) { scripts.append(StoryScript.script) }
         if body.contains(Markup.commandsTag) { scripts.append(PageScript.copyButtons) }
@@ -67,12 +69,13 @@ package struct HTMLPage {
             """
     }
 
+    /// The start of a story, which is the step-by-step playback of one run.
     private static let storyTag = "<section class=\"story\""
 
     /// Several reports get a common summary, and each report is folded under a line with its verdict.
     private func body() throws(Gnuplot.Failure) -> String {
         var blocks = HTMLBlocks(gnuplot: gnuplot)
-        let articles = reports.enumerated().map { HTMLArticle(report: $1, number: $0 + 1) }
+        let articles = reports.enumerated().map { index, report in HTMLArticle(report: report, number: index + 1) }
         if articles.count == 1 { return try articles[0].markup(&blocks) }
         var summary = HTMLPage.summary(of: articles.map(\.tone))
         RecordingSet.add(recordingSets, to: &summary)
@@ -82,10 +85,10 @@ package struct HTMLPage {
         var parts = [HTMLArticle.top(of: summary), HTMLArticle.row(summary.cards, id: "all")]
         for article in articles {
             let verdicts = article.dashboards.map(\.verdict).joined(separator: "; ")
-            let name = article.report.recordings?.row.label
+            let recordingLabel = article.report.recordings?.row.label
             let title = [
-                article.tone.badge(article.tone.label), Markup.text("b", name ?? verdicts),
-                Markup.text("span", class: "muted", name == nil ? article.report.title : verdicts),
+                article.tone.badge(article.tone.label), Markup.text("b", recordingLabel ?? verdicts),
+                Markup.text("span", class: "muted", recordingLabel == nil ? article.report.title : verdicts),
             ]
             let content = [Markup.element("summary", title), try article.markup(&blocks)]
             parts.append(Markup.element("details", class: "fold result", content))

@@ -1,9 +1,13 @@
-/// The one stylesheet of all pages. A status sets `--tone`, and words repeat whatever a colour shows.
+/// The CSS that `HTMLPage` inlines in every page.
+///
+/// `Palette` defines the colour variables. A status class, such as `.ok` or `.down` (see `Tone`), sets `--tone`, from
+/// which the elements inside take their colour. A trailing backslash only continues a line of the Swift string.
 enum Stylesheet {
     static let text = [Palette.variables, document, dashboard, charts, SceneStyle.text, StoryStyle.text]
         .joined(separator: "\n")
 
     /// A single column, which also suits narrow screens and print. Wide tables scroll separately.
+    /// The class `.n` is a numeric cell. `.wide` and `.narrow` are the two drawings of a chart, of which one is shown.
     private static let document = """
         *{box-sizing:border-box}
         body{margin:0;background:var(--background);color:var(--text);font:16px/1.5 system-ui,sans-serif}
@@ -48,6 +52,8 @@ enum Stylesheet {
         summary{cursor:pointer;color:var(--first);font-size:.9rem}
         """
 
+    /// The parts of a `Dashboard` (verdict, tiles, cards and folded details), then the overview's topology, events and
+    /// fixes. An `.area` is a zone.
     private static let dashboard = """
         .down{--tone:var(--alert)}.warn,.close{--tone:var(--second)}.ok{--tone:var(--third)}
         .unknown,.none{--tone:var(--muted)}.neutral{--tone:var(--first)}
@@ -121,6 +127,10 @@ enum Stylesheet {
 
     /// Bars have their labels beside them if there is room, and above them otherwise. A segment's text that does
     /// not fit wraps out of sight, so that it is never cut.
+    ///
+    /// A `.track` is one row of a `BarChart`, in which `<i>` is a bar or dot and `<u>` a vertical line. In a track with
+    /// 25 or more marks, the dots are smaller and staggered. `.growth` and `.histogram` style the charts of those
+    /// names.
     private static let charts = """
         .track{display:block;position:relative;height:.8rem;border-radius:4px;background:var(--grid)}
         .track i{position:absolute;height:100%;min-width:3px;border-radius:4px;background:var(--tone)}

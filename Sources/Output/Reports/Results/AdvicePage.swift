@@ -8,19 +8,20 @@ struct AdvicePage {
     private var placement: AssumedPlacement { result.placement }
     private var zoneLosses: [ZoneLoss] { result.zones ?? [] }
     private var envelope: Envelope { Envelope(result.header, result.provenance) }
-    private var worker: String { envelope.isKubernetes ? "worker" : "host" }
+    private var workerNoun: String { envelope.isKubernetes ? "worker" : "host" }
 
     var report: Report {
         let map = PlacementMap(servers: placement).figure
         let pictures = pictures
-        let helpful = result.proposals.filter(\.alone.isAdvised)
-        let others = result.proposals.map(\.alone).filter { !$0.isAdvised }
+        let advised = result.proposals.filter(\.alone.isAdvised)
+        let notAdvised = result.proposals.map(\.alone).filter { !$0.isAdvised }
+        let proposalSections = advised.enumerated().map { index, change in proposal(change, number: index + 1) }
         var report = StudyFrame(result.header, result.study, nil, result.provenance).report(
             "advice", question: "Which single failure is fatal, and what should be changed?", subject: "Advice for",
             sections: [
-                Report.Section("Server placement", [map].compact, isInDrawing: true), machines, zones, servers,
-                faults, rescue,
-            ] + helpful.enumerated().map { proposal($0.element, number: $0.offset + 1) } + [outcome, dismissed(others)])
+                Report.Section("Server placement", [map].compact, isInDrawing: true), workersSection, zonesSection,
+                serversSection, faults, rescue,
+            ] + proposalSections + [outcome, changesOutsidePlan(notAdvised)])
         report.drawing = pictures.isEmpty ? nil : .pictures(pictures)
         return report
     }
@@ -29,22 +30,24 @@ struct AdvicePage {
 
     /// The cluster as it is, after the worst loss, and after the same loss with the first recommended change.
     private var pictures: [ScenePicture] {
-        guard let now = PlacedCluster(placement, servers: placement.servers, zones: zoneLosses),
-            let (name, machines) = worstLoss
+        guard let today = PlacedCluster(placement, servers: placement.servers, zones: zoneLosses),
+            let (name, lostWorkers) = worstLoss
         else { return [] }
-        let lost = now.losing(machines)
+        let afterLoss = today.losing(lostWorkers)
         let title = isPlacementKnown ? "Current state" : placementDescription.capitalizedFirst
         var pictures = [
-            ScenePicture(title: title, text: now.verdict, scene: now.scene),
-            ScenePicture(title: "\(name) is lost", text: lost.verdict, scene: lost.scene),
+            ScenePicture(title: title, text: today.verdict, scene: today.scene),
+            ScenePicture(title: "\(name) is lost", text: afterLoss.verdict, scene: afterLoss.scene),
         ]
-        let changed = PlacedCluster(placement, servers: result.proposed?.servers ?? [], zones: zoneLosses)?.losing(
-            machines)
-        if let changed, let change = result.proposed?.title, changed.scene.unserved.count < lost.scene.unserved.count {
+        let afterFixAndLoss = PlacedCluster(placement, servers: result.proposed?.servers ?? [], zones: zoneLosses)?
+            .losing(lostWorkers)
+        if let afterFixAndLoss, let change = result.proposed?.title,
+            afterFixAndLoss.scene.unserved.count < afterLoss.scene.unserved.count
+        {
             pictures.append(
                 ScenePicture(
-                    title: "\(name) is lost, after the fix", text: "\(change). \(changed.verdict)",
-                    scene: changed.scene))
+                    title: "\(name) is lost, after the fix", text: "\(change). \(afterFixAndLoss.verdict)",
+                    scene: afterFixAndLoss.scene))
         }
         return pictures
     }
@@ -62,7 +65,7 @@ struct AdvicePage {
     private var overallSurvival: [String] {
         guard !isPlacementKnown, let share = result.survivesAnyMachine else { return [] }
         return [
-            "Across all possible placements, the probability of surviving the loss of any one \(worker) is "
+            "Across all possible placements, the probability of surviving the loss of any one \(workerNoun) is "
                 + "\(Phrase.percent(share))."
         ]
     }
@@ -70,12 +73,12 @@ struct AdvicePage {
     /// The files give the pods' placement, so it is not sampled.
     private var isPlacementKnown: Bool { placement.known }
 
-    private var server: String { envelope.isKubernetes ? "pod" : "server" }
+    private var serverNoun: String { envelope.isKubernetes ? "pod" : "server" }
 
     // MARK: Losses that are judged by the quorum rules, without simulation
 
-    private var machines: Report.Section {
-        let servers = "\(server)s"
+    private var workersSection: Report.Section {
+        let servers = "\(serverNoun)s"
         let text =
             isPlacementKnown
             ? "According to the protocol's rules, with the \(servers) where they are now:"
@@ -83,8 +86,8 @@ struct AdvicePage {
                 + "\(Phrase.percent(placement.probability)) likely"
                 + (placement.trials.map { " (of \($0) sampled)" } ?? "") + ":"
         return Report.Section(
-            "Permanent loss of a \(worker)",
-            [.paragraph(text), .table(lossTable(result.machines, "\(worker) lost"))]
+            "Permanent loss of a \(workerNoun)",
+            [.paragraph(text), .table(lossTable(result.machines, "\(workerNoun) lost"))]
                 + overallSurvival.map(Report.Block.paragraph))
     }
 
@@ -94,11 +97,11 @@ struct AdvicePage {
     }
 
     /// Zones and other fault domains, with all their workers.
-    private var zones: Report.Section {
+    private var zonesSection: Report.Section {
         let kind = zoneLosses.first?.kind ?? "zone"
         let article = kind.first.map("aeiou".contains) == true ? "an" : "a"
         return Report.Section(
-            "Permanent loss of \(article) \(kind), with all its \(worker)s",
+            "Permanent loss of \(article) \(kind), with all its \(workerNoun)s",
             [.table(lossTable(zoneLosses.map(\.loss), "lost"))])
     }
 
@@ -123,10 +126,10 @@ struct AdvicePage {
         return Report.Table(header: header, rows: rows, left: Set(header.indices))
     }
 
-    private var servers: Report.Section {
+    private var serversSection: Report.Section {
         let rows = result.servers.map(lossCells)
         return Report.Section(
-            "Permanent loss of a \(server)", [.table(AdvicePage.lossHeader(server), rows, left: Set(0..<5))])
+            "Permanent loss of a \(serverNoun)", [.table(AdvicePage.lossHeader(serverNoun), rows, left: Set(0..<5))])
     }
 
     private static func lossHeader(_ noun: String) -> [String] {
@@ -134,10 +137,11 @@ struct AdvicePage {
     }
 
     private func lossCells(_ row: PermanentLoss) -> [String] {
-        let left = row.votersLeft
+        let votersLeft = row.votersLeft
         let quorum = row.quorum
         return [
-            row.name, names(row.mastersLost), "\(left) left, \(quorum) needed: \(left >= quorum ? "yes" : "no")",
+            row.name, names(row.mastersLost),
+            "\(votersLeft) left, \(quorum) needed: \(votersLeft >= quorum ? "yes" : "no")",
             names(row.shardsWithoutCopy), row.recovers ? "yes" : "only manually",
         ]
     }
@@ -147,11 +151,12 @@ struct AdvicePage {
     private func percent(_ probability: Double?) -> String { probability.map(Phrase.percent) ?? "-" }
 
     private func afterFailover(_ row: PermanentLoss) -> String {
-        let share = "survived in \(percent(row.probabilities.recoversAfterFailover))"
-        let fatal = row.fatalAfterPromotionOf
-        let replicas = placement.servers.count { !$0.master }
-        guard !fatal.isEmpty, fatal.count < replicas else { return share }
-        return "\(share); fatal once \(fatal.joined(separator: ", ")) \(fatal.count == 1 ? "is" : "are") promoted"
+        let survival = "survived in \(percent(row.probabilities.recoversAfterFailover))"
+        let fatalPromotions = row.fatalAfterPromotionOf
+        let replicaCount = placement.servers.count { !$0.master }
+        guard !fatalPromotions.isEmpty, fatalPromotions.count < replicaCount else { return survival }
+        let verb = fatalPromotions.count == 1 ? "is" : "are"
+        return "\(survival); fatal once \(fatalPromotions.joined(separator: ", ")) \(verb) promoted"
     }
 
     // MARK: Simulated
@@ -170,7 +175,7 @@ struct AdvicePage {
     }
 
     private var rescue: Report.Section {
-        let machine = result.rescue?.machine ?? "a \(worker)"
+        let machine = result.rescue?.machine ?? "a \(workerNoun)"
         return InterventionSection(action: result.rescue?.intervention).section("Recovery after the loss of \(machine)")
     }
 
@@ -180,17 +185,17 @@ struct AdvicePage {
         // Some steps only help together, so each is shown with the others applied.
         let proposal = change.afterEarlierSteps ?? change.alone
         // Unchanged measures are left out, unless none has changed.
-        let changed = proposal.measures.filter { $0.effect != .none }
-        let rows = (changed.isEmpty ? proposal.measures : changed).map { measure in
+        let changedMeasures = proposal.measures.filter { $0.effect != .none }
+        let rows = (changedMeasures.isEmpty ? proposal.measures : changedMeasures).map { measure in
             [
                 MeasureNames.of(measure.name), figure(measure.before, measure.unit),
                 figure(measure.after, measure.unit),
                 measure.effect == .none ? "" : measure.effect.rawValue,
             ]
         }
-        let text = [proposal.benefit, proposal.outlook, proposal.reservation].compactMap(\.self)
+        let sentences = [proposal.benefit, proposal.outlook, proposal.reservation].compactMap(\.self)
         let baseline = change.afterEarlierSteps == nil ? "now" : "without this step"
-        var blocks = text.map(Report.Block.paragraph)
+        var blocks = sentences.map(Report.Block.paragraph)
         blocks.append(.table(["simulated", baseline, "after", ""], rows, left: [0, 3]))
         if !proposal.apply.isEmpty { blocks.append(.code(proposal.apply)) }
         return Report.Section(heading(proposal, number), blocks)
@@ -210,7 +215,7 @@ struct AdvicePage {
         return Report.Section("Result of the plan", sentences.map(Report.Block.paragraph))
     }
 
-    private func dismissed(_ proposals: [ChangeTrial]) -> Report.Section {
+    private func changesOutsidePlan(_ proposals: [ChangeTrial]) -> Report.Section {
         let rows = proposals.map { proposal in
             let worse = proposal.measures.filter { $0.effect == .worse }.map { measure in
                 "\(MeasureNames.of(measure.name)): \(figure(measure.before, measure.unit)) before, "
@@ -235,6 +240,7 @@ struct AdvicePage {
     private func figure(_ estimate: EstimateValue, _ unit: AdvisedChange.Unit) -> String {
         switch unit {
         case .share:
+            // An exact probability has no interval to show.
             estimate.interval?.low == estimate.interval?.high ? percent(estimate.value) : Amounts.share(estimate)
         case .ms: Amounts.estimate(estimate)
         case .amount: Amounts.amount(estimate)

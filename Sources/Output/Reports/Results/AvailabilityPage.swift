@@ -1,7 +1,9 @@
 import Results
 import Wording
 
-/// A year of a cluster (`rehearse.availability/v1`) as a report.
+/// Builds the report of `availability` (`rehearse.availability/v1`), which simulates years of random failures.
+///
+/// An exposure is the fraction of the year in which losing one worker, or one zone, would be fatal.
 struct AvailabilityPage {
     let result: AvailabilityResult
     let room: Report.Room
@@ -14,7 +16,8 @@ struct AvailabilityPage {
             subject: "A year of", details: details,
             sections: [
                 Report.Section("Write downtime in a year, by cause", [causes]),
-                Report.Section("A typical year", room == .file ? [charts.timeline] : []), advice, rates, settings, gate,
+                Report.Section("A typical year", room == .file ? [charts.timeline] : []), planSection, rates, settings,
+                gate,
             ])
         let changes = result.study.set.isEmpty ? "" : ", with \(result.study.set.joined(separator: ", "))"
         report.caption =
@@ -22,6 +25,7 @@ struct AvailabilityPage {
             + "\(result.study.seed). Ranges in brackets are for the low and high rates below."
         report.opening = [Report.Section("", [.answer(result.study.answer)] + details.map { .paragraph($0) })]
         report.closing = [.paragraph(report.caption ?? "")] + result.study.notes.map { .paragraph($0) }
+        // The notice already has the command that reads the roles.
         for gap in result.missing where gap.command != result.header.roles?.command {
             report.notice.append(.paragraph("Unknown: \(gap.text)."))
             if let command = gap.command { report.notice.append(.code([command])) }
@@ -29,7 +33,7 @@ struct AvailabilityPage {
         return report
     }
 
-    /// The range is omitted if its ends are formatted the same.
+    /// Formats "value (low to high)". The range is omitted if its ends are formatted the same.
     private func ranged(_ range: RateRange, _ phrase: (Double) -> String) -> String {
         let low = phrase(range.low)
         let high = phrase(range.high)
@@ -38,14 +42,15 @@ struct AvailabilityPage {
 
     private var details: [String] {
         let outages = result.outages
-        let availability = [result.availability.value, result.availability.low, result.availability.high]
-            .map(YearFormat.availability)
+        let availability = YearFormat.availability(result.availability.value)
+        let lowAvailability = YearFormat.availability(result.availability.low)
+        let highAvailability = YearFormat.availability(result.availability.high)
         var sentences = [
             "Outages per year: \(ranged(outages.perYear, YearFormat.count)). Of these, "
                 + "\(ranged(outages.lastingPerYear, YearFormat.count)) don't end by themselves; "
                 + "\(ranged(outages.yearsWithLasting, YearFormat.percent)) of years have such an outage.",
             "Write downtime per year: \(ranged(result.downtimeMinutes, YearFormat.time)). "
-                + "Availability: \(availability[0]) (\(availability[1]) to \(availability[2])).",
+                + "Availability: \(availability) (\(lowAvailability) to \(highAvailability)).",
         ]
         if let slo = result.slo {
             sentences.append(
@@ -64,8 +69,10 @@ struct AvailabilityPage {
         // A terminal shows this table before the plan is known.
         let hasFixes = result.withFixes != nil && room != .narrow
         let rows = result.causes.filter { hasFixes || $0.perYear > 0 || $0.minutes > 0 }.map { cause in
-            let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
-            var cells = [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
+            let timePerOutage = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
+            var cells = [
+                cause.words, YearFormat.count(cause.perYear), timePerOutage, YearFormat.time(minutes: cause.minutes),
+            ]
             if hasBudget { cells.append(Phrase.use(cause.budgetUsed ?? 0)) }
             if hasFixes { cells.append(YearFormat.time(minutes: cause.minutesWithFixes ?? 0)) }
             return cells
@@ -76,7 +83,7 @@ struct AvailabilityPage {
         return .table(header, rows)
     }
 
-    private var advice: Report.Section {
+    private var planSection: Report.Section {
         guard result.study.complete || !result.fixes.isEmpty else {
             return Report.Section("Plan", [.paragraph("Interrupted before the plan was finished.")])
         }
@@ -96,7 +103,8 @@ struct AvailabilityPage {
         return Report.Section("Plan", blocks)
     }
 
-    /// A sentence with a leading space; empty if that cause has less than a second of downtime.
+    /// A sentence, with a leading space, on the largest cause of downtime after the plan; empty if it is below a
+    /// second.
     private var largestCauseAfterPlan: String {
         let largest = result.causes.max { ($0.minutesWithFixes ?? 0) < ($1.minutesWithFixes ?? 0) }
         guard let largest, let minutes = largest.minutesWithFixes, minutes * 60 >= 1 else { return "" }
@@ -111,12 +119,12 @@ struct AvailabilityPage {
             (noun: workerNoun, fraction: result.exposure.worker.value),
             (noun: "zone", fraction: result.exposure.zone.value),
         ]
-        let exposed = exposures.filter { ($0.fraction ?? 0) >= 0.01 }.map(\.noun)
-        guard !exposed.isEmpty else { return nil }
+        let exposedDomainNouns = exposures.filter { ($0.fraction ?? 0) >= 0.01 }.map(\.noun)
+        guard !exposedDomainNouns.isEmpty else { return nil }
         guard let layout = result.safeLayout else {
             return "No layout is safe for all role assignments: that needs at least 3 masters, each with a replica."
         }
-        let domainText = Phrase.list(exposed.map { Phrase.count(layout.places, $0) })
+        let domainText = Phrase.list(exposedDomainNouns.map { Phrase.count(layout.places, $0) })
         let limit =
             layout.serversEach == 1
             ? "one server in each" : "at most \(layout.serversEach) servers in each, all of different shards"

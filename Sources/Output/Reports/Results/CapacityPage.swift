@@ -1,7 +1,10 @@
 import Results
 import Wording
 
-/// A sizing (`rehearse.capacity/v1`) as a report.
+/// Builds the report of `capacity` (`rehearse.capacity/v1`).
+///
+/// A narrow terminal gets the verdict and the sizes. `-o wide` and files add a section for each resource. A limit's
+/// `factor` is the multiple of today's workload at which it is reached.
 struct CapacityPage {
     let result: CapacityResult
     let room: Report.Room
@@ -38,13 +41,15 @@ struct CapacityPage {
             report.closing = hints.map { .line($0) }
             return report
         }
-        let hosts = isOnHosts ? "Hosts" : "Workers"
+        let workersTopic = isOnHosts ? "Hosts" : "Workers"
         var sections = [cache.prominent()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
         sections += [notes, unsolved.prominent()] + (room == .file ? [sizes.trends] : [])
-        sections += sizes.losses.map { $0.under(hosts) } + [limitsSection.under("Sizes and limits")]
-        sections += [memory.under("Memory"), peakMemory.under("Memory"), workers.under(hosts)]
+        sections += sizes.losses.map { $0.under(workersTopic) } + [limitsSection.under("Sizes and limits")]
+        sections += [memory.under("Memory"), peakMemory.under("Memory"), workers.under(workersTopic)]
         sections += [files, responseTimes, network].map { $0.under("Disks, response times and network") }
-        report.sections = (sections + [schedulablePods.under(hosts), checks.under("Notes")]).filter { !$0.isEmpty }
+        report.sections = (sections + [schedulablePods.under(workersTopic), checks.under("Notes")]).filter {
+            !$0.isEmpty
+        }
         report.showsAssumptions = true
         return report
     }
@@ -78,11 +83,13 @@ struct CapacityPage {
 
     // MARK: Limits
 
-    /// A screen shows only the nearest limits: one that allows 50 times the workload is irrelevant.
+    /// A narrow terminal shows only the nearest limits.
     private var shownLimits: [CapacityLimit] {
         guard room == .narrow else { return limits }
-        let near = limits.filter { $0.exceeded || ($0.factor ?? .infinity) < 50 }
-        return Array((near.isEmpty ? limits : near).prefix(6))
+        let irrelevantFactor = 50.0
+        let maxRows = 6
+        let near = limits.filter { $0.exceeded || ($0.factor ?? .infinity) < irrelevantFactor }
+        return Array((near.isEmpty ? limits : near).prefix(maxRows))
     }
 
     private var limitsSection: Report.Section {
@@ -92,12 +99,12 @@ struct CapacityPage {
                 " (\(Phrase.factor(ends.low ?? 0)) to \(Phrase.factor(ends.high ?? .infinity)))"
             }
             let name = limit.subject + (limit.kind == .agreed ? " *" : "")
-            let use = [limit.use, limit.capacity].map { CapacityPage.amount($0?.value, limit.unit) }
-            let beyond = limit.kind == .eviction ? "evicts" : "exceeded"
-            let factor = isExceeded ? beyond : Phrase.factor(limit.factor ?? .infinity)
-            guard room != .narrow else { return [name] + use + [factor, when(limit)] }
-            return [name] + use + [
-                isExceeded ? beyond : Phrase.use((limit.headroomPercent ?? .infinity) / 100),
+            let useAndCapacity = [limit.use, limit.capacity].map { CapacityPage.amount($0?.value, limit.unit) }
+            let exceededLabel = limit.kind == .eviction ? "evicts" : "exceeded"
+            let factor = isExceeded ? exceededLabel : Phrase.factor(limit.factor ?? .infinity)
+            guard room != .narrow else { return [name] + useAndCapacity + [factor, when(limit)] }
+            return [name] + useAndCapacity + [
+                isExceeded ? exceededLabel : Phrase.use((limit.headroomPercent ?? .infinity) / 100),
                 Phrase.factor(limit.factor ?? .infinity) + (interval ?? ""), load(at: limit), when(limit),
             ]
         }
@@ -135,6 +142,7 @@ struct CapacityPage {
 
     // MARK: Memory
 
+    /// The names under which the result lists the memory of a server in each activity.
     private static let states = ["steady", "table doubling", "AOF rewrite", "snapshot", "full resync"]
 
     private var memory: Report.Section {
@@ -153,12 +161,12 @@ struct CapacityPage {
     }
 
     private var peakMemory: Report.Section {
-        let stacks = servers.flatMap { server in server.memory.states.map { (server: server, state: $0) } }
+        let serverStates = servers.flatMap { server in server.memory.states.map { (server: server, state: $0) } }
         // The first one wins a tie.
-        let most = stacks.dropFirst().reduce(stacks.first) { largest, stack in
-            stack.state.resident > (largest?.state.resident ?? 0) ? stack : largest
+        let peak = serverStates.dropFirst().reduce(serverStates.first) { largest, candidate in
+            candidate.state.resident > (largest?.state.resident ?? 0) ? candidate : largest
         }
-        guard let (server, state) = most else { return Report.Section("", []) }
+        guard let (server, state) = peak else { return Report.Section("", []) }
         let rows = state.parts.map { [$0.name, bytes($0.bytes), Phrase.use($0.bytes / state.resident)] }
         let backlog = server.backlogSeconds.map {
             " The backlog covers \(Amounts.duration($0 * 1e3)) of disconnection. After that, a "
@@ -207,10 +215,11 @@ struct CapacityPage {
     // MARK: Storage and traffic
 
     private var files: Report.Section {
+        let secondsPerDay = 86_400.0
         let rows = servers.map { server in
             let files = server.files
             return [
-                server.name, bytes(files.snapshot), bytes(files.growthPerSecond.map { $0 * 86_400 }),
+                server.name, bytes(files.snapshot), bytes(files.growthPerSecond.map { $0 * secondsPerDay }),
                 files.rewritesPerDay.map { Digits.shortest($0, 1) } ?? "-", bytes(files.largestAppendOnly),
                 bytes(files.rewritePeak), bytes(files.snapshotPeak), bytes(files.volume, unknown: "unknown"),
             ]
@@ -220,7 +229,7 @@ struct CapacityPage {
             "volume",
         ]
         let commits = Digits.shortest(result.storage.commitsPerSecond ?? 0, 2)
-        let export = Report.Block.paragraph(
+        let nfsNote = Report.Block.paragraph(
             "Together, the servers send the NFS server \(commits) commits and "
                 + "\(bytes(result.storage.writtenPerSecond)) per second, including rewrites and snapshots. NFS "
                 + "does not enforce volume sizes: the files grow on the export's own disk."
@@ -228,19 +237,19 @@ struct CapacityPage {
         return Report.Section(
             "Disk usage per server",
             [CapacityFigures(result: result).files].compact + [.table(header, rows)]
-                + (result.storage.nfs ? [export] : []))
+                + (result.storage.nfs ? [nfsNote] : []))
     }
 
     private var responseTimes: Report.Section {
-        let answers = result.answers
-        guard let first = answers.first else { return Report.Section("", []) }
+        let situations = result.answers
+        guard let first = situations.first else { return Report.Section("", []) }
         func duration(_ seconds: Double?) -> String { Phrase.duration((seconds ?? .infinity) * 1e9) }
-        let names = first.quantiles.keys
-        let rows = answers.map { answer in
-            [answer.situation] + names.map { duration(answer.quantiles[$0]?.seconds) } + [
-                answer.failedShare.map(Phrase.percent) ?? "-", duration(answer.longestFreeze),
-                answer.commitsPerSecond.map { Digits.shortest($0, 1) } ?? "-",
-                answer.storageBusy.map(Phrase.percent) ?? "-",
+        let quantileNames = first.quantiles.keys
+        let rows = situations.map { latencies in
+            [latencies.situation] + quantileNames.map { duration(latencies.quantiles[$0]?.seconds) } + [
+                latencies.failedShare.map(Phrase.percent) ?? "-", duration(latencies.longestFreeze),
+                latencies.commitsPerSecond.map { Digits.shortest($0, 1) } ?? "-",
+                latencies.storageBusy.map(Phrase.percent) ?? "-",
             ]
         }
         let expected = result.demand.expectations
@@ -253,27 +262,28 @@ struct CapacityPage {
             + "\(Phrase.count(first.requests, "request")), seed \(result.seed). "
             + "Expected: the \(percent(expected.quantile, 2)) quantile at most \(duration(expected.latency)), "
             + "\(percent(expected.availability, 3)) answered within \(duration(expected.timeout))."
-        let quota = result.coreLimit.map { limit in
+        let periodNanoseconds = 100e6
+        let throttlingNote = result.coreLimit.map { limit in
             Report.Block.paragraph(
-                "The CPU limit lets a server and its child run for \(Phrase.duration(limit * 100e6)) together in each "
-                    + "100 ms period. Then both are throttled until the next period.")
+                "The CPU limit lets a server and its child run for \(Phrase.duration(limit * periodNanoseconds)) "
+                    + "together in each 100 ms period. Then both are throttled until the next period.")
         }
         return Report.Section(
             "Response times of the busiest master, at its socket",
             [
                 .table(
-                    ["situation"] + names.map { $0 == "p999" ? "p99.9" : $0 }
+                    ["situation"] + quantileNames.map { $0 == "p999" ? "p99.9" : $0 }
                         + ["failed", "longest freeze", "commits/s", "storage busy"], rows), .paragraph(simulated),
-            ] + [quota].compactMap(\.self))
+            ] + [throttlingNote].compactMap(\.self))
     }
 
     private var network: Report.Section {
         let rows = servers.map { server in
-            let wire = server.network
+            let traffic = server.network
             return [
-                server.name, "\(bytes(wire.clientsIn)) / \(bytes(wire.clientsOut))",
-                "\(bytes(wire.replicationIn)) / \(bytes(wire.replicationOut))",
-                "\(bytes(wire.busIn)) / \(bytes(wire.busOut))", bytes(server.files.writtenPerSecond),
+                server.name, "\(bytes(traffic.clientsIn)) / \(bytes(traffic.clientsOut))",
+                "\(bytes(traffic.replicationIn)) / \(bytes(traffic.replicationOut))",
+                "\(bytes(traffic.busIn)) / \(bytes(traffic.busOut))", bytes(server.files.writtenPerSecond),
             ]
         }
         return Report.Section(
@@ -283,6 +293,7 @@ struct CapacityPage {
 
     // MARK: Scheduling
 
+    /// The first entry of `pods` is for all workers, and each other one for the loss of a worker.
     private var schedulablePods: Report.Section {
         func text(_ count: CapacityResult.PodFit.Count) -> String {
             let range = count.least == count.most ? "\(count.most)" : "\(count.least) to \(count.most)"
@@ -295,16 +306,20 @@ struct CapacityPage {
         let subjects = [
             ("The next pod", pods.first?.asTheyAre), ("With volumes for all, the next pod", pods.first?.withVolumes),
         ]
-        let next = subjects.compactMap { subject, count in count?.reason.map { "\(subject) stays Pending: \($0)" } }
-        let without = pods.compactMap { fit -> String? in
-            guard let lost = fit.lost, let reason = fit.asTheyAre.reason,
-                fit.asTheyAre.most < min(servers.count, pods.first?.asTheyAre.most ?? 0)
-            else { return nil }
+        let nextPodNotes = subjects.compactMap { subject, count in
+            count?.reason.map { "\(subject) stays Pending: \($0)" }
+        }
+        let workerLossNotes = pods.compactMap { fit -> String? in
+            let podsBeforeLoss = min(servers.count, pods.first?.asTheyAre.most ?? 0)
+            guard let lost = fit.lost, let reason = fit.asTheyAre.reason, fit.asTheyAre.most < podsBeforeLoss else {
+                return nil
+            }
             return "Without \(lost), the first pod that does not fit stays Pending: \(reason)"
         }
         return Report.Section(
             "Schedulable pods of this size",
-            [.table(["workers", "pods", "with volumes for all"], rows)] + (next + without).map { .paragraph($0) })
+            [.table(["workers", "pods", "with volumes for all"], rows)]
+                + (nextPodNotes + workerLossNotes).map { .paragraph($0) })
     }
 
     private var checks: Report.Section {

@@ -2,19 +2,24 @@ import Results
 import Wording
 
 /// The parts that all results share: how to reproduce them, their assumptions and their validation.
+///
+/// Each page copies these fields from its result, and calls `fill` to add them to its report.
 struct Envelope {
     var version: String?
     var platform: ResultHeader.Platform?
     var roles: RoleSource?
+    /// The result's answer. Notices leave out anything that it already says.
     var answer: String?
     var command: String?
     var seed: UInt64?
+    /// The number of runs.
     var replications: Int?
     var engine: String?
     /// The `--set` options.
     var settings: [String] = []
     /// The number of estimated settings, if the result states it.
     var estimateCount: Int?
+    /// The recommended change, if any.
     var change: AdvisedChange?
     var provenance: ResultProvenance?
 
@@ -32,10 +37,10 @@ struct Envelope {
         }
     }
 
-    var notices: [Report.Block] { outage + notice }
+    var notices: [Report.Block] { outageNotice + assumedRolesNotice }
 
     /// Reports slots that have no working master now, unless the answer already does.
-    private var outage: [Report.Block] {
+    private var outageNotice: [Report.Block] {
         guard let outage = roles?.outage, answer?.contains(outage) != true else {
             return []
         }
@@ -43,7 +48,7 @@ struct Envelope {
     }
 
     /// The roles that were assumed because the input has none, and the command that reads the real ones.
-    private var notice: [Report.Block] {
+    private var assumedRolesNotice: [Report.Block] {
         guard let roles, let notice = roles.notice, let command = roles.command else { return [] }
         // Don't repeat the condition if the answer already contains it.
         var condition = ""
@@ -57,16 +62,21 @@ struct Envelope {
         guard count > 0 else { return nil }
         // Scenario parameters don't change the model.
         let settings = settings.filter { !$0.hasPrefix("scenario.") }
-        let phrase = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
-        let listing = path.map { ": rehearse check \($0) --verbose\(phrase)\(PipedModel.explanation(of: $0))" } ?? ""
+        let setOptions = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
+        let listing =
+            path.map { path in
+                ": rehearse check \(path) --verbose\(setOptions)\(PipedModel.explanation(of: path))"
+            } ?? ""
         return "\(Phrase.count(count, "input")) \(count == 1 ? "is an estimate" : "are estimates")\(listing)"
     }
 
+    /// The options that are part of the input, and so belong to `path`.
     private static let inputOptions = ["--chart", "--values", "--release", "--namespace", "--demand"]
 
     /// The model's files, as the command names them before its options, quoted for a shell.
     var path: String? {
         guard let command else { return nil }
+        // Split the command at spaces outside single quotes, and keep the quotes.
         var words = [""]
         var isQuoted = false
         for character in command {
@@ -78,10 +88,10 @@ struct Envelope {
         return files.isEmpty ? nil : files.map(PipedModel.named).joined(separator: " ")
     }
 
-    /// Only models on Kubernetes have manifests.
+    /// Whether the servers are pods.
     var isKubernetes: Bool {
-        // Older results lack this field.
         if let platform { return platform == .kubernetes }
+        // Older results have no `platform`, but only a Kubernetes model has manifests among its inputs.
         return inputPaths.contains { $0.hasPrefix("kubernetes/") }
     }
 

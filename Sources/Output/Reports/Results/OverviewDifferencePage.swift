@@ -3,7 +3,7 @@ import Wording
 
 /// `rehearse.diff/v1` as a report, and as a pull request comment.
 extension DiffResult: Reportable {
-    private static let columns = ["", "if this happens", "downtime before", "downtime after"]
+    private static let eventColumns = ["", "if this happens", "downtime before", "downtime after"]
     private static let yearColumns = ["", "over a year", "before", "after"]
 
     private static let sizeColumns = ["", "size", "before", "after"]
@@ -13,7 +13,7 @@ extension DiffResult: Reportable {
         direction.map { $0 == .worse ? "WORSE" : "better" } ?? "same"
     }
 
-    private func rows(_ cluster: Cluster) -> [[String]] {
+    private func eventRows(_ cluster: Cluster) -> [[String]] {
         cluster.changes.map { change in
             let label = change.becomesUndecided == true ? "undecided" : Self.label(change.verdict)
             return [change.accepted == nil ? label : "accepted", change.words, change.before, change.after]
@@ -43,7 +43,7 @@ extension DiffResult: Reportable {
             var blocks: [Report.Block] = (cluster.costSentences + (cluster.notes ?? [])).map { .paragraph($0) }
             if !cluster.items().isEmpty { blocks.append(.list(cluster.items().map { "\($0.label): \($0.text)" })) }
             let tables = [
-                (Self.columns, rows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
+                (Self.eventColumns, eventRows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
                 (Self.yearColumns, yearRows(cluster)), (Self.fieldColumns, cluster.fieldRows),
             ]
             for (columns, rows) in tables where !rows.isEmpty {
@@ -64,11 +64,11 @@ extension DiffResult: Reportable {
             var head = [Self.marker(cluster.name)] + notice + [headline, ""]
             let paragraphs = [SettingsLine.text(command: command)].compactMap(\.self) + cluster.costSentences
             for paragraph in paragraphs { head += [MarkdownText.escaped(paragraph), ""] }
-            let list = cluster.items().map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
-            let note = "\\* Facts that the files don't show, such as the roles, could change this line."
+            let findingLines = cluster.items().map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
+            let undecidedFootnote = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [
-                list, Self.table(Self.columns, rows(cluster)),
-                cluster.changes.contains { $0.undecided == true } ? [note] : [],
+                findingLines, Self.table(Self.eventColumns, eventRows(cluster)),
+                cluster.changes.contains { $0.undecided == true } ? [undecidedFootnote] : [],
                 Self.table(Self.sizeColumns, sizeRows(cluster)),
                 Self.table(Self.yearColumns, yearRows(cluster)),
                 Self.table(Self.fieldColumns, isWide ? cluster.fieldRows : []),
@@ -85,7 +85,8 @@ extension DiffResult: Reportable {
 
     private static func marker(_ name: String) -> String { "<!-- rehearse \(name.filter { !"<>".contains($0) }) -->" }
 
-    /// The first cell of each row is a label.
+    /// The lines of a Markdown table; empty without rows. The first cell of each row is a label, and WORSE is set in
+    /// bold.
     private static func table(_ columns: [String], _ rows: [[String]]) -> [String] {
         guard !rows.isEmpty else { return [] }
         let body = rows.map { row in
@@ -106,7 +107,8 @@ extension DiffResult: Reportable {
 }
 
 extension DiffResult.Cluster {
-    /// The class, the object, the path and the reason of each changed field.
+    /// Each changed field of the manifests. The label says how the comparison treats it, such as "simulated", or
+    /// "vouched for" if the user has declared it harmless.
     var changedFields: [(label: String, object: String, path: String, reason: String)] {
         (fields ?? []).map { field in
             let label = field.class == .notUnderstood ? "not understood" : field.class.rawValue
@@ -117,7 +119,7 @@ extension DiffResult.Cluster {
 
     var fieldRows: [[String]] { changedFields.map { [$0.label, $0.object, $0.path, $0.reason] } }
 
-    /// The cost of the rollout, and beside it that of the plan.
+    /// Sentences on the cost of rolling the change out as it is, and on the safer plan of `--patch`.
     var costSentences: [String] {
         let accepted = (rollout?.harms ?? []).compactMap { damage in
             damage.accepted.map { "Not counted as worse: it \(damage.words) (\($0))." }
@@ -134,7 +136,8 @@ extension DiffResult.Cluster {
         return sentences
     }
 
-    /// New findings, open points and resolved findings, each with its label.
+    /// New findings, open points (questions that the comparison can't decide) and resolved findings, each with its
+    /// label.
     func items(withOpenPoints: Bool = true) -> [(label: String, text: String)] {
         let added = (newFindings ?? []).map { finding in
             ("new \(finding.severity.rawValue)", "\(finding.object): \(finding.finding); \(finding.advice)")

@@ -6,11 +6,12 @@ import Wording
 /// marked M and replicas R.
 struct PlacementMap {
     private let workers: [(name: String, servers: [Server])]
+    /// The probability of this placement; nil or 1 if the placement is known.
     private let probability: Double?
 
-    /// More workers would be too many to read.
+    /// No chart is drawn with more workers, or more servers on one worker, because it would be unreadable.
     private static let maxWorkers = 12
-    private static let maxServers = 40
+    private static let maxServersPerWorker = 40
 
     private struct Server {
         var name: String
@@ -45,34 +46,36 @@ struct PlacementMap {
     }
 
     var figure: Report.Picture? {
-        let tallest = workers.map(\.servers.count).max() ?? 0
-        guard !workers.isEmpty, workers.count <= PlacementMap.maxWorkers, (1...PlacementMap.maxServers) ~= tallest
+        let rowCount = workers.map(\.servers.count).max() ?? 0
+        guard !workers.isEmpty, workers.count <= PlacementMap.maxWorkers,
+            (1...PlacementMap.maxServersPerWorker).contains(rowCount)
         else { return nil }
-        var boxes: [Int: [Chart.Box]] = [:]
+        var boxesByShard: [Int: [Chart.Box]] = [:]
         var marks: [Chart.Mark] = []
         for (column, worker) in workers.enumerated() {
             for (row, server) in worker.servers.enumerated() {
                 let x = Double(column)
                 let y = Double(row)
-                boxes[server.shard, default: []].append(
+                // Each server has a cell of 1 by 1. Its box is slightly smaller, which leaves a gap.
+                boxesByShard[server.shard, default: []].append(
                     Chart.Box(x: (x - 0.45)...(x + 0.45), y: (y - 0.42)...(y + 0.42)))
                 let role = server.isMaster ? "M" : "R"
                 marks.append(.text("\(role)\(server.shard)  \(server.name)", at: Chart.Point(x, y), .center, .text))
             }
         }
-        let shards = boxes.keys.sorted()
+        let shards = boxesByShard.keys.sorted()
         marks =
-            shards.map { .boxes(boxes[$0] ?? [], .shard($0), faint: true, name: "shard \($0)") } + marks
-        let ticks = workers.enumerated().map { Chart.Tick(Double($0), $1.name) }
+            shards.map { .boxes(boxesByShard[$0] ?? [], .shard($0), faint: true, name: "shard \($0)") } + marks
+        let ticks = workers.enumerated().map { column, worker in Chart.Tick(Double(column), worker.name) }
         return Report.Picture(
             title: title,
             description:
                 "Each column is a worker or host. M is a master, R is a replica, and the number is "
                 + "the shard. \(remarks)",
             chart: Chart(
-                height: 100 + 34 * tallest,
+                height: 100 + 34 * rowCount,
                 x: Chart.Axis("", low: -0.6, high: Double(workers.count) - 0.4, ticks: ticks),
-                y: Chart.Axis("", low: -0.7, high: Double(tallest) - 0.3, ticks: []), marks: marks),
+                y: Chart.Axis("", low: -0.7, high: Double(rowCount) - 0.3, ticks: []), marks: marks),
             numbers: Report.Table(
                 header: ["Location", "Server", "Role", "Shard"],
                 rows: workers.flatMap { worker in
@@ -85,17 +88,20 @@ struct PlacementMap {
         return "Most likely shard placement (\(Phrase.percent(probability)) of runs)"
     }
 
-    /// The points that a reader should notice.
+    /// A sentence for each worker whose loss leaves no quorum, and for each master on the same worker as its replica.
+    /// Empty if there are none.
     var remarks: String {
-        let masters = workers.reduce(0) { $0 + $1.servers.count(where: \.isMaster) }
+        let masterCount = workers.reduce(0) { $0 + $1.servers.count(where: \.isMaster) }
         var remarks: [String] = []
         for worker in workers {
-            let here = worker.servers.filter(\.isMaster)
-            if !here.isEmpty, !Quorum(of: masters).isKept(losing: here.count) {
+            let mastersOnWorker = worker.servers.filter(\.isMaster)
+            if !mastersOnWorker.isEmpty, !Quorum(of: masterCount).isKept(losing: mastersOnWorker.count) {
                 remarks.append(
-                    "\(worker.name) holds \(here.count) of \(masters) masters: without it there is no quorum.")
+                    "\(worker.name) holds \(mastersOnWorker.count) of \(masterCount) masters: "
+                        + "without it there is no quorum.")
             }
-            for master in here where worker.servers.contains(where: { !$0.isMaster && $0.shard == master.shard }) {
+            for master in mastersOnWorker
+            where worker.servers.contains(where: { !$0.isMaster && $0.shard == master.shard }) {
                 remarks.append("Shard \(master.shard) has its master and a replica on \(worker.name).")
             }
         }

@@ -22,7 +22,7 @@ struct PlacementPage {
             Report.Section(
                 "If the pods are recreated",
                 [.table([], result.probabilities.entries.map(probabilityRow), left: [0, 3])], isPlain: true),
-            Report.Section("Placements of \(podNames), most likely first", listing),
+            Report.Section("Placements of \(podsDescription), most likely first", listing),
         ].filter { !$0.isEmpty }
         report.drawing = result.today.flatMap(picture).map { .pictures([$0]) }
         return report
@@ -36,7 +36,7 @@ struct PlacementPage {
     }
 
     private var heading: Report.Section {
-        let sets = "\(result.controller ?? "statefulset")/\(result.statefulSet)"
+        let workloadName = "\(result.controller ?? "statefulset")/\(result.statefulSet)"
         let trials = result.trials.map { trials in
             "\(Phrase.count(trials, "trial")), seed \(result.seed.map(String.init) ?? "?")"
         }
@@ -44,7 +44,7 @@ struct PlacementPage {
             "",
             [
                 .line(
-                    lead: "\(result.model), \(sets)",
+                    lead: "\(result.model), \(workloadName)",
                     ": \(Phrase.count(pods.count, "pod")), scheduler of Kubernetes \(result.kubernetes)"),
                 .line(trials ?? "Exact: covers every random choice of the scheduler and the volume binder"),
                 .paragraph(result.answer),
@@ -53,9 +53,9 @@ struct PlacementPage {
 
     // MARK: Probabilities
 
-    private func probabilityRow(_ name: String, _ share: PlaceResult.Probability) -> [String] {
-        let interval = share.interval.map { "(95 %: \(Amounts.percents($0)))" }
-        return [share.words ?? Amounts.phrase(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
+    private func probabilityRow(_ name: String, _ probability: PlaceResult.Probability) -> [String] {
+        let interval = probability.interval.map { "(95 %: \(Amounts.percents($0)))" }
+        return [probability.words ?? Amounts.phrase(for: name)] + PlacementPage.cells(probability) + [interval ?? ""]
     }
 
     /// The probability as a percentage, and as an exact value if that is known.
@@ -67,17 +67,17 @@ struct PlacementPage {
 
     private var placements: [PlaceResult.Outcome] { result.placements }
 
-    /// The pods of a single StatefulSet are named after it.
+    /// The pods' names. The result omits them if they are just the StatefulSet's name with the ordinals.
     private var pods: [String] {
         result.pods ?? (0..<(placements.map(\.nodes.count).max() ?? 0)).map { "\(result.statefulSet)-\($0)" }
     }
 
-    private var podNames: String {
+    private var podsDescription: String {
         result.pods == nil ? "\(pods.first ?? "-") to \(pods.last ?? "-")" : pods.joined(separator: ", ")
     }
 
     /// The number of placements that are listed before the rest is summarized.
-    private static let listed = 20
+    private static let maxListed = 20
     /// The fewest trials that must have produced a placement for it to be listed. Fewer give no useful estimate of its
     /// probability.
     private static let minTrials = 10
@@ -85,19 +85,20 @@ struct PlacementPage {
     private var listing: [Report.Block] {
         // The tolerance keeps rounding from excluding a placement with exactly `minTrials`.
         let minProbability = result.trials.map { Double(PlacementPage.minTrials) / Double($0) - 1e-9 } ?? 0
-        let maxCount = room == .narrow ? PlacementPage.listed : placements.count
+        let maxCount = room == .narrow ? PlacementPage.maxListed : placements.count
         let shown = placements.prefix(maxCount).prefix { $0.probability.value >= minProbability }
         let rows = shown.map { placement in
-            let absent = placement.notCreated ?? []
+            let uncreatedPods = placement.notCreated ?? []
             let nodes = placement.nodes.enumerated().map { pod, node in
-                node ?? (absent.contains(pod) ? "-" : "Pending")
+                node ?? (uncreatedPods.contains(pod) ? "-" : "Pending")
             }
             return PlacementPage.cells(placement.probability) + [nodes.joined(separator: " ")]
         }
         let rest = placements.dropFirst(shown.count)
-        let share = rest.reduce(0) { $0 + $1.probability.value }
+        let restProbability = rest.reduce(0) { $0 + $1.probability.value }
         let others =
-            "  and \(Phrase.count(rest.count, "other")) with \(Phrase.percent(share)) together (-o wide lists all)"
+            "  and \(Phrase.count(rest.count, "other")) with \(Phrase.percent(restProbability)) together "
+            + "(-o wide lists all)"
         var blocks: [Report.Block] = []
         if !rows.isEmpty { blocks.append(.table([], rows, left: [2])) }
         if !rest.isEmpty { blocks.append(.line(others)) }

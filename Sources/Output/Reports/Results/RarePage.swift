@@ -13,7 +13,7 @@ struct RarePage {
         let subject = "\(result.model), \(result.scenario)"
         var report = Report(
             title: "\(subject): \(event)", question: "How likely is this event: \(event)?",
-            answer: ["\(event): \(probability)"]
+            answer: ["\(event): \(probabilityText)"]
         )
         let settings = result.set
         let changes = settings.isEmpty ? "" : ", with \(settings.joined(separator: ", "))"
@@ -33,35 +33,40 @@ struct RarePage {
     }
 
     private var dashboard: Dashboard {
-        let runs = Tile(Digits.grouped(hits), "of \(Phrase.count(result.replications, "biased run")) have the event")
+        let hitsTile = Tile(
+            Digits.grouped(hits), "of \(Phrase.count(result.replications, "biased run")) have the event")
         guard hits > 0, let value = result.probability?.value, value > 0 else {
             return Dashboard(
                 tone: .unknown, verdict: "No run had the event \(result.event)", explanation: [missedEventsNote],
-                tiles: [runs])
+                tiles: [hitsTile])
         }
         let tone: Tone = result.trusted ? .neutral : .unknown
-        let upperBound = (result.interval.last??.value).map(RarePage.formatted) ?? "unknown"
+        let upperBound = intervalHigh.map(RarePage.formatted) ?? "unknown"
         return Dashboard(
             tone: tone, verdict: "The event \(result.event) has a probability of about \(RarePage.formatted(value))",
             explanation: result.trusted ? [] : ["Too few runs have the event for a reliable estimate."],
             tiles: [
                 Tile("1 in \(Amounts.grouped(1 / value))", "runs has the event", tone),
-                Tile(upperBound, "upper end of the 95 % interval", tone), runs,
+                Tile(upperBound, "upper end of the 95 % interval", tone), hitsTile,
             ])
     }
 
     private var hits: Int { result.hits }
 
-    private var probability: String {
+    /// The lower end of the probability's 95 % interval.
+    private var intervalLow: Double { result.interval.first??.value ?? 0 }
+    /// The upper end of that interval; nil if it is unknown.
+    private var intervalHigh: Double? { result.interval.last??.value }
+
+    private var probabilityText: String {
         guard hits > 0, let value = result.probability?.value, value > 0 else {
             return "never happened, not even with extreme delays."
         }
-        let low = result.interval.first??.value ?? 0
-        let high = result.interval.last??.value
-        let interval = high.map { "\(RarePage.formatted(low)) to \(RarePage.formatted($0))" } ?? "unknown"
-        let cases = (1 / value).rounded()
+        let interval =
+            intervalHigh.map { "\(RarePage.formatted(intervalLow)) to \(RarePage.formatted($0))" } ?? "unknown"
+        let runsPerEvent = (1 / value).rounded()
         return "a probability of \(RarePage.formatted(value)) (95 %: \(interval))"
-            + (cases > 1 ? ", once in \(Phrase.amount(cases)) runs." : ".")
+            + (runsPerEvent > 1 ? ", once in \(Phrase.amount(runsPerEvent)) runs." : ".")
     }
 
     private var sampleNote: String {
@@ -92,12 +97,13 @@ struct RarePage {
     /// Two significant digits, in scientific notation if the value is small.
     private static func formatted(_ value: Double) -> String {
         guard value > 0, value < 0.001 else { return Phrase.percent(value) }
-        var digits = value
-        var power = 0
-        while digits < 0.995 {
-            digits = digits * 10
-            power = power - 1
+        var mantissa = value
+        var exponent = 0
+        // Stop just below 1, so that the mantissa is never rounded up to "10.0".
+        while mantissa < 0.995 {
+            mantissa = mantissa * 10
+            exponent = exponent - 1
         }
-        return "\(Digits.fixed(digits, 1))e\(power)"
+        return "\(Digits.fixed(mantissa, 1))e\(exponent)"
     }
 }

@@ -9,22 +9,22 @@ struct RecordedCase {
 
     var sections: [Report.Section] {
         let actions = recording.done
-        let typed = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
+        let typedCommands = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
         let origin = recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
-        let done = actions.isEmpty ? "No actions were taken." : origin
+        let actionsHeading = actions.isEmpty ? "No actions were taken." : origin
         let notes =
             recording.caveats.map { "Note: \($0)." } + [initialStateNote, matchNote].compactMap(\.self)
-        let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes
+        let lines = [clusterDescription, actionsHeading] + (actions + typedCommands).map { "  \($0)" } + notes
         return [
-            Report.Section(recording.path, story.map { .line($0) }),
+            Report.Section(recording.path, lines.map { .line($0) }),
             Report.Section("", isRepeatable ? stages : []),
         ]
     }
 
-    /// Older results lack this field.
+    /// Whether the simulator can repeat the recorded actions. Older results don't say, and count as repeatable.
     private var isRepeatable: Bool { recording.repeatable ?? true }
 
-    private var servers: String {
+    private var clusterDescription: String {
         let masters = recording.masters
         let replicas = recording.nodes.count - masters
         return "\(Phrase.count(masters, "master")), \(Phrase.count(replicas, "replica")), "
@@ -63,8 +63,9 @@ struct RecordedCase {
 
     private struct Stage {
         var name: String
-        /// In seconds, like the fields below.
+        /// In seconds after the fault; nil if the stage was not seen.
         var observed: Double?
+        /// The median, p5 and p95, in seconds.
         var predicted: Chart.Bar?
         var cells: [String]
     }
@@ -73,8 +74,8 @@ struct RecordedCase {
         let timing = stage.timing
         let predicted = stage.timing.predicted
         // The recorder polls, so it only knows an interval for each stage. The midpoint is shown.
-        let ends = [timing.after, timing.before].compactMap(\.self)
-        let observed = ends.count == 2 ? ends[0] / 2 + ends[1] / 2 : nil
+        var observed: Double?
+        if let earliest = timing.after, let latest = timing.before { observed = earliest / 2 + latest / 2 }
         let quantiles = [predicted.p5, predicted.p50, predicted.p95]
         let name = stage.words ?? Amounts.phrase(for: stage.stage)
         var bar: Chart.Bar?
@@ -96,6 +97,7 @@ struct RecordedCase {
             rows: stages.map(\.cells))
         var bars: [Chart.Bar] = []
         var points: [Chart.Point] = []
+        // Chart rows count from 1 at the bottom, and the first stage belongs at the top.
         for (index, stage) in stages.reversed().enumerated() {
             if var bar = stage.predicted {
                 bar.at = Double(index + 1)

@@ -2,6 +2,10 @@ import Results
 import Wording
 
 /// Recordings compared with the simulation (`rehearse.replay/v1`) as a report.
+///
+/// A stage is a milestone of a failover, such as the first PFAIL. A transition is one change in a server's view of the
+/// cluster. A band is the middle part of a forecast, such as 90 %, and its coverage is the fraction of the observed
+/// transitions that fall inside it.
 struct ReplayPage {
     let result: ReplayResult
     let room: Report.Room
@@ -14,7 +18,7 @@ struct ReplayPage {
     private var isFile: Bool { room == .file }
 
     var report: Report {
-        let engines = distinct(recordings.map(\.engine))
+        let engines = engineList(recordings.map(\.engine))
         var report = Report(
             title: "Simulation compared with real clusters: \(directory.map { "\($0), " } ?? "")"
                 + "\(Phrase.count(recordings.count, "recording")) of \(engines)",
@@ -24,18 +28,18 @@ struct ReplayPage {
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
         report.opening = opening
-        let isOne = recordings.count == 1
+        let hasOneRecording = recordings.count == 1
         report.sections = sections
         if isFile {
             report.sections.insert(contentsOf: modelSections, at: 0)
-            let fault = isOne ? nil : directory
+            let fault = hasOneRecording ? nil : directory
             report.recordings = RecordingSet(result, fault: fault ?? recordings.first?.done.first ?? "no fault")
         }
-        if isFile, isOne { draw(&report) }
+        if isFile, hasOneRecording { draw(&report) }
         if !isFile {
-            let effort = Phrase.count(result.replications, "run")
+            let runCount = Phrase.count(result.replications, "run")
             report.closing = [
-                .line("Latencies: \(latencies). \(effort) per recording, seed \(result.seed).")
+                .line("Latencies: \(latencies). \(runCount) per recording, seed \(result.seed).")
             ]
         }
         return report
@@ -44,11 +48,15 @@ struct ReplayPage {
     /// A file has all sections. A terminal omits the summaries if it can show each recording.
     private var sections: [Report.Section] {
         let showsEach = recordings.count <= ReplayPage.maxShown
-        let isOne = recordings.count == 1
+        let hasOneRecording = recordings.count == 1
         var sections: [Report.Section] = []
-        if showsEach { sections += recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } }
+        if showsEach {
+            sections += recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: hasOneRecording).sections }
+        }
         if isFile || !showsEach { sections.append(Report.Section("Failover stages", stageBlocks)) }
-        if isFile || !isOne { sections.append(Report.Section("Accuracy of the predicted ranges", coverageBlocks)) }
+        if isFile || !hasOneRecording {
+            sections.append(Report.Section("Accuracy of the predicted ranges", coverageBlocks))
+        }
         sections.append(isFile ? Report.Section("Recordings", [.table(recordingsTable)]) : outliers)
         return sections.filter { !$0.isEmpty }
     }
@@ -76,13 +84,14 @@ struct ReplayPage {
 
     // MARK: The answer
 
-    private var check: ModelCheckText? { result.modelCheck.map(ModelCheckText.init) }
+    /// The comparison of the user's model with the recorded cluster's settings; nil if there is none.
+    private var modelCheck: ModelCheckText? { result.modelCheck.map(ModelCheckText.init) }
 
     /// Empty unless the model differs from the cluster.
     private var modelSections: [Report.Section] {
-        guard let check, check.differs else { return [] }
+        guard let modelCheck, modelCheck.differs else { return [] }
         let effect = ReplayHeadline.effectOfDifferences(in: result)
-        var section = Report.Section(check.heading, check.blocks(effect: [effect]), isInOpening: true)
+        var section = Report.Section(modelCheck.heading, modelCheck.blocks(effect: [effect]), isInOpening: true)
         section.isOnDashboard = true
         return [section]
     }
@@ -90,7 +99,7 @@ struct ReplayPage {
     /// The measured time and the verdict.
     private var lead: [String] { (ReplayHeadline(result).map { ["\($0.text)."] } ?? []) + [statement] }
 
-    private var scope: [String] { check.map { [$0.scope] } ?? [] }
+    private var scope: [String] { modelCheck.map { [$0.scope] } ?? [] }
 
     private var opening: [Report.Section] {
         var blocks: [Report.Block] = lead.prefix(1).map { .answer($0) } + lead.dropFirst().map { .paragraph($0) }
@@ -100,23 +109,24 @@ struct ReplayPage {
 
     /// The verdict and its reason in one sentence. It is also the validation status of results in the same report.
     var statement: String {
-        let engines = distinct(recordings.map(\.engine))
-        let what = directory.map { " (\($0))" } ?? ""
+        let engines = engineList(recordings.map(\.engine))
+        let directoryNote = directory.map { " (\($0))" } ?? ""
         let reason = result.reasons.first.map { ", because \($0)" } ?? ""
-        return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
+        return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(directoryNote): "
+            + "\(verdict)\(reason)."
     }
 
     /// If the model differs from the cluster, the replay used the cluster's settings. The verdict then says so,
     /// because it does not validate the model.
     private var verdict: String {
-        guard let check, check.differs else { return result.verdict.rawValue }
+        guard let modelCheck, modelCheck.differs else { return result.verdict.rawValue }
         let outcome =
             switch result.verdict {
             case .agrees: "the times match"
             case .disagrees: "the simulation disagrees"
             case .tooLittleData: "there is too little data"
             }
-        return "the model does not describe this cluster. With \(check.replayedSettings), \(outcome)"
+        return "the model does not describe this cluster. With \(modelCheck.replayedSettings), \(outcome)"
     }
 
     /// The other reasons, and the likely cause of a disagreement.
@@ -168,7 +178,7 @@ struct ReplayPage {
                 )
             ]
         }
-        return [stageFigure.map { .figure($0) } ?? .table(stages), .paragraph(ReplayPage.distances)]
+        return [stageFigure.map { .figure($0) } ?? .table(stageTable), .paragraph(ReplayPage.distances)]
     }
 
     private static let distances =
@@ -177,13 +187,13 @@ struct ReplayPage {
 
     /// A chart of each stage's deviation from its prediction, with its interval.
     private var stageFigure: Report.Picture? {
-        let known = stageRows.compactMap { stage in
+        let stagesWithError = stageRows.compactMap { stage in
             stage.error.flatMap { Chart.Bar($0) }.map { (name: name(stage), bar: $0) }
         }
-        guard !known.isEmpty else { return nil }
-        let bars = known.enumerated().map { index, stage in
+        guard !stagesWithError.isEmpty else { return nil }
+        let bars = stagesWithError.enumerated().map { index, stage in
             var bar = stage.bar
-            bar.at = Double(known.count - index)
+            bar.at = Double(stagesWithError.count - index)
             return bar
         }
         // Include zero, the reference for the differences.
@@ -194,13 +204,13 @@ struct ReplayPage {
             title: "Prediction error by stage",
             description: "The median over the recordings, with its 95 % interval. Zero is an exact match.",
             chart: .rows(
-                known.reversed().map(\.name),
+                stagesWithError.reversed().map(\.name),
                 x: Chart.Axis("observed minus predicted, ms", low: low - margin, high: high + margin),
                 marks: [.verticalRule(0, "", .muted), .horizontalBars(bars, .first, name: nil)]),
-            numbers: stages, textFallback: [.table(stages)])
+            numbers: stageTable, textFallback: [.table(stageTable)])
     }
 
-    private var stages: Report.Table {
+    private var stageTable: Report.Table {
         Report.Table(
             header: [
                 "after the fault", "reached", "expected", "observed", "predicted", "error (95 %)", "distance", "limit",
@@ -218,7 +228,7 @@ struct ReplayPage {
 
     private var coverageBlocks: [Report.Block] {
         [
-            bandFigure.map { .figure($0) } ?? .table(transitions),
+            bandFigure.map { .figure($0) } ?? .table(transitionTable),
             .paragraph(
                 "The 95 % intervals account for the correlation between transitions of the same recording."),
         ]
@@ -239,25 +249,27 @@ struct ReplayPage {
                     .line([Chart.Point(0, 0), Chart.Point(100, 100)], .muted, dashed: true, name: "ideal"),
                     .verticalBars(bars, .first, name: "observed, with 95 % intervals"),
                 ]),
-            numbers: transitions, textFallback: [.table(transitions)])
+            numbers: transitionTable, textFallback: [.table(transitionTable)])
     }
 
     /// How many transitions fall within the middle of their predictions, in total and by kind.
-    private var transitions: Report.Table {
-        let shares = result.bands.map(\.nominal)
+    private var transitionTable: Report.Table {
+        let bandWidths = result.bands.map(\.nominal)
         func cells(_ bands: [ReplayResult.Band]) -> [String] {
-            shares.map { share in bands.first { $0.nominal == share }.map { Amounts.share($0) } ?? "-" }
+            bandWidths.map { width in bands.first { $0.nominal == width }.map { Amounts.share($0) } ?? "-" }
         }
-        func tests(_ kind: ReplayResult.TransitionKind?) -> [String] {
+        func testCells(_ kind: ReplayResult.TransitionKind?) -> [String] {
             isFile ? [error(kind?.error), number(kind?.distance), number(kind?.limit)] : []
         }
-        var header = ["", "transitions"] + shares.map { "in the middle \(Digits.shortest($0 * 100, 1)) %" }
+        var header = ["", "transitions"] + bandWidths.map { "in the middle \(Digits.shortest($0 * 100, 1)) %" }
         if isFile { header += ["error (95 %)", "distance", "limit"] }
         var rows: [[String]] = []
-        if let band = result.bands.first { rows.append(["all", "\(band.count)"] + cells(result.bands) + tests(nil)) }
+        if let band = result.bands.first {
+            rows.append(["all", "\(band.count)"] + cells(result.bands) + testCells(nil))
+        }
         for kind in result.transitions {
             let name = kind.words ?? Amounts.phrase(for: kind.kind)
-            rows.append([name, "\(kind.count)"] + cells(kind.bands) + tests(kind))
+            rows.append([name, "\(kind.count)"] + cells(kind.bands) + testCells(kind))
         }
         return Report.Table(header: header, rows: rows)
     }
@@ -305,7 +317,7 @@ struct ReplayPage {
         value.map { Digits.fixed($0, 3) } ?? "-"
     }
 
-    private func distinct(_ texts: [String]) -> String {
+    private func engineList(_ texts: [String]) -> String {
         let sorted = Set(texts).sorted()
         return sorted.isEmpty ? "unknown servers" : sorted.joined(separator: ", ")
     }

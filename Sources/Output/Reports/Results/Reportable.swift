@@ -1,7 +1,11 @@
 package import Results
 
-/// A result that has a page.
+/// A command's result that can be shown as a `Report`.
+///
+/// The conformances below connect each result to the page type that builds its report. `headed(by:in:)` adds the
+/// dashboard with which an HTML file starts.
 package protocol Reportable: CommandResult {
+    /// - Parameter room: the destination (a narrow or wide terminal, or a file), which sets the level of detail.
     func report(in room: Report.Room) -> Report
 }
 

@@ -2,7 +2,10 @@ import Quantities
 import Results
 import Wording
 
-/// A forecast (`rehearse.run/v1`) as a report.
+/// Builds the report of `run` (`rehearse.run/v1`), which simulates one scenario many times.
+///
+/// `fullReport` is for `-o wide` and for files. For a narrow terminal, `RunScreen` picks from the members that are not
+/// private. Times in the result are in ms, and a nil quantile of the downtime means that it did not end.
 struct RunPage {
     let result: RunResult
     let room: Report.Room
@@ -10,12 +13,12 @@ struct RunPage {
     /// The simulated time after the fault, formatted for sentences ("10 min") and as in scenario files ("10min").
     private var horizon: String { Amounts.setting(result.horizon) }
     private var compactHorizon: String { Amounts.written(result.horizon) }
-    private var replications: Int { result.replications }
+    private var runCount: Int { result.replications }
     private var probabilities: RunResult.Probabilities { result.probabilities }
 
     var envelope: Envelope {
         Envelope(
-            result.header, result.provenance, seed: result.seed, replications: replications, engine: result.engine,
+            result.header, result.provenance, seed: result.seed, replications: runCount, engine: result.engine,
             settings: result.set, advice: result.advice)
     }
 
@@ -75,7 +78,7 @@ struct RunPage {
         let settings =
             result.parameters.entries.map { "scenario.\($0.key)=\($0.value)" }
             + result.set.filter { !$0.hasPrefix("scenario.") }
-        let count = Phrase.count(replications, "run")
+        let count = Phrase.count(runCount, "run")
         return Report.Section(
             "",
             [
@@ -93,13 +96,13 @@ struct RunPage {
 
     var remainingProblemsText: String? {
         guard let remains = result.remains else { return nil }
-        let affectedRuns = remains.wrong ?? replications
+        let affectedRuns = remains.wrong ?? runCount
         // If the runs end with different problems, such as other random victims, the sentence is only an example.
         let isExample = remains.count < remains.of
-        guard affectedRuns < replications else {
+        guard affectedRuns < runCount else {
             return isExample ? "Something is wrong at the end, for example: \(remains.sentence)" : remains.sentence
         }
-        var lead = "In \(Phrase.percent(Double(affectedRuns) / Double(replications))) of runs"
+        var lead = "In \(Phrase.percent(Double(affectedRuns) / Double(runCount))) of runs"
         if isExample { lead += " something is wrong at the end, for example" }
         return "\(lead): \(remains.sentence)"
     }
@@ -132,8 +135,8 @@ struct RunPage {
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
             statements.append("\(text) \(Phrase.percent(value)) of runs\(interval).")
         }
-        if let most = result.obstacles.first {
-            statements.append("If the cluster does not recover, the most common reason is: \(most.why).")
+        if let mainObstacle = result.obstacles.first {
+            statements.append("If the cluster does not recover, the most common reason is: \(mainObstacle.why).")
         }
         return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
@@ -156,10 +159,12 @@ struct RunPage {
 
     // MARK: How it ends
 
-    private func plain(_ heading: String, _ blocks: [Report.Block]) -> Report.Section {
+    /// A section whose heading a terminal omits.
+    private func plainSection(_ heading: String, _ blocks: [Report.Block]) -> Report.Section {
         Report.Section(heading, blocks, isPlain: true)
     }
 
+    /// The probability of each outcome, such as a promotion or a recovery.
     var ends: Report.Section {
         let residualRisks = occurring([
             (ResidualRiskText.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
@@ -180,7 +185,7 @@ struct RunPage {
             ]
         }
         let explanation: [Report.Block] = noFailoverText.map { [.line($0)] } ?? []
-        return plain("Outcome", explanation + [.table([], rows, left: [0, 2])])
+        return plainSection("Outcome", explanation + [.table([], rows, left: [0, 2])])
     }
 
     private var noFailoverText: String? {
@@ -191,31 +196,33 @@ struct RunPage {
     }
 
     /// The section on a rolling restart or a drain.
-    private var work: Report.Section { plain("Duration", workText.map { [.line($0)] } ?? []) }
+    private var work: Report.Section { plainSection("Duration", workText.map { [.line($0)] } ?? []) }
 
+    /// The duration of a rolling restart or a drain; nil for other scenarios.
     var workText: String? {
         guard let work = result.work else { return nil }
         let name = work.name.capitalizedFirst
-        let takes = work.takes
+        let duration = work.takes
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
-        guard let median = time(takes.p50) else {
-            let frequency = takes.unended == takes.count ? "" : " in half of the runs"
+        guard let median = time(duration.p50) else {
+            let frequency = duration.unended == duration.count ? "" : " in half of the runs"
             return "\(name): not done within \(compactHorizon)\(frequency)"
         }
-        let tail = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(compactHorizon) in 10 % of runs"
+        let tail = time(duration.p90).map { "\($0) (p90)" } ?? "not within \(compactHorizon) in 10 % of runs"
         return "\(name): done after \(median) (p50), \(tail)"
     }
 
+    /// Whether the worst shard's downtime differs from the overall one by more than 5 % at some percentile.
     var worstShardDiffers: Bool {
         [SummaryStatistic.p50, .p90, .p95, .p99].contains { quantile in
-            let any = result.outage.anySlot[quantile] ?? .infinity
+            let overall = result.outage.anySlot[quantile] ?? .infinity
             let worst = result.outage.worstSlot[quantile] ?? .infinity
-            return abs(worst - any) > 0.05 * any
+            return abs(worst - overall) > 0.05 * overall
         }
     }
 
     private func outages(_ figures: RunFigures) -> [Report.Section] {
-        guard hasDowntime else { return [plain("Write downtime", [.line(Self.noDowntime)])] }
+        guard hasDowntime else { return [plainSection("Write downtime", [.line(Self.noDowntime)])] }
         let blocks = [figures.distribution].compact + [table(result.outage.anySlot)] + [figures.tail].compact
         let anySlot = Report.Section("Write downtime: at least one slot refuses writes for", blocks)
         guard worstShardDiffers else { return [anySlot] }
@@ -237,8 +244,8 @@ struct RunPage {
     /// is also missing if some downtime never ends.
     private func interval(_ outage: Downtime, _ quantile: SummaryStatistic) -> String {
         guard let ends = outage.intervals[quantile], ends.low != nil || outage[quantile] != nil else { return "" }
-        let isOpen = ends.low == nil || ends.high == nil && outage.unended == 0
-        return isOpen ? "(an interval needs more runs)" : "(95 %: \(Amounts.durations(ends)))"
+        let needsMoreRuns = ends.low == nil || (ends.high == nil && outage.unended == 0)
+        return needsMoreRuns ? "(an interval needs more runs)" : "(95 %: \(Amounts.durations(ends)))"
     }
 
     private var obstacles: Report.Section {
@@ -246,13 +253,13 @@ struct RunPage {
             [Digits.grouped(obstacle.share.count), obstacle.share.value.map(Phrase.percent) ?? "-", obstacle.why]
         }
         guard !rows.isEmpty else { return Report.Section("", []) }
-        let lost = replications - probabilities.recovered.count
-        return plain(
+        let unrecoveredRuns = runCount - probabilities.recovered.count
+        return plainSection(
             "Causes of failed recovery",
             [
                 .line(
                     lead: "Not recovered within \(compactHorizon)",
-                    ": \(Digits.grouped(lost)) of \(Digits.grouped(replications)), because of"),
+                    ": \(Digits.grouped(unrecoveredRuns)) of \(Digits.grouped(runCount)), because of"),
                 .table([], rows, left: [2]),
             ])
     }
@@ -264,6 +271,7 @@ struct RunPage {
         let isWide = room == .wide
         let statistics: [SummaryStatistic] = isWide ? SummaryStatistic.allCases : [.p50, .p90, .p99]
         let reached = result.milestones.entries.filter { name, stage in
+            // A milestone whose name this version does not know is shown too.
             stage.count > 0 && Milestone(named: name).map(milestones.contains) != false
         }
         let rows = reached.map { name, stage -> [String] in
@@ -280,7 +288,7 @@ struct RunPage {
         let names = statistics.map(\.rawValue)
         let header =
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
-        return plain(
+        return plainSection(
             "Failover stages", [.table(header, rows)] + remarks.map { room == .narrow ? .line($0) : .paragraph($0) })
     }
 
@@ -288,14 +296,14 @@ struct RunPage {
     private var remarks: [String] {
         let promotedByVictimsOnly =
             probabilities.promoted.count - (result.milestones[Milestone.promoted.name]?.count ?? 0)
-        let others =
+        let victimsNote =
             "The stages are measured on the servers that the fault did not affect. "
             + "In \(Digits.grouped(promotedByVictimsOnly)) of "
-            + "\(Digits.grouped(replications)) runs, only affected servers promoted a replica, for "
+            + "\(Digits.grouped(runCount)) runs, only affected servers promoted a replica, for "
             + "example on a host that is cut off with the majority."
         // A scenario's own explanation of its stages takes precedence.
         if let meaning = result.stagesMean, !meaning.isEmpty { return [meaning] }
-        return promotedByVictimsOnly > 0 ? [others] : []
+        return promotedByVictimsOnly > 0 ? [victimsNote] : []
     }
 
     // MARK: Sensitivity and hints
@@ -303,11 +311,11 @@ struct RunPage {
     var sensitivity: Report.Section {
         var blocks: [Report.Block] = []
         if let figure = RunFigures(result: result).sensitivity, let table = result.sensitivity {
-            let how =
+            let methodNote =
                 "Each estimate is halved and doubled in turn (booleans are flipped), in "
                 + "\(table.replications) runs with the same random numbers. Downtime that does not end is "
                 + "counted up to \(horizon)."
-            blocks = [.figure(figure)] + (room == .file ? [.paragraph(how)] : [])
+            blocks = [.figure(figure)] + (room == .file ? [.paragraph(methodNote)] : [])
         } else if room == .file {
             let phrase =
                 result.sensitivity != nil
@@ -315,14 +323,14 @@ struct RunPage {
                 : "Not analyzed. Add --sensitivity to halve and double each estimate."
             blocks = [.paragraph(phrase)]
         }
-        return plain("Sensitivity", blocks)
+        return plainSection("Sensitivity", blocks)
     }
 
     private var closing: [String] { [precisionText, envelope.guesses, placementHint, timelineHint].compactMap(\.self) }
 
     private var path: String { envelope.path ?? "MODEL" }
 
-    var precisionText: String? { result.precision.map { StatisticValue.precision($0, replications: replications) } }
+    var precisionText: String? { result.precision.map { StatisticValue.precision($0, replications: runCount) } }
 
     var placementHint: String? {
         guard result.drawn == true else { return nil }

@@ -2,9 +2,10 @@ import Quantities
 import Results
 import Wording
 
-/// A forecast on one screen: the answer, the remedies without their commands, and as many details as fit.
+/// The report of `run` for one terminal screen: the answer, the remedies without their commands, and as many details as
+/// fit. The texts come from `RunPage`.
 struct RunScreen {
-    /// The most important first.
+    /// The optional parts of the screen, the most important first.
     private enum Detail: CaseIterable {
         case causes, assumptions, mainStages, nextLoss, worstShard, estimates, storage, shards, reads, allStages
     }
@@ -51,19 +52,19 @@ struct RunScreen {
 
     private func outcome(with details: [Detail]) -> [Report.Block] {
         let costs = RunCosts(result: result)
-        var texts: [String?] = []
+        var linesAboveOutcomes: [String?] = []
         if details.contains(.worstShard), page.worstShardDiffers {
-            texts.append("The worst shard: \(summary(of: result.outage.worstSlot))")
+            linesAboveOutcomes.append("The worst shard: \(summary(of: result.outage.worstSlot))")
         }
-        texts += [page.remainingProblemsText, page.driftText]
-        if details.contains(.causes) { texts.append(mainCause) }
-        texts += [page.workText, costs.dataLoss]
-        var effects: [String?] = []
-        if details.contains(.nextLoss), let end = result.end { effects.append(EndSection(end: end).nextLoss) }
-        if details.contains(.storage) { effects += [costs.stalls, costs.falseFailovers] }
-        if details.contains(.reads) { effects.append(costs.reads) }
-        if details.contains(.assumptions) { effects += [costs.emptyDataset, costs.minReplicas] }
-        return [downtime] + lines(texts) + page.ends.blocks + lines(effects)
+        linesAboveOutcomes += [page.remainingProblemsText, page.driftText]
+        if details.contains(.causes) { linesAboveOutcomes.append(mainCause) }
+        linesAboveOutcomes += [page.workText, costs.dataLoss]
+        var sideEffects: [String?] = []
+        if details.contains(.nextLoss), let end = result.end { sideEffects.append(EndSection(end: end).nextLoss) }
+        if details.contains(.storage) { sideEffects += [costs.stalls, costs.falseFailovers] }
+        if details.contains(.reads) { sideEffects.append(costs.reads) }
+        if details.contains(.assumptions) { sideEffects += [costs.emptyDataset, costs.minReplicas] }
+        return [downtime] + lines(linesAboveOutcomes) + page.ends.blocks + lines(sideEffects)
     }
 
     private func lines(_ texts: [String?]) -> [Report.Block] { texts.compactMap(\.self).map { .line($0) } }
@@ -89,11 +90,11 @@ struct RunScreen {
         return parts.joined(separator: ", ")
     }
 
-    /// Nil if the sentence on the remaining problems already has the only cause.
+    /// The most common reason why runs don't recover. Nil if there is none, or if `remainingProblemsText` already gives
+    /// the only reason.
     private var mainCause: String? {
-        guard let cause = result.obstacles.first, result.obstacles.count > 1 || result.remains == nil else {
-            return nil
-        }
+        let isAlreadyStated = result.obstacles.count == 1 && result.remains != nil
+        guard let cause = result.obstacles.first, !isAlreadyStated else { return nil }
         return "Main cause, in \(Phrase.count(cause.share.count, "run")): \(cause.why)"
     }
 
@@ -103,10 +104,10 @@ struct RunScreen {
             result.advice.change.map { BestChangeText($0).summary },
         ].compactMap(\.self)
         let estimates: [String?] = details.contains(.estimates) ? [page.envelope.guesses, page.placementHint] : []
-        let more =
+        let wideHint =
             "Add -o wide for \(remedies.isEmpty ? "" : "the commands, ")all stages, "
             + "other effects and the final placement."
-        let hints: [String?] = [page.precisionText] + estimates + [more, page.timelineHint]
+        let hints: [String?] = [page.precisionText] + estimates + [wideHint, page.timelineHint]
         return remedies + hints.compactMap(\.self)
     }
 }

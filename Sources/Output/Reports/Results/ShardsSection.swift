@@ -43,7 +43,7 @@ struct ShardsSection {
         ]
         if room == .file { blocks.append(.figure(figure)) }
         blocks.append(.table(["After the fault", "without writes", "master gone"], rows))
-        blocks += [coverage, bus].compactMap(\.self)
+        blocks += [fullCoverageNote, busTrafficNote].compactMap(\.self)
         return Report.Section("Shards that refuse writes", blocks, isPlain: true)
     }
 
@@ -52,26 +52,28 @@ struct ShardsSection {
             func time(_ back: DurationSummary) -> String {
                 back.p50.map { "after \(Amounts.duration($0))" } ?? "not by the end"
             }
-            let most = series.recovery.most.value ?? 0
-            if most == 0 { return [series.phrase, "none", "-", "-"] }
-            let share = "\(Phrase.amount(most)) of \(shards.of)"
-            return [series.phrase, share, time(series.recovery.halfBack), time(series.recovery.allBack)]
+            let peak = series.recovery.most.value ?? 0
+            if peak == 0 { return [series.phrase, "none", "-", "-"] }
+            let peakText = "\(Phrase.amount(peak)) of \(shards.of)"
+            return [series.phrase, peakText, time(series.recovery.halfBack), time(series.recovery.allBack)]
         }
     }
 
-    /// The moments at which something changed, or every n-th of them.
+    /// A row for each moment at which a count changes. If those are too many, an even sample and the last one.
     private var rows: [[String]] {
         let counts = moments.map { [Self.range($0.withoutWrites), Self.range($0.withoutMaster)] }
-        let changes = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
+        let changeIndices = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
         // One row is reserved for the last change. The division rounds up.
         let otherRows = Self.maxRows - 1
-        let stride = (changes.count + otherRows - 1) / otherRows
-        let shown = changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }
+        let stride = (changeIndices.count + otherRows - 1) / otherRows
+        let shown = changeIndices.enumerated().filter {
+            $0.offset % stride == 0 || $0.offset == changeIndices.count - 1
+        }
         return shown.map { _, index in [Amounts.setting(moments[index].time)] + counts[index] }
     }
 
     /// Explains why shards with a working master don't accept writes either.
-    private var coverage: Report.Block? {
+    private var fullCoverageNote: Report.Block? {
         let withoutMaster = shards.withoutMaster.most.value ?? 0
         let withoutWrites = shards.withoutWrites.most.value ?? 0
         guard shards.fullCoverage == true, withoutMaster > 0, withoutWrites > withoutMaster else { return nil }
@@ -80,21 +82,24 @@ struct ShardsSection {
                 + "cluster-require-full-coverage is yes.")
     }
 
-    /// "12 (9 to 15)", or one number if they are the same.
+    /// The median with p5 and p95, as in "12 (9 to 15)", or one number if they are the same.
     private static func range(_ counts: ShardDowntime.Counts) -> String {
-        let numbers = [counts.p5, counts.p50, counts.p95].map { Phrase.amount(Double($0)) }
-        return numbers[0] == numbers[2] ? numbers[1] : "\(numbers[1]) (\(numbers[0]) to \(numbers[2]))"
+        let low = Phrase.amount(Double(counts.p5))
+        let median = Phrase.amount(Double(counts.p50))
+        let high = Phrase.amount(Double(counts.p95))
+        return low == high ? median : "\(median) (\(low) to \(high))"
     }
 
     /// The traffic on the cluster bus.
-    private var bus: Report.Block? {
+    private var busTrafficNote: Report.Block? {
         func bytes(_ value: Double?) -> String? { value.map(Phrase.bytes) }
-        guard let rest = bytes(figures[.busAtRest]?.mean), let highestAtRest = bytes(figures[.busHighestAtRest]?.p99),
+        guard let meanAtRest = bytes(figures[.busAtRest]?.mean),
+            let highestAtRest = bytes(figures[.busHighestAtRest]?.p99),
             let busiest = bytes(figures[.busBusiest]?.mean), let highest = bytes(figures[.busHighest]?.p99)
         else { return nil }
         return .line(
-            "Cluster bus: a server sends \(rest) per second when idle (\(highestAtRest) at most), and \(busiest) in "
-                + "the busiest second after the fault (\(highest) at most)")
+            "Cluster bus: a server sends \(meanAtRest) per second when idle (\(highestAtRest) at most), "
+                + "and \(busiest) in the busiest second after the fault (\(highest) at most)")
     }
 
     // MARK: The chart
@@ -103,9 +108,9 @@ struct ShardsSection {
         let inks = [Chart.Ink.first, .second]
         let marks = series.enumerated().flatMap { index, series in
             [
-                Chart.Mark.line(steps(series, \.p50), inks[index], dashed: false, name: series.phrase),
-                .line(steps(series, \.p5), inks[index], dashed: true, name: nil),
-                .line(steps(series, \.p95), inks[index], dashed: true, name: nil),
+                Chart.Mark.line(curve(series, \.p50), inks[index], dashed: false, name: series.phrase),
+                .line(curve(series, \.p5), inks[index], dashed: true, name: nil),
+                .line(curve(series, \.p95), inks[index], dashed: true, name: nil),
             ]
         }
         return Report.Picture(
@@ -118,7 +123,7 @@ struct ShardsSection {
             numbers: nil)
     }
 
-    private func steps(_ series: Series, _ quantile: (ShardDowntime.Counts) -> Int) -> [Chart.Point] {
+    private func curve(_ series: Series, _ quantile: (ShardDowntime.Counts) -> Int) -> [Chart.Point] {
         zip(moments, series.counts).map { moment, counts in Chart.Point(moment.time / 1e3, Double(quantile(counts))) }
     }
 }

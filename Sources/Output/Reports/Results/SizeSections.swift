@@ -1,7 +1,8 @@
 import Results
 import Wording
 
-/// The answer of a capacity report: the table of sizes, their use over time, and the load after a loss.
+/// The main sections of a capacity report: the table of sizes, their use over time, and the load after losing a worker
+/// or zone. A size is the configured and the needed amount of one resource, such as the memory limit.
 struct SizeSections {
     let result: CapacityResult
 
@@ -42,12 +43,15 @@ struct SizeSections {
         let table = Report.Table(
             header: ["resource", "today", "needed", "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
         guard let later = result.later else { return Report.Section("Sizes for today's workload", [.table(table)]) }
-        let amounts = [later.keys, later.readsPerSecond, later.writesPerSecond].map { $0.map(Phrase.amount) ?? "?" }
+        func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "?" }
+        let keys = amount(later.keys)
+        let reads = amount(later.readsPerSecond)
+        let writes = amount(later.writesPerSecond)
         return Report.Section(
             "Sizes for \(Self.span(months))" + (later.date.map { ", until \($0)" } ?? ""),
             [
                 .table(table),
-                .paragraph("By then: \(amounts[0]) keys, \(amounts[1]) reads and \(amounts[2]) writes per second."),
+                .paragraph("By then: \(keys) keys, \(reads) reads and \(writes) writes per second."),
             ])
     }
 
@@ -61,14 +65,14 @@ struct SizeSections {
     // MARK: Over time
 
     var trends: Report.Section {
-        let pictures = (result.trends ?? []).filter(Self.moves).compactMap { trend in
+        let pictures = (result.trends ?? []).filter(Self.changesNoticeably).compactMap { trend in
             sizes.first { $0.resource == trend.resource }.map { picture(of: trend, $0) }
         }
         return Report.Section("Usage over time, with today's sizes", pictures.map { .figure($0) })
     }
 
     /// Whether the use changes by more than 5 %. A flatter line says no more than the table of sizes.
-    private static func moves(_ trend: ResourceTrend) -> Bool {
+    private static func changesNoticeably(_ trend: ResourceTrend) -> Bool {
         let uses = trend.points.map(\.use)
         return (uses.max() ?? 0) > 1.05 * (uses.min() ?? 0)
     }
@@ -91,10 +95,11 @@ struct SizeSections {
     }
 
     private func picture(of trend: ResourceTrend, _ size: ResourceSize) -> Report.Picture {
-        // The band may leave the chart, so that the forecast itself stays legible.
-        let top = trend.points.map { max(min($0.high, 1.4 * $0.use), $0.limit ?? 0) }.max() ?? 0
+        // The axis follows the band of growth rates only up to 40 % above the forecast, so that the forecast stays
+        // legible.
+        let largestValue = trend.points.map { max(min($0.high, 1.4 * $0.use), $0.limit ?? 0) }.max() ?? 0
         let (unit, scale): (String, Double) =
-            size.unit == .cores ? ("cores", 1) : Self.byteUnit(upTo: top)
+            size.unit == .cores ? ("cores", 1) : Self.byteUnit(upTo: largestValue)
         let band = trend.points.map {
             Chart.Bar(at: $0.months, value: $0.use / scale, low: $0.low / scale, high: $0.high / scale)
         }
@@ -115,14 +120,15 @@ struct SizeSections {
         func text(_ value: Double?) -> String {
             value.map { size.unit == .cores ? Digits.shortest($0, 2) : KubernetesUnits.approximate($0) } ?? "-"
         }
-        let full = size.months.map { "Today's size is full \($0 > 0 ? "in \(Self.span($0))" : "now")." }
+        let fullSentence = size.months.map { "Today's size is full \($0 > 0 ? "in \(Self.span($0))" : "now")." }
         return Report.Picture(
             title: title(of: size),
             description: "It grows from \(text(trend.points.first?.use)) to \(text(trend.points.last?.use)) in "
-                + "\(Self.span(trend.points.last?.months ?? 0))." + (full.map { " \($0)" } ?? ""),
+                + "\(Self.span(trend.points.last?.months ?? 0))." + (fullSentence.map { " \($0)" } ?? ""),
             chart: Chart(
                 height: 280, x: Chart.Axis("months from today", low: 0, high: trend.points.last?.months),
-                y: Chart.Axis(unit, low: 0, high: max(top, size.isShort ? size.needed : 0) * 1.12 / scale), marks: marks
+                y: Chart.Axis(unit, low: 0, high: max(largestValue, size.isShort ? size.needed : 0) * 1.12 / scale),
+                marks: marks
             ),
             numbers: Report.Table(
                 header: ["months", "use", "slower growth", "faster growth", "limit"],
@@ -155,11 +161,13 @@ struct SizeSections {
     /// More rows would be too many to read.
     private static let maxRows = 12
 
+    /// A bar for each remaining worker. `largest` is the peak memory of its own pods, `largestWithAll` includes the
+    /// relocated pods, and `room` is the memory that it has.
     private func picture(of loss: LoadAfterLoss, title: String) -> Report.Picture {
         func utilisation(_ worker: LoadAfterLoss.Worker) -> Double { worker.largestWithAll / (worker.room ?? 1) }
         let workers = Array(loss.workers.sorted { utilisation($0) > utilisation($1) }.prefix(Self.maxRows))
-        let top = workers.map { max($0.largestWithAll, $0.room ?? 0) }.max() ?? 0
-        let (unit, scale): (String, Double) = Self.byteUnit(upTo: top)
+        let largestValue = workers.map { max($0.largestWithAll, $0.room ?? 0) }.max() ?? 0
+        let (unit, scale): (String, Double) = Self.byteUnit(upTo: largestValue)
         func mark(_ name: String, _ ink: Chart.Ink, _ span: (LoadAfterLoss.Worker) -> (Double, Double)?) -> Chart.Mark?
         {
             let boxes = workers.reversed().enumerated().compactMap { index, worker -> Chart.Box? in
@@ -172,7 +180,10 @@ struct SizeSections {
         let marks = [
             mark("its own \(servers)", .first) { (0, $0.largest) },
             mark("relocated pods", .second) { ($0.largest, $0.largestWithAll) },
-            mark("its memory today", .alert) { $0.room.map { ($0, $0 + top * 0.005) } },
+            // The worker's memory is a thin box that looks like a line.
+            mark("its memory today", .alert) { worker in
+                worker.room.map { memory in (memory, memory + largestValue * 0.005) }
+            },
         ]
         let numbers = Report.Table(
             header: [isOnHosts ? "host" : "worker", servers, "peak memory", "of"],
@@ -197,8 +208,8 @@ extension SizeSections {
     var cures: Report.Section {
         let cures = result.cures ?? []
         // A cache that only evicts earlier needs no other size, so capacity has no patch for it.
-        let isSized = sizes.contains { $0.isShort && ["memory.limit", "maxmemory"].contains($0.resource) }
-        let resizing = isSized ? "capacity --in TIME --patch" : "edit sizes, then diff --patch"
+        let needsMoreMemory = sizes.contains { $0.isShort && ["memory.limit", "maxmemory"].contains($0.resource) }
+        let resizing = needsMoreMemory ? "capacity --in TIME --patch" : "edit sizes, then diff --patch"
         func row(_ name: String, _ cell: (CapacityCure) -> String) -> [String] { [name] + cures.map(cell) }
         func fullAgain(_ cure: CapacityCure) -> String {
             if let date = cure.date { return date }

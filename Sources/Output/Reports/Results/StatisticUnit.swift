@@ -1,7 +1,8 @@
 package import Results
 import Wording
 
-/// The values of a statistic in words. Times are in ns here.
+/// Formats the values of a statistic. These functions take times in ns even for `.ms`, which names the unit in results.
+/// `StatisticValue` converts them. A `.share` is a fraction from 0 to 1.
 extension StatisticUnit {
     package func phrase(_ value: Double) -> String {
         guard !value.isNaN else { return "-" }
@@ -56,10 +57,12 @@ struct StatisticValue {
     /// Converts a result's ms to the ns that `StatisticUnit` formats.
     private var scale: Double { unit == .ms ? 1e6 : 1 }
 
+    /// The value, with times in ns; infinite if the result has none.
     var number: Double { (estimate?.value ?? .infinity) * scale }
+    /// The formatted value.
     var value: String { unit.phrase(number) }
 
-    /// Both ends, if the result has them.
+    /// The confidence interval, in the unit of `number`; nil if the result has none.
     var ends: (low: Double, high: Double)? {
         estimate?.interval.map { ends in
             // An infinite value has no finite lower bound unless the result gives one.
@@ -76,11 +79,11 @@ struct StatisticValue {
         let difference = StatisticValue(value, unit: unit)
         if difference.number == 0, value.identical != false { return "the same in every run" }
         let ends = value.interval
-        let isVisible = value.visible
-        if !isVisible, ends?.low == nil || ends?.high == nil { return "unknown: too few runs" }
+        let isSignificant = value.visible
+        if !isSignificant, ends?.low == nil || ends?.high == nil { return "unknown: too few runs" }
         let interval = unit.signed(
             low: (ends?.low ?? -.infinity) * difference.scale, high: (ends?.high ?? .infinity) * difference.scale)
-        return "\(isVisible ? unit.signed(difference.number) : "no difference visible") (95 %: \(interval))"
+        return "\(isSignificant ? unit.signed(difference.number) : "no difference visible") (95 %: \(interval))"
     }
 
     /// The precision that was reached, in words.
@@ -102,7 +105,7 @@ struct StatisticValue {
     }
 }
 
-/// Expectations with their verdicts, which are shown first.
+/// The table of the user's expectations (`--expect`) and whether each is met.
 package enum VerdictTable {
     private static func mark(_ verdict: ExpectationOutcome.Verdict) -> String {
         switch verdict {
@@ -114,18 +117,18 @@ package enum VerdictTable {
 
     /// The cells of a row: mark, expectation, observed value and interval.
     package static func cells(_ outcome: ExpectationOutcome) -> [String] {
-        let found = StatisticValue(outcome, unit: outcome.unit)
+        let observed = StatisticValue(outcome, unit: outcome.unit)
         let isKnown = outcome.interval != nil
         return [
-            mark(outcome.verdict), outcome.expectation, isKnown ? found.value : "-",
-            isKnown ? "(95 %: \(found.interval))" : "",
+            mark(outcome.verdict), outcome.expectation, isKnown ? observed.value : "-",
+            isKnown ? "(95 %: \(observed.interval))" : "",
         ]
     }
 
     /// Rows without a header. They are part of the opening on a terminal, and have their own heading elsewhere.
     static func sections(_ rows: [[String]]) -> (opening: [Report.Section], sections: [Report.Section]) {
-        guard let width = rows.first?.count else { return ([], []) }
-        let blocks = [Report.Block.table([], rows, left: Set(0..<width))]
+        guard let columnCount = rows.first?.count else { return ([], []) }
+        let blocks = [Report.Block.table([], rows, left: Set(0..<columnCount))]
         return ([Report.Section("", blocks)], [Report.Section("Expectations", blocks, isInOpening: true)])
     }
 }

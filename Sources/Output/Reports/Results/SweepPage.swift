@@ -2,6 +2,9 @@ import Results
 import Wording
 
 /// Alternatives side by side (`rehearse.sweep/v1`) as a report: a chart for each statistic.
+///
+/// A factor is a setting that the sweep varies, and an alternative is one combination of their values. Each is compared
+/// with the baseline alternative. A `name` parameter is the name of a statistic.
 struct SweepPage {
     private typealias Alternative = SweepTable.Alternative
 
@@ -11,16 +14,16 @@ struct SweepPage {
     private var alternatives: [Alternative] { result.alternatives }
     private var factors: [String] { result.vary.keys }
 
-    /// The number of answers in the index line; the others follow below it.
-    private static let leading = 2
+    /// Each statistic has a one-sentence answer. This many are joined into the report's first line.
+    private static let headlineAnswerCount = 2
 
     var report: Report {
         let title = "\(result.model): \(result.scenario)"
         let answers = statistics.map(answer)
         var report = Report(
             title: "\(title), by \(varied)", question: result.question,
-            answer: [answers.prefix(SweepPage.leading).joined(separator: " ")] + meanings
-                + answers.dropFirst(SweepPage.leading))
+            answer: [answers.prefix(SweepPage.headlineAnswerCount).joined(separator: " ")] + meanings
+                + answers.dropFirst(SweepPage.headlineAnswerCount))
         if answers.isEmpty { report.answer = ["The result contains no statistics."] }
         if !result.complete { report.answer.append("The sweep was stopped. These alternatives are complete.") }
         Envelope(result.header, result.provenance, seed: result.seed, engine: result.engine, settings: result.set).fill(
@@ -49,15 +52,15 @@ struct SweepPage {
     /// The heading, which says how the alternatives are compared.
     private var heading: Report.Section {
         let counts = alternatives.map { $0.replications }
-        let least = counts.min() ?? 0
-        let most = counts.max() ?? 0
-        let replications =
-            least == most
-            ? "\(Phrase.count(most, "run")) each"
-            : "\(Digits.grouped(least)) to \(Phrase.count(most, "run"))"
+        let fewestRuns = counts.min() ?? 0
+        let mostRuns = counts.max() ?? 0
+        let runsText =
+            fewestRuns == mostRuns
+            ? "\(Phrase.count(mostRuns, "run")) each"
+            : "\(Digits.grouped(fewestRuns)) to \(Phrase.count(mostRuns, "run"))"
         var blocks: [Report.Block] = [
             .line(
-                "\(Phrase.count(alternatives.count, "alternative")), \(replications), "
+                "\(Phrase.count(alternatives.count, "alternative")), \(runsText), "
                     + "seed \(result.seed), \(result.engine)"),
             .paragraph(result.question),
         ]
@@ -128,8 +131,10 @@ struct SweepPage {
         let text = StatisticText(name)
         let values = alternatives.map { statistic(name, of: $0) }
         let numbers = values.map(\.number)
-        guard let most = numbers.indices.max(by: { numbers[$0] < numbers[$1] }) else { return "\(name) is unknown." }
-        let largest = values[most]
+        guard let largestIndex = numbers.indices.max(by: { numbers[$0] < numbers[$1] }) else {
+            return "\(name) is unknown."
+        }
+        let largest = values[largestIndex]
         if largest.number == 0 {
             let highest = values.compactMap { $0.ends?.high }.max() ?? 0
             let bound = highest > 0 ? " (95 %: at most \(largest.unit.phrase(highest)))" : ""
@@ -141,10 +146,12 @@ struct SweepPage {
             let valueWithInterval = interval.map { "\(value) (\($0))" } ?? value
             return "\(text.some(valueWithInterval).capitalizedFirst) in every case."
         }
-        let label = [self.name(settings(alternatives[most])), interval].compactMap(\.self).joined(separator: "; ")
-        let without = zeroSettings(numbers)
+        let label = [self.name(settings(alternatives[largestIndex])), interval].compactMap(\.self).joined(
+            separator: "; ")
+        let settingsWithZero = zeroSettings(numbers)
         return "\(text.some("up to \(value)").capitalizedFirst) (\(label))"
-            + (without.isEmpty ? "" : ", and not at all with \(without.joined(separator: " or with "))") + "."
+            + (settingsWithZero.isEmpty
+                ? "" : ", and not at all with \(settingsWithZero.joined(separator: " or with "))") + "."
     }
 
     /// Settings for which the value is 0 regardless of the other settings: `load=0`, `for=2s, 5s`.
@@ -179,25 +186,26 @@ struct SweepPage {
 
     /// A grid with the first factor as rows and the second as columns.
     private func grid(_ name: String) -> [Report.Block] {
-        let values = result.vary.values
-        var hasEqual = false
-        let rows = values[0].enumerated().map { row, value in
+        let rowValues = result.vary.values[0]
+        let columnValues = result.vary.values[1]
+        var hasMarkedCell = false
+        let rows = rowValues.enumerated().map { row, value in
             [value]
-                + values[1].indices.map { column in
-                    let number = row * values[1].count + column
-                    guard alternatives.indices.contains(number) else { return "-" }
-                    let found = statistic(name, of: alternatives[number])
-                    let isEqual =
-                        fullName(alternatives[number]) != baseline
-                        && alternatives[number].statistics[name]?.difference?.visible == false
-                    hasEqual = hasEqual || isEqual
-                    return (isEqual ? "~ " : "") + found.value + (room == .wide ? " (\(found.interval))" : "")
+                + columnValues.indices.map { column in
+                    let index = row * columnValues.count + column
+                    guard alternatives.indices.contains(index) else { return "-" }
+                    let cell = statistic(name, of: alternatives[index])
+                    let isLikeBaseline =
+                        fullName(alternatives[index]) != baseline
+                        && alternatives[index].statistics[name]?.difference?.visible == false
+                    hasMarkedCell = hasMarkedCell || isLikeBaseline
+                    return (isLikeBaseline ? "~ " : "") + cell.value + (room == .wide ? " (\(cell.interval))" : "")
                 }
         }
         return [
             .line("Rows: \(factors[0]). Columns: \(factors[1])."),
-            .table([""] + values[1], rows),
-        ] + (hasEqual ? [.line("~ no visible difference from \(baseline)")] : [])
+            .table([""] + columnValues, rows),
+        ] + (hasMarkedCell ? [.line("~ no visible difference from \(baseline)")] : [])
     }
 
     // MARK: Charts
@@ -222,16 +230,17 @@ struct SweepPage {
         }
         guard points.count > 1 else { return nil }
         let text = StatisticText(name)
-        let measure = Chart.Axis(label, low: 0)
+        let valueAxis = Chart.Axis(label, low: 0)
         return Report.Picture(
             title: text.title, description: "With 95 % intervals. \(answer(name))",
             chart: SweepCurves(points.map { ($0.settings, $0.bar) }, name: SweepPage.short, meaning: meaning)?
-                .chart(measure)
-                ?? rows(points, measure),
+                .chart(valueAxis)
+                ?? rows(points, valueAxis),
             numbers: table(name), textFallback: textFallback)
     }
 
-    private func rows(_ points: [Row], _ measure: Chart.Axis) -> Chart {
-        .horizontal(points.prefix(30).reversed().map { (name($0.settings), $0.bar) }, axis: measure)
+    private func rows(_ points: [Row], _ valueAxis: Chart.Axis) -> Chart {
+        let maxRows = 30
+        return .horizontal(points.prefix(maxRows).reversed().map { (name($0.settings), $0.bar) }, axis: valueAxis)
     }
 }

@@ -6,24 +6,24 @@ struct TimelinePage {
     private let result: TimelineResult
     private let room: Report.Room
     /// The length of the longest server name.
-    private let width: Int
+    private let nameWidth: Int
 
     init(result: TimelineResult, room: Report.Room) {
         self.result = result
         self.room = room
-        width = result.before.map(\.who.count).max() ?? 0
+        nameWidth = result.before.map(\.who.count).max() ?? 0
     }
 
     var report: Report {
         let subject = "\(result.model), \(result.scenario)"
-        let replication = "run \(result.replication) of seed \(result.seed)"
+        let runName = "run \(result.replication) of seed \(result.seed)"
         var report = Report(
-            title: "\(subject): \(replication)", question: "What happens in one run, and what does each server see?",
-            answer: [keyLoss, ending, nextLoss, downtimeSummary].compactMap(\.self))
+            title: "\(subject): \(runName)", question: "What happens in one run, and what does each server see?",
+            answer: [keyLoss, ending, nextLossWarning, downtimeSummary].compactMap(\.self))
         report.caption = "Times are after the fault."
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.opening = [
-            Report.Section("", [.line(lead: subject, ": \(replication). Times are after the fault.")])
+            Report.Section("", [.line(lead: subject, ": \(runName). Times are after the fault.")])
         ]
         report.sections = room == .narrow ? [mainEvents] : allEvents
         if room == .file {
@@ -46,12 +46,13 @@ struct TimelinePage {
     private var allEvents: [Report.Section] {
         [
             Report.Section(
-                "Each server's own line of CLUSTER NODES before the fault", [.code(before)], isInDrawing: true),
-            Report.Section("Timeline", [.code(story)], isInDrawing: true).prominent(),
+                "Each server's own line of CLUSTER NODES before the fault", [.code(initialNodeLines)], isInDrawing: true
+            ),
+            Report.Section("Timeline", [.code(eventLines)], isInDrawing: true).prominent(),
         ]
     }
 
-    /// It has no tiles, so that the player stays on the first screen.
+    /// The dashboard has no tiles, so that the run's playback below it is visible without scrolling.
     private func dashboard(above drawing: Report.Drawing?) -> Dashboard {
         var dashboard = Dashboard(tone: .down, verdict: downtimeSummary, explanation: [ending])
         if result.recovered { dashboard.tone = result.missing.isEmpty ? .neutral : .warn }
@@ -76,39 +77,40 @@ struct TimelinePage {
         return .story(playback, headline: headline.text)
     }
 
-    private func column(_ text: String?) -> String {
-        (text ?? "") + String(repeating: " ", count: max(0, width - (text ?? "").count))
+    private func paddedName(_ text: String?) -> String {
+        (text ?? "") + String(repeating: " ", count: max(0, nameWidth - (text ?? "").count))
     }
 
-    private var before: [String] {
-        result.before.map { "\(column($0.who))  \($0.line ?? "?")" }
+    private var initialNodeLines: [String] {
+        result.before.map { "\(paddedName($0.who))  \($0.line ?? "?")" }
     }
 
     /// Above this many servers, identical observations are merged into one line.
     private static let maxUnmergedServers = 12
 
-    private var story: [String] {
+    private var eventLines: [String] {
         let events = result.story
-        let areMany = result.before.count > Self.maxUnmergedServers
-        let lines = areMany ? StoryLines.merged(events) : events.map(StoryLines.line)
+        let mergesObservations = result.before.count > Self.maxUnmergedServers
+        let lines = mergesObservations ? StoryLines.merged(events) : events.map(StoryLines.line)
         let times = lines.map { Digits.fixed($0.time / 1e3, 3) }
-        let widest = times.map(\.count).max() ?? 0
+        let timeWidth = times.map(\.count).max() ?? 0
         return zip(times, lines).flatMap { time, line in
-            let clock = String(repeating: " ", count: widest - time.count) + time
+            let clock = String(repeating: " ", count: timeWidth - time.count) + time
             // Changes of CLUSTER NODES are indented past the time, the server's name and their separators.
-            let indent = String(repeating: " ", count: widest + width + 7)
+            let separatorsWidth = 7
+            let indent = String(repeating: " ", count: timeWidth + nameWidth + separatorsWidth)
             let changes = line.changes.flatMap { change in
                 [("-", change.before), ("+", change.after)].compactMap { sign, text in
                     text.isEmpty ? nil : "\(indent)\(sign) \(text)"
                 }
             }
-            return ["\(clock) s  \(column(line.who))  \(line.phrase)"] + changes
+            return ["\(clock) s  \(paddedName(line.who))  \(line.phrase)"] + changes
         }
     }
 
     private var keyLoss: String? { result.shardsEmptied.map { "All keys of \(Phrase.count($0, "shard")) are lost." } }
 
-    private static let maxMissing = 4
+    private static let maxListedProblems = 4
 
     private var ending: String {
         let end = result.horizon.map { "At the end of the simulated \(Amounts.setting($0))," } ?? "At the end,"
@@ -116,15 +118,17 @@ struct TimelinePage {
             return "\(end) the cluster has not recovered\(result.obstacle.map { ": \($0)" } ?? "")."
         }
         let state = "every slot accepts writes and every running server reports cluster_state:ok"
-        let missing = result.missing
-        if missing.isEmpty { return "\(end) \(state)." }
-        if missing.count <= Self.maxMissing { return "\(end) \(state), but \(missing.joined(separator: "; "))." }
-        let named = missing.prefix(Self.maxMissing - 1).joined(separator: "; ")
-        return "\(end) \(state), but \(named); and \(missing.count - Self.maxMissing + 1) more like these."
+        let problems = result.missing
+        if problems.isEmpty { return "\(end) \(state)." }
+        if problems.count <= Self.maxListedProblems {
+            return "\(end) \(state), but \(problems.joined(separator: "; "))."
+        }
+        let named = problems.prefix(Self.maxListedProblems - 1).joined(separator: "; ")
+        return "\(end) \(state), but \(named); and \(problems.count - Self.maxListedProblems + 1) more like these."
     }
 
-    /// Nil if there is only one worker or host.
-    private var nextLoss: String? {
+    /// A sentence on the workers whose loss would be fatal after this run; nil if there is only one worker or host.
+    private var nextLossWarning: String? {
         (result.scene?.machines.count ?? 0) > 1 ? ResidualRiskText.nextLoss(result.fatalMachines ?? []) : nil
     }
 

@@ -11,8 +11,9 @@ struct Tornado {
 
     private struct Setting {
         var name: String
-        /// Differences of the mean in s with their intervals; nil if that end was not run.
+        /// The change of the mean downtime, in seconds, with the lower value; nil if that was not simulated.
         var low: Chart.Bar?
+        /// The same with the higher value.
         var high: Chart.Bar?
         var cells: [String]
     }
@@ -25,42 +26,43 @@ struct Tornado {
         }
     }
 
-    private func bar(_ end: SensitivityTable.Effect?) -> Chart.Bar? {
-        Chart.Bar(end?.difference, within: end?.interval, scale: 1e-3)
+    private func bar(_ effect: SensitivityTable.Effect?) -> Chart.Bar? {
+        Chart.Bar(effect?.difference, within: effect?.interval, scale: 1e-3)
     }
 
-    private func cells(_ end: SensitivityTable.Effect?) -> [String] {
-        guard let end, let difference = end.difference else { return ["-", "-"] }
-        return [end.value, Amounts.change(difference, end.interval)]
+    private func cells(_ effect: SensitivityTable.Effect?) -> [String] {
+        guard let effect, let difference = effect.difference else { return ["-", "-"] }
+        return [effect.value, Amounts.change(difference, effect.interval)]
     }
 
     var figure: Report.Picture? {
         let settings = settings
         let drawn = Array(settings.prefix(Tornado.maxChartRows))
         guard !drawn.isEmpty else { return nil }
-        var low: [Chart.Box] = []
-        var high: [Chart.Box] = []
+        var loweredBoxes: [Chart.Box] = []
+        var raisedBoxes: [Chart.Box] = []
         var intervals: [Chart.Bar] = []
         for (index, setting) in drawn.enumerated() {
             let row = Double(drawn.count - index)
             for (bar, isHigh) in [(setting.low, false), (setting.high, true)] {
                 guard var bar else { continue }
                 // Both bars may be on the same side of zero, so each gets half of the row.
-                let y = isHigh ? row...(row + 0.32) : (row - 0.32)...row
+                let barHeight = 0.32
+                let y = isHigh ? row...(row + barHeight) : (row - barHeight)...row
                 let box = Chart.Box(x: min(0, bar.value)...max(0, bar.value), y: y)
-                if isHigh { high.append(box) } else { low.append(box) }
+                if isHigh { raisedBoxes.append(box) } else { loweredBoxes.append(box) }
                 bar.at = (y.lowerBound + y.upperBound) / 2
                 intervals.append(bar)
             }
         }
         return Report.Picture(
             title: "Effect of each estimate on the mean downtime",
-            description: "The largest effect is first. \(describe(settings))",
+            description: "The largest effect is first. \(largestEffectSentence(settings))",
             chart: .rows(
                 drawn.reversed().map { Tornado.short($0.name) }, x: Chart.Axis("change in mean downtime, s"),
                 marks: [
-                    .boxes(low, .first, faint: false, name: "half, or boolean flipped"),
-                    .boxes(high, .second, faint: false, name: "double"),
+                    .boxes(loweredBoxes, .first, faint: false, name: "half, or boolean flipped"),
+                    .boxes(raisedBoxes, .second, faint: false, name: "double"),
                     .horizontalBars(intervals, .text, name: "95 % intervals"),
                 ]),
             numbers: Report.Table(
@@ -74,9 +76,9 @@ struct Tornado {
     private var textFallback: [Report.Block] {
         let rows = sensitivity.settings.prefix(Tornado.maxTextRows).map { setting in
             [setting.setting]
-                + [setting.low, setting.high].flatMap { end -> [String] in
-                    guard let end, let change = end.difference else { return ["", ""] }
-                    return [end.value, (change < 0 ? "-" : "+") + Amounts.duration(change.magnitude)]
+                + [setting.low, setting.high].flatMap { effect -> [String] in
+                    guard let effect, let change = effect.difference else { return ["", ""] }
+                    return [effect.value, (change < 0 ? "-" : "+") + Amounts.duration(change.magnitude)]
                 }
         }
         let count = Phrase.count(sensitivity.replications, "run")
@@ -94,12 +96,13 @@ struct Tornado {
         name.hasPrefix("environment.") ? String(name.dropFirst("environment.".count)) : name
     }
 
-    private func describe(_ settings: [Setting]) -> String {
+    private func largestEffectSentence(_ settings: [Setting]) -> String {
         guard let first = settings.first else { return "" }
         let ends = [first.low, first.high].compactMap(\.self)
-        guard let most = ends.max(by: { $0.value.magnitude < $1.value.magnitude }) else { return "" }
-        if most.low <= 0, most.high >= 0 { return "No estimate has a significant effect." }
-        let change = Amounts.duration(most.value.magnitude * 1e3)
-        return "\(first.name) has the largest effect: \(change) \(most.value > 0 ? "longer" : "shorter")."
+        guard let largest = ends.max(by: { $0.value.magnitude < $1.value.magnitude }) else { return "" }
+        let intervalIncludesZero = largest.low <= 0 && largest.high >= 0
+        if intervalIncludesZero { return "No estimate has a significant effect." }
+        let change = Amounts.duration(largest.value.magnitude * 1e3)
+        return "\(first.name) has the largest effect: \(change) \(largest.value > 0 ? "longer" : "shorter")."
     }
 }

@@ -6,10 +6,11 @@ struct TradeoffPage {
     let result: TradeoffResult
     let room: Report.Room
 
+    /// One node timeout, prepared for the chart. Its times are in seconds, whereas the result has ms.
     private struct Point {
-        /// In seconds, like the downtime.
         var timeout: Double
         var outage: Chart.Bar
+        /// Per month.
         var falseFailovers: Double
     }
 
@@ -26,7 +27,7 @@ struct TradeoffPage {
     var report: Report {
         StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "cluster-node-timeout", question: "What does a shorter cluster-node-timeout gain, and what does it risk?",
-            subject: "cluster-node-timeout of", details: compared,
+            subject: "cluster-node-timeout of", details: comparisonSentences,
             sections: [
                 Report.Section(
                     "Failover downtime versus false failovers",
@@ -36,7 +37,7 @@ struct TradeoffPage {
     }
 
     /// Sentences on the current timeout and on the best trade-off, which is at the knee of the curve.
-    private var compared: [String] {
+    private var comparisonSentences: [String] {
         result.points.filter { $0.timeout == result.modelTimeout || $0.timeout == result.knee }.map { point in
             "With \(TradeoffPage.timeout(point)) the median downtime is "
                 + "\(Amounts.estimate(point.outage.estimate(.p50))), and the monthly rate of false failovers is "
@@ -57,11 +58,13 @@ struct TradeoffPage {
         let positions = points.map {
             Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.lowestDrawnRate))
         }
-        let x = positions.map(\.x)
-        let y = positions.map(\.y)
-        let xAxis = Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05)
+        let downtimes = positions.map(\.x)
+        let rates = positions.map(\.y)
+        // The factors leave a margin around the points.
+        let xAxis = Chart.Axis(
+            "median write downtime, s", low: (downtimes.min() ?? 0) * 0.8, high: (downtimes.max() ?? 1) * 1.05)
         let yAxis = Chart.Axis(
-            "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
+            "false failovers per month", low: (rates.min() ?? 1) / 2, high: (rates.max() ?? 1) * 2, isLogarithmic: true)
         var marks: [Chart.Mark] = [
             .line(positions, .first, dashed: false, name: nil), .points(positions, .first, name: nil),
         ]
@@ -124,8 +127,8 @@ struct TradeoffPage {
 
     /// A rate that rounds to zero is still shown as positive.
     private func rate(_ cause: TradeoffResult.Cause) -> String {
-        let isRounded = cause.eventsPerMonth > 0 && cause.perMonth.interval?.high == 0
-        if isRounded { return Phrase.small(.leastNonzeroMagnitude) }
+        let wasRoundedToZero = cause.eventsPerMonth > 0 && cause.perMonth.interval?.high == 0
+        if wasRoundedToZero { return Phrase.small(.leastNonzeroMagnitude) }
         return room == .narrow ? Phrase.small(cause.perMonth.value ?? .infinity) : Amounts.amount(cause.perMonth)
     }
 

@@ -3,7 +3,7 @@ import Wording
 
 /// The main events of a timeline, chosen so that they fit one screen of 80 columns.
 struct BriefStory {
-    /// The most important first.
+    /// The categories of events, in the order in which they get room on the screen.
     private enum Rank: CaseIterable {
         case fault, writes, role, process, failure, detection, recovery, clusterState, platform, action
     }
@@ -14,14 +14,17 @@ struct BriefStory {
 
     /// The heading and the ending take the rest of the screen.
     private static let maxLines = 18
+    private static let screenWidth: Int = 80
+    private static let minTextWidth: Int = 16
 
-    /// The ranks of observations that several servers share, by their kind. The other kinds are gossip about these.
+    /// The rank of each kind of observation that several servers can share. The kind is the first word of a line's
+    /// `news`. Kinds that are not listed are gossip about these, and are not shown.
     private static let observations: [Substring: Rank] = [
         "failed": .failure, "suspected": .detection, "voteGranted": .recovery, "voteRefused": .action,
         "stateFail": .clusterState, "stateOk": .clusterState, "failCleared": .clusterState,
     ]
 
-    /// A line for several servers also has the time of the last one if that is this much later, in ms.
+    /// In ms. A line that merges several servers also gives the last one's time, if it is at least this much later.
     private static let noticeableDelay = 500.0
 
     private static func clock(_ time: Double) -> String { "\(Digits.fixed(time / 1e3, 3)) s" }
@@ -31,7 +34,7 @@ struct BriefStory {
         let events: [Entry] = StoryLines.merged(result.story).compactMap { line in
             rank(of: line, among: changes).map { (line, $0) }
         }
-        let entries = (events + writes).sorted { $0.line.time < $1.line.time }
+        let entries = (events + downtimeEntries).sorted { $0.line.time < $1.line.time }
         let rows = entries.map { line, _ in
             let others = line.others > 0 ? " +\(line.others)" : ""
             let isSpreadOut = line.others > 0 && line.until - line.time >= Self.noticeableDelay
@@ -39,8 +42,11 @@ struct BriefStory {
             return [Self.clock(line.time), (line.who ?? "") + others, line.text + last]
         }
         // The text wraps in the width that the columns for the time and the server leave.
-        let margin = [0, 1].map { column in 2 + (rows.map { $0[column].count }.max() ?? 0) }.reduce(0, +)
-        let heights = rows.map { Phrase.lines(of: $0[2], width: max(16, 80 - margin)).count }
+        let columnGap = 2
+        let timeWidth = columnGap + (rows.map { $0[0].count }.max() ?? 0)
+        let serverWidth = columnGap + (rows.map { $0[1].count }.max() ?? 0)
+        let textWidth = max(Self.minTextWidth, Self.screenWidth - timeWidth - serverWidth)
+        let heights = rows.map { Phrase.lines(of: $0[2], width: textWidth).count }
         let shown = Self.choose(entries.map(\.rank), heights: heights)
         return Report.Table(header: [], rows: shown.map { rows[$0] }, left: [1, 2])
     }
@@ -78,30 +84,30 @@ struct BriefStory {
     }
 
     /// The moments at which write downtime begins and ends.
-    private var writes: [Entry] {
+    private var downtimeEntries: [Entry] {
         guard let scene = result.scene else { return [] }
-        var down = Set(scene.slots.filter { $0.master == nil }.map(\.slots))
+        var unservedRanges = Set(scene.slots.filter { $0.master == nil }.map(\.slots))
         var entries: [Entry] = []
         // The servers that have started since writes stopped.
-        var starts: [String: Double] = [:]
-        var stopped: Set<String> = []
+        var restartTimes: [String: Double] = [:]
+        var stoppedServers: Set<String> = []
         for change in scene.changes {
             if case .state(let server, let state) = change.event {
                 if state == .down {
-                    stopped.insert(server)
-                } else if stopped.remove(server) != nil {
-                    starts[server] = change.time
+                    stoppedServers.insert(server)
+                } else if stoppedServers.remove(server) != nil {
+                    restartTimes[server] = change.time
                 }
             }
             guard case .slots(let slots, let master, _) = change.event else { continue }
-            let wasServed = down.isEmpty
-            if master == nil { down.insert(slots) } else { down.remove(slots) }
-            guard wasServed != down.isEmpty else { continue }
-            var text = wasServed ? "WRITES STOP, first on slots \(slots)" : "WRITES RESUME on all slots"
-            if let master, let start = starts[master] {
+            let wereAllServed = unservedRanges.isEmpty
+            if master == nil { unservedRanges.insert(slots) } else { unservedRanges.remove(slots) }
+            guard wereAllServed != unservedRanges.isEmpty else { continue }
+            var text = wereAllServed ? "WRITES STOP, first on slots \(slots)" : "WRITES RESUME on all slots"
+            if let master, let start = restartTimes[master] {
                 text += ", last on \(master), which restarted at \(Self.clock(start))"
             }
-            starts.removeAll()
+            restartTimes.removeAll()
             entries.append((StoryLines.Line(time: change.time, who: nil, text: text, changes: []), .writes))
         }
         return entries

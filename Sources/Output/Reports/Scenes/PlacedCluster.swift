@@ -4,6 +4,7 @@ import Wording
 
 /// A placement, and the outcome of losing some workers by the protocol's rules: which replicas are elected, and which
 /// slots are lost.
+/// `AdvicePage` draws its `scene`, in which workers are called machines.
 struct PlacedCluster {
     private(set) var scene = ClusterScene()
     /// With cluster-require-full-coverage, no server accepts writes while some slots have no master.
@@ -17,7 +18,7 @@ struct PlacedCluster {
         needsEverySlot = placement.fullCoverage != false
         for server in servers {
             let machine = server.machine.map { name in
-                scene.machines.firstIndex { $0.name == name } ?? add(name, zones)
+                scene.machines.firstIndex { $0.name == name } ?? addWorker(name, zones)
             }
             scene.servers.append(
                 ClusterScene.Server(
@@ -28,7 +29,8 @@ struct PlacedCluster {
         electMasters()
     }
 
-    private mutating func add(_ machine: String, _ zones: [ZoneLoss]) -> Int {
+    /// Adds a worker to the scene, and returns its index.
+    private mutating func addWorker(_ machine: String, _ zones: [ZoneLoss]) -> Int {
         // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
         let kind = zones.first?.kind
         let zone = zones.first { $0.kind == kind && $0.machines.contains(machine) }
@@ -57,48 +59,52 @@ struct PlacedCluster {
 
     private var masters: [ClusterScene.Server] { scene.servers.filter(\.isMaster) }
     private var votersLeft: Int { masters.count { $0.state == .running } }
-    /// The majority of the original masters; `electMasters` does not change their count.
+    /// The majority of the original masters, each of which has one entry in `scene.slots`.
     private var quorum: Int { Quorum(of: scene.slots.count).size }
 
     /// Assigns a master to each range that can have one.
     private mutating func electMasters() {
         let hasMajority = votersLeft >= quorum
-        for part in scene.slots.indices {
-            let shard = scene.servers.indices.filter { scene.servers[$0].shard == scene.slots[part].shard }
-            let running = shard.filter { scene.servers[$0].state == .running }
+        for rangeIndex in scene.slots.indices {
+            let shardServers = scene.servers.indices.filter { scene.servers[$0].shard == scene.slots[rangeIndex].shard }
+            let running = shardServers.filter { scene.servers[$0].state == .running }
             let master = running.first { scene.servers[$0].isMaster } ?? (hasMajority ? running.first : nil)
             if let master {
                 scene.servers[master].isMaster = true
                 let name = scene.servers[master].name
-                scene.slots[part].master = name.isEmpty ? "has a master" : name
-                scene.slots[part].reply = "OK"
+                scene.slots[rangeIndex].master = name.isEmpty ? "has a master" : name
+                scene.slots[rangeIndex].reply = "OK"
             } else {
-                scene.slots[part].master = nil
-                scene.slots[part].reply = running.isEmpty ? "no copy is left" : "no election"
+                scene.slots[rangeIndex].master = nil
+                scene.slots[rangeIndex].reply = running.isEmpty ? "no copy is left" : "no election"
             }
         }
         let isClusterDown = !hasMajority || (needsEverySlot && !scene.unserved.isEmpty)
         guard isClusterDown else { return }
-        for part in scene.slots.indices where scene.slots[part].master != nil {
-            scene.slots[part].master = nil
-            scene.slots[part].reply = "CLUSTERDOWN"
+        for rangeIndex in scene.slots.indices where scene.slots[rangeIndex].master != nil {
+            scene.slots[rangeIndex].master = nil
+            scene.slots[rangeIndex].reply = "CLUSTERDOWN"
         }
     }
 
     /// The final state of the cluster, in a sentence or two.
     var verdict: String {
-        let left = scene.servers.filter { $0.isMaster && $0.state == .running }.count
-        let gone = scene.slots.filter { range in
+        let runningMasters = scene.servers.filter { $0.isMaster && $0.state == .running }.count
+        let rangesWithoutCopy = scene.slots.filter { range in
             !scene.servers.contains { $0.shard == range.shard && $0.state == .running }
         }
-        let copies = gone.isEmpty ? "" : "Slots \(gone.map(\.range).joined(separator: ", ")) have no copy left. "
-        if left < quorum {
+        let lostRangesSentence =
+            rangesWithoutCopy.isEmpty
+            ? "" : "Slots \(rangesWithoutCopy.map(\.range).joined(separator: ", ")) have no copy left. "
+        if runningMasters < quorum {
             return
-                "\(copies)\(Phrase.count(left, "master")) of \(scene.slots.count) left, but the quorum is "
-                + "\(quorum): no replica is promoted, and no slot accepts writes."
+                "\(lostRangesSentence)\(Phrase.count(runningMasters, "master")) of \(scene.slots.count) left, "
+                + "but the quorum is \(quorum): no replica is promoted, and no slot accepts writes."
         }
-        guard gone.isEmpty else {
-            return needsEverySlot ? "\(copies)The others refuse writes, too (cluster-require-full-coverage)." : copies
+        guard rangesWithoutCopy.isEmpty else {
+            return needsEverySlot
+                ? "\(lostRangesSentence)The others refuse writes, too (cluster-require-full-coverage)."
+                : lostRangesSentence
         }
         return "Every slot accepts writes."
     }

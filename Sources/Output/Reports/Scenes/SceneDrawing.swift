@@ -9,40 +9,41 @@ struct SceneDrawing {
 
     /// A cluster with more servers than this is drawn with smaller boxes.
     private static let fewServers = 24
-    /// With more ranges than this, only colours are legible.
+    /// With more slot ranges than this, only their colours are legible.
     private static let fewRanges = 8
 
-    var markup: String { scene.slots.isEmpty ? domains : "\(domains)\n\(slots)" }
+    var markup: String { scene.slots.isEmpty ? zonesAndWorkers : "\(zonesAndWorkers)\n\(slots)" }
 
     // MARK: Machines
 
-    private var domains: String {
-        let size = scene.servers.count > SceneDrawing.fewServers ? " many" : ""
-        let zones = scene.machines.indices.reduce(into: [String?]()) { zones, machine in
-            if !zones.contains(scene.machines[machine].zone) { zones.append(scene.machines[machine].zone) }
-        }
+    private var zonesAndWorkers: String {
+        let sizeClass = scene.servers.count > SceneDrawing.fewServers ? " many" : ""
+        // In order of first appearance. Nil groups the workers without a zone.
+        var zones: [String?] = []
+        for zone in scene.machines.map(\.zone) where !zones.contains(zone) { zones.append(zone) }
         let boxes = zones.map { zone in
             let machines = scene.machines.indices.filter { scene.machines[$0].zone == zone }.map(machine)
             let row = "<div class=\"machines\">\n\(machines.joined(separator: "\n"))\n</div>"
             guard let zone else { return row }
             return "<div class=\"zone\"><p class=\"zone-name\">\(Markup.escaped(zone))</p>\n\(row)\n</div>"
         }
-        return "<div class=\"places\(size)\">\n\((boxes + [nowhere]).joined(separator: "\n"))\n</div>"
+        return "<div class=\"places\(sizeClass)\">\n\((boxes + [unplacedBox]).joined(separator: "\n"))\n</div>"
     }
 
     private func machine(_ index: Int) -> String {
         let name = scene.machines[index].name
-        let shown = Markup.escaped(Phrase.shortened(name, to: 26))
+        let outage = text("outage", of: .machine(index))
+        let shortName = Markup.escaped(Phrase.shortened(name, to: 26))
         return """
             <div class="machine"\(attributes(.machine(index)))>
-            <p class="machine-name" title="\(Markup.escaped(name))">\(shown) \(text("outage", of: .machine(index)))</p>
+            <p class="machine-name" title="\(Markup.escaped(name))">\(shortName) \(outage)</p>
             \(servers { $0.machine == index })
             </div>
             """
     }
 
     /// Shown only while some pod has no worker.
-    private var nowhere: String {
+    private var unplacedBox: String {
         """
         <div class="machine nowhere"\(attributes(.nowhere))>
         <p class="machine-name">Not placed</p>
@@ -52,8 +53,8 @@ struct SceneDrawing {
     }
 
     private func servers(where isHere: (ClusterScene.Server) -> Bool) -> String {
-        let here = scene.servers.indices.filter { isHere(scene.servers[$0]) }.map(server)
-        return "<ul class=\"servers\">\n\(here.joined(separator: "\n"))\n</ul>"
+        let items = scene.servers.indices.filter { isHere(scene.servers[$0]) }.map(server)
+        return "<ul class=\"servers\">\n\(items.joined(separator: "\n"))\n</ul>"
     }
 
     private func server(_ index: Int) -> String {
@@ -71,7 +72,7 @@ struct SceneDrawing {
     // MARK: Slots
 
     private var slots: String {
-        let size = scene.slots.count > SceneDrawing.fewRanges ? " many" : ""
+        let sizeClass = scene.slots.count > SceneDrawing.fewRanges ? " many" : ""
         let ranges = scene.slots.indices.map { index in
             let part = ScenePart.slots(index)
             let range = Markup.escaped(scene.slots[index].range)
@@ -85,7 +86,7 @@ struct SceneDrawing {
         }
         return """
             <p class="slots-name">Slots, their masters, and the reply that clients get</p>
-            <ul class="slots\(size)">
+            <ul class="slots\(sizeClass)">
             \(ranges.joined(separator: "\n"))
             </ul>
             """
@@ -93,11 +94,13 @@ struct SceneDrawing {
 
     // MARK: Traits
 
+    /// The `data-` attributes with a part's ID and traits, with a leading space.
     func attributes(_ part: ScenePart) -> String {
         let traits = scene.traits(of: part).map { " data-\($0.name)=\"\(Markup.escaped($0.value))\"" }
         return " data-part=\"\(part.id)\"\(traits.joined())"
     }
 
+    /// An element that shows the value of the named trait.
     func text(_ name: String, of part: ScenePart) -> String {
         let value = scene.traits(of: part).first { $0.name == name }?.value ?? ""
         return "<span data-text=\"\(name)\">\(Markup.escaped(value))</span>"

@@ -1,7 +1,8 @@
 import Results
 import Wording
 
-/// An element of the picture.
+/// An element of the cluster's picture on an HTML page. Each number is an index into the matching array of
+/// `ClusterScene`: its workers (`machines`), servers or slot ranges.
 enum ScenePart: Hashable, Sendable {
     case machine(Int)
     /// The area for pods that are not scheduled.
@@ -63,6 +64,8 @@ extension ClusterScene {
         !server.isMaster || slots.isEmpty || slots.contains { $0.shard == server.shard || $0.master == server.name }
     }
 
+    /// How the other servers flag this one, as a keyword for the style sheet: "failed" (FAIL), "suspected" (PFAIL) or
+    /// "well".
     private func opinion(of server: Server) -> String {
         if observers(among: server.failedFor) > 0 { return "failed" }
         return observers(among: server.suspectedBy) > 0 ? "suspected" : "well"
@@ -87,6 +90,7 @@ extension ClusterScene {
         count == 1 ? "PFAIL on 1 server" : "PFAIL on \(count) servers"
     }
 
+    /// Names the servers that the server with this index flags as PFAIL; nil if there are none.
     private func suspicion(of observer: Int) -> String? {
         let suspects = servers.filter { $0.suspectedBy.contains(observer) }
         return suspects.first.map { suspects.count == 1 ? "suspects \($0.name)" : "suspects \(suspects.count) servers" }
@@ -103,10 +107,10 @@ extension ClusterScene {
     }
 
     private var summary: String {
-        let missing = unserved
-        guard !missing.isEmpty else { return "Every slot accepts writes" }
-        return missing.count == slots.count
-            ? "No slot accepts writes" : "\(ClusterScene.displayName(missing.map { slots[$0] }, most: 1)) no writes"
+        let unservedRanges = unserved.map { slots[$0] }
+        if unservedRanges.isEmpty { return "Every slot accepts writes" }
+        if unservedRanges.count == slots.count { return "No slot accepts writes" }
+        return "\(ClusterScene.displayName(unservedRanges, most: 1)) no writes"
     }
 
     /// The subject and verb of a sentence about these slots: "Slots 0-5460 accept", "10,923 slots accept".

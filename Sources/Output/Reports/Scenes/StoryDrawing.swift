@@ -1,4 +1,7 @@
 /// A story (the events of one run) as HTML: a picture with playback controls, and a list that needs no script.
+///
+/// A moment is one step of the playback, and a chapter is a link to a key moment. `StoryScript` finds the elements by
+/// their classes, and reads the changes of each moment from the embedded JSON.
 struct StoryDrawing {
     let playback: StoryPlayback
     /// Distinguishes the stories of one page.
@@ -65,11 +68,11 @@ struct StoryDrawing {
 
     private func moment(_ index: Int) -> String {
         let moment = playback.moments[index]
-        let nodes = moment.lines.flatMap(\.nodes)
+        let nodeChanges = moment.lines.flatMap(\.nodes)
         return """
             <li id="\(id(index))"\(moment.chapter == nil ? "" : " class=\"key\"")>
             <a href="#\(id(index))"><time>\(Markup.escaped(moment.clock))</time></a>
-            \(moment.lines.map(line).joined(separator: "\n"))\(nodes.isEmpty ? "" : "\n\(folded(nodes))")
+            \(moment.lines.map(line).joined(separator: "\n"))\(nodeChanges.isEmpty ? "" : "\n\(folded(nodeChanges))")
             </li>
             """
     }
@@ -79,8 +82,9 @@ struct StoryDrawing {
         return "<p\(line.isFault ? " class=\"fault\"" : "")>\(who)\(Markup.escaped(line.text))</p>"
     }
 
-    private func folded(_ nodes: [StoryPlayback.Change]) -> String {
-        let lines = nodes.flatMap { change in
+    /// The changed lines of CLUSTER NODES, as a collapsed diff.
+    private func folded(_ nodeChanges: [StoryPlayback.Change]) -> String {
+        let lines = nodeChanges.flatMap { change in
             [("del", change.before), ("ins", change.after)].compactMap { element, line in
                 line.isEmpty ? nil : "<\(element)>\(Markup.escaped(line))</\(element)>"
             }
@@ -94,10 +98,11 @@ enum ScriptText {
     /// `cues` has each moment's changes as part, trait and value. `weights` has each moment's display time.
     static func playback(_ playback: StoryPlayback) -> String {
         let cues = playback.moments.map { moment in
-            let cues = moment.cues.map { cue in
-                "[\([cue.part.id, cue.trait.name, cue.trait.value].map(quoted).joined(separator: ","))]"
+            let triples = moment.cues.map { cue -> String in
+                let fields = [cue.part.id, cue.trait.name, cue.trait.value].map(quoted)
+                return "[\(fields.joined(separator: ","))]"
             }
-            return "[\(cues.joined(separator: ","))]"
+            return "[\(triples.joined(separator: ","))]"
         }
         let weights = playback.moments.map { "\($0.weight)" }
         return "{\"weights\":[\(weights.joined(separator: ","))],\"cues\":[\(cues.joined(separator: ",\n"))]}"

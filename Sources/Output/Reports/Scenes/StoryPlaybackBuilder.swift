@@ -2,14 +2,18 @@ import Results
 import Wording
 
 /// Builds the HTML player's moments from a run's events (its story) and the changes to its picture (its scene).
+///
+/// A moment is one step of the playback. It has lines of text, and cues, each of which sets one trait (such as the
+/// role) of one part of the picture (such as a server). Key moments also start a chapter. Times are in ms after the
+/// fault. `playback` applies the changes as it goes, so call it only once.
 struct StoryPlaybackBuilder {
     private let initialLines: [InitialNodeLine]
     private let horizon: Double
-    private let lines: [Double: [StoryEvent]]
+    private let eventsByTime: [Double: [StoryEvent]]
     /// In chronological order.
     private let changes: [SceneChange]
     private var reader: SceneReader
-    private var appliedChanges = 0
+    private var appliedChangeCount = 0
     /// The servers that the previous moment's lines were about.
     private var highlighted: Set<ScenePart> = []
     /// The last state of each part of the picture.
@@ -20,7 +24,7 @@ struct StoryPlaybackBuilder {
         initialLines = before
         self.horizon = horizon
         reader = SceneReader(scene)
-        lines = Dictionary(grouping: story, by: \.time)
+        eventsByTime = Dictionary(grouping: story, by: \.time)
         changes = scene.changes
     }
 
@@ -30,7 +34,7 @@ struct StoryPlaybackBuilder {
     mutating func playback(end: String) -> StoryPlayback {
         let beginning = reader.scene
         let times = times
-        var moments = [before]
+        var moments = [initialMoment]
         for time in times { moments.append(moment(at: time)) }
         moments[moments.count - 1].lines.append(StoryPlayback.Line(text: end))
         moments[moments.count - 1].chapter = StoryChapter(kind: .end, time: horizon, title: "the end")
@@ -39,7 +43,7 @@ struct StoryPlaybackBuilder {
 
     /// The times of story lines, of slots losing or gaining a master, and of the horizon.
     private var times: [Double] {
-        var times = Set(lines.keys).union([horizon])
+        var times = Set(eventsByTime.keys).union([horizon])
         var isServed = Dictionary(
             reader.scene.slots.map { ($0.range, $0.master != nil) }, uniquingKeysWith: { first, _ in first })
         for change in changes {
@@ -54,7 +58,7 @@ struct StoryPlaybackBuilder {
 
     // MARK: Moments
 
-    private var before: StoryPlayback.Moment {
+    private var initialMoment: StoryPlayback.Moment {
         mutating get {
             let nodes = initialLines.map {
                 StoryPlayback.Change(before: "", after: "\($0.who)  \($0.line ?? "not running")")
@@ -66,17 +70,18 @@ struct StoryPlaybackBuilder {
     }
 
     private mutating func moment(at time: Double) -> StoryPlayback.Moment {
-        let unserved = reader.scene.unserved
+        let unservedBefore = reader.scene.unserved
         var touched: Set<ScenePart> = []
-        let first = appliedChanges
-        while appliedChanges < changes.count, changes[appliedChanges].time <= time {
-            touched.formUnion(reader.apply(changes[appliedChanges]))
-            appliedChanges += 1
+        let firstChangeIndex = appliedChangeCount
+        while appliedChangeCount < changes.count, changes[appliedChangeCount].time <= time {
+            touched.formUnion(reader.apply(changes[appliedChangeCount]))
+            appliedChangeCount += 1
         }
-        let eventLines = (lines[time] ?? []).map(StoryPlaybackBuilder.line)
-        let chapter = chapter(eventLines, changes[first..<appliedChanges], unserved: unserved, at: time)
+        let eventLines = (eventsByTime[time] ?? []).map(StoryPlaybackBuilder.line)
+        let chapter = chapter(
+            eventLines, changes[firstChangeIndex..<appliedChangeCount], unserved: unservedBefore, at: time)
         return StoryPlayback.Moment(
-            clock: StoryPlaybackBuilder.clock(time), lines: eventLines + availabilityLines(since: unserved),
+            clock: StoryPlaybackBuilder.clock(time), lines: eventLines + availabilityLines(since: unservedBefore),
             cues: traitCues(touched) + highlightCues(eventLines.compactMap(\.who)), chapter: chapter)
     }
 
@@ -87,21 +92,21 @@ struct StoryPlaybackBuilder {
     }
 
     /// The changes that clients notice and no server reports.
-    private func availabilityLines(since unserved: [Int]) -> [StoryPlayback.Line] {
+    private func availabilityLines(since unservedBefore: [Int]) -> [StoryPlayback.Line] {
         let scene = reader.scene
-        let now = reader.scene.unserved
-        let lost = now.filter { !unserved.contains($0) }
-        let regained = unserved.filter { !now.contains($0) }
+        let unservedNow = reader.scene.unserved
+        let lost = unservedNow.filter { !unservedBefore.contains($0) }
+        let regained = unservedBefore.filter { !unservedNow.contains($0) }
         var texts: [String] = []
         if !lost.isEmpty {
             texts.append(
-                now.count == scene.slots.count
+                unservedNow.count == scene.slots.count
                     ? "No slot accepts writes any more."
                     : "\(ClusterScene.displayName(lost.map { scene.slots[$0] })) no writes any more.")
         }
         if !regained.isEmpty {
             texts.append(
-                now.isEmpty
+                unservedNow.isEmpty
                     ? "Every slot accepts writes again."
                     : "\(ClusterScene.displayName(regained.map { scene.slots[$0] })) writes again.")
         }
@@ -120,8 +125,9 @@ struct StoryPlaybackBuilder {
 
     /// Instructions for the player to update those traits of the given parts that have changed.
     private mutating func traitCues(_ touched: Set<ScenePart>) -> [StoryPlayback.Cue] {
+        guard !touched.isEmpty else { return [] }
         var cues: [StoryPlayback.Cue] = []
-        for part in touched.isEmpty ? [] : parts where touched.contains(part) {
+        for part in parts where touched.contains(part) {
             let old = lastTraits[part] ?? []
             let new = reader.scene.traits(of: part)
             lastTraits[part] = new
@@ -132,11 +138,14 @@ struct StoryPlaybackBuilder {
         return cues
     }
 
+    /// Cues that move the highlight to the named servers.
     private mutating func highlightCues(_ names: [String]) -> [StoryPlayback.Cue] {
-        let now = Set(names.compactMap(reader.server(named:)))
-        defer { highlighted = now }
-        guard now != highlighted else { return [] }
-        return servers.filter { now.contains($0) != highlighted.contains($0) }.map { cue($0, speaks: now.contains($0)) }
+        let mentioned = Set(names.compactMap(reader.server(named:)))
+        defer { highlighted = mentioned }
+        guard mentioned != highlighted else { return [] }
+        return servers.filter { mentioned.contains($0) != highlighted.contains($0) }.map {
+            cue($0, speaks: mentioned.contains($0))
+        }
     }
 
     private func cue(_ server: ScenePart, speaks: Bool) -> StoryPlayback.Cue {
@@ -151,26 +160,27 @@ struct StoryPlaybackBuilder {
     private mutating func chapter(
         _ eventLines: [StoryPlayback.Line], _ changes: ArraySlice<SceneChange>, unserved: [Int], at time: Double
     ) -> StoryChapter? {
-        let now = reader.scene.unserved
+        let unservedNow = reader.scene.unserved
         var promoted: String?
         var opinions: Set<SceneChange.Opinion> = []
         for change in changes {
             if case .role(let server, .master, _) = change.event { promoted = promoted ?? server }
             if case .opinion(_, let opinion, _) = change.event { opinions.insert(opinion) }
         }
+        let isTotalOutage = unservedNow.count > 1 && unservedNow.count == reader.scene.slots.count
         let candidates: [(kind: StoryChapter.Kind, title: String?)] = [
             (.fault, eventLines.contains(where: \.isFault) ? "the fault" : nil),
             (.promotion, promoted.map { "\($0) is master" }),
-            (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot accepts writes" : nil),
+            (.recovery, unservedNow.isEmpty && !unserved.isEmpty ? "every slot accepts writes" : nil),
             (.failure, opinions.contains(.failed) ? "flagged FAIL" : nil),
             (.suspicion, opinions.contains(.suspected) ? "first PFAIL" : nil),
-            (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot accepts writes" : nil),
-            (.loss, now.count > unserved.count ? "slots without a master" : nil),
+            (.blackout, isTotalOutage ? "no slot accepts writes" : nil),
+            (.loss, unservedNow.count > unserved.count ? "slots without a master" : nil),
         ]
         // Only the first occurrence of a kind becomes a chapter, except for faults, promotions and recoveries.
-        let old = pastChapterKinds.subtracting([.fault, .promotion, .recovery])
+        let usedUpKinds = pastChapterKinds.subtracting([.fault, .promotion, .recovery])
         pastChapterKinds.formUnion(candidates.filter { $0.title != nil }.map(\.kind))
-        return candidates.first { $0.title != nil && !old.contains($0.kind) }.map { candidate in
+        return candidates.first { $0.title != nil && !usedUpKinds.contains($0.kind) }.map { candidate in
             StoryChapter(kind: candidate.kind, time: time, title: candidate.title ?? "")
         }
     }

@@ -1,5 +1,11 @@
-/// The script that plays stories. It has no cluster logic: the data says which trait of which part changes at each
-/// moment.
+/// The JavaScript that plays a story (the events of one run) in the HTML of `StoryDrawing`.
+///
+/// It has no cluster logic. For each moment, the embedded JSON has a weight (its relative display time) and cues. A cue
+/// is `[part, trait, value]`, and sets one property of one element of the picture.
+///
+/// In `Player`, `at` is the index of the current moment. `go` applies the cues up to a moment, `tell` updates the
+/// clock, the caption and the lists, and `wait` schedules the next moment. A `look` is the display time for a weight of
+/// 1.
 enum StoryScript {
     static let script = PageScript(
         #"""

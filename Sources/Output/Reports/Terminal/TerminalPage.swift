@@ -3,6 +3,7 @@ import Wording
 /// A report without charts, as text for a terminal or as Markdown. Its assumptions are shortened so that the answer
 /// stays in view.
 package struct TerminalPage {
+    /// The sections to print, in order, with their charts replaced by text.
     private let parts: [Report.Section]
 
     package init(_ report: Report) {
@@ -14,7 +15,7 @@ package struct TerminalPage {
         }
         var sections = [Report.Section("", report.notice)] + opening
         sections += report.sections.filter { !$0.isInOpening }
-        if report.showsAssumptions { sections += TerminalPage.basis(report) }
+        if report.showsAssumptions { sections += TerminalPage.assumptionSections(report) }
         sections += [Report.Section("", report.closing), Report.Section("", report.change)]
         let printable = sections.map { section in
             Report.Section(section.isPlain ? "" : section.heading, section.blocks.flatMap(TerminalPage.textBlocks))
@@ -22,11 +23,11 @@ package struct TerminalPage {
         parts = printable.filter { !$0.blocks.isEmpty }
     }
 
-    private static func basis(_ report: Report) -> [Report.Section] {
-        let guesses = report.assumptions.count(where: \.isGuess)
+    private static func assumptionSections(_ report: Report) -> [Report.Section] {
+        let estimateCount = report.assumptions.count(where: \.isGuess)
         return [
             Report.Section(
-                "Assumptions (\(guesses) \(guesses == 1 ? "estimate" : "estimates"), listed first)",
+                "Assumptions (\(estimateCount) \(estimateCount == 1 ? "estimate" : "estimates"), listed first)",
                 [.table(AssumptionTable.of(report.assumptions))]),
             Report.Section("Not modelled", [.list(report.notModelled)]),
         ]
@@ -53,27 +54,28 @@ package struct TerminalPage {
     ///   - heading: adds the terminal's emphasis to a text.
     package func lines(width: Int, heading: (String) -> String = { $0 }) -> [String] {
         var lines: [String] = []
-        var last: Report.Block?
+        var previousBlock: Report.Block?
         for part in parts {
-            if last != nil { lines.append("") }
+            if previousBlock != nil { lines.append("") }
             if !part.heading.isEmpty { lines.append(heading(part.heading)) }
             for (index, block) in part.blocks.enumerated() {
-                if index > 0, let last, !TerminalPage.areClose(last, block) { lines.append("") }
-                let isUnderHeading = !part.heading.isEmpty || index > 0 && TerminalPage.leads(part.blocks[index - 1])
+                if index > 0, let previousBlock, !TerminalPage.areAdjacent(previousBlock, block) { lines.append("") }
+                let followsLead = index > 0 && TerminalPage.hasLead(part.blocks[index - 1])
+                let isUnderHeading = !part.heading.isEmpty || followsLead
                 lines += Self.lines(of: block, indent: isUnderHeading ? 2 : 0, width: width, heading: heading)
-                last = block
+                previousBlock = block
             }
         }
         return lines
     }
 
-    /// Whether the emphasized part of a line is a heading for the text that follows.
-    private static func leads(_ block: Report.Block) -> Bool {
+    /// Whether the block is a line that starts with emphasized words. Such a line is a heading for the next block.
+    private static func hasLead(_ block: Report.Block) -> Bool {
         if case .line(let lead, _) = block { !lead.isEmpty } else { false }
     }
 
     /// Whether two blocks of a part are printed without a blank line between them.
-    private static func areClose(_ one: Report.Block, _ other: Report.Block) -> Bool {
+    private static func areAdjacent(_ one: Report.Block, _ other: Report.Block) -> Bool {
         switch (one, other) {
         case (.line, .line), (.line, .paragraph), (.paragraph, .line), (.line, .table), (.table, .line): true
         case (.answer, .paragraph), (.answer, .line), (.list, .line), (.answer, .list), (.paragraph, .table): true
@@ -83,19 +85,20 @@ package struct TerminalPage {
 
     private static func lines(of block: Report.Block, indent: Int, width: Int, heading: (String) -> String) -> [String]
     {
-        /// Long lines are hard to read, however wide a terminal is.
-        func wrapped(_ text: String, _ longest: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
+        /// Wraps at the terminal's width or at `maxWidth`, because long lines are hard to read on any terminal.
+        /// `hanging` is the extra indentation of the lines after the first.
+        func wrapped(_ text: String, maxWidth: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
             let inset = indent > 0 ? indent + hanging : 0
-            return Phrase.wrapped(text, width: min(longest, width - inset), indent: indent, hanging: hanging)
+            return Phrase.wrapped(text, width: min(maxWidth, width - inset), indent: indent, hanging: hanging)
         }
         return switch block {
-        case .answer(let text): wrapped(text, 100).map(heading)
+        case .answer(let text): wrapped(text, maxWidth: 100).map(heading)
         case .paragraph(let text): wrapped(text)
         case .line(let lead, let text):
             // A lead is styled, unless the line is too long and has to be wrapped.
             lead.count + text.count <= width
-                ? [(lead.isEmpty ? "" : heading(lead)) + text] : wrapped(lead + text, width)
-        case .list(let items): items.flatMap { wrapped("- \($0)", 106, indent: 2) }
+                ? [(lead.isEmpty ? "" : heading(lead)) + text] : wrapped(lead + text, maxWidth: width)
+        case .list(let items): items.flatMap { wrapped("- \($0)", maxWidth: 106, indent: 2) }
         case .remarks(let remarks):
             remarks.flatMap { remark in
                 wrapped(remark.text, indent: 2)

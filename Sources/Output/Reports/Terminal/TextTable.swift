@@ -13,13 +13,13 @@ extension Report.Table {
         return stacked(indent: indent, width: width)
     }
 
-    /// Nil if the shortened names would be ambiguous.
+    /// The table with its long words shortened; nil if two different words would become the same.
     private var withShortNames: Report.Table? {
         var table = self
-        var names = [String: String]()
+        var shortNamesByWord = [String: String]()
         func short(_ word: Substring) -> String {
             let name = Phrase.shortened(String(word), to: Self.longestName)
-            if name.count < word.count { names[String(word)] = name }
+            if name.count < word.count { shortNamesByWord[String(word)] = name }
             return name
         }
         for row in rows.indices {
@@ -27,23 +27,24 @@ extension Report.Table {
                 cell.split(separator: " ", omittingEmptySubsequences: false).map(short).joined(separator: " ")
             }
         }
-        return Set(names.values).count == names.count ? table : nil
+        return Set(shortNamesByWord.values).count == shortNamesByWord.count ? table : nil
     }
 
     /// Longer words are shortened in the middle, as in "ip-10-0-101-234..internal".
     private static let longestName = 26
 
-    /// Nil if the table is too wide.
+    /// The table's lines with aligned columns; nil if it does not fit even with wrapped cells.
     private func columns(indent: Int, width: Int, narrowest: Int) -> [String]? {
-        let all = (header.isEmpty ? [] : [header]) + rows
-        let count = all.map(\.count).max() ?? 0
-        let columns = (0..<count).map { column in all.filter { column < $0.count }.map { $0[column] } }
+        let allRows = (header.isEmpty ? [] : [header]) + rows
+        let columnCount = allRows.map(\.count).max() ?? 0
+        let columns = (0..<columnCount).map { column in allRows.filter { column < $0.count }.map { $0[column] } }
         var widths = columns.map { cells in cells.map(\.count).max() ?? 0 }
-        let availableWidth = width - indent - 2 * max(0, count - 1)
+        let columnGap = 2
+        let availableWidth = width - indent - columnGap * max(0, columnCount - 1)
         // A word that is longer than its column would push the others aside.
         let longestWords = columns.map { cells in cells.map(Self.longestWord).max() ?? 0 }
         guard Self.narrow(&widths, to: availableWidth, left, longestWords, narrowest: narrowest) else { return nil }
-        return all.flatMap { lines(of: $0, widths, indent: indent) }
+        return allRows.flatMap { lines(of: $0, widths, indent: indent) }
     }
 
     private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }
@@ -52,18 +53,20 @@ extension Report.Table {
     ///
     /// - Parameter longestWords: the length of the longest word of each column.
     private static func narrow(
-        _ widths: inout [Int], to availableWidth: Int, _ left: Set<Int>, _ longestWords: [Int], narrowest: Int
+        _ widths: inout [Int], to availableWidth: Int, _ textColumns: Set<Int>, _ longestWords: [Int], narrowest: Int
     )
         -> Bool
     {
         var excess = widths.reduce(0, +) - availableWidth
         while excess > 0 {
             let shrinkable = widths.indices.filter {
-                left.contains($0) && widths[$0] > max(narrowest, longestWords[$0])
+                textColumns.contains($0) && widths[$0] > max(narrowest, longestWords[$0])
             }
             guard let widest = shrinkable.max(by: { widths[$0] < widths[$1] }) else { return false }
             let secondWidest = shrinkable.filter { $0 != widest }.map { widths[$0] }.max() ?? narrowest
-            let cut = min(excess, max(1, widths[widest] - max(secondWidest, narrowest, longestWords[widest])))
+            // Shrink only to the next widest column, so that wide columns share the loss.
+            let targetWidth = max(secondWidest, narrowest, longestWords[widest])
+            let cut = min(excess, max(1, widths[widest] - targetWidth))
             widths[widest] -= cut
             excess -= cut
         }
@@ -74,7 +77,8 @@ extension Report.Table {
         let cells = row.enumerated().map { column, cell in
             cell.count > widths[column] ? Phrase.wrapped(cell, width: widths[column], hanging: 0) : [cell]
         }
-        return (0..<(cells.map(\.count).max() ?? 0)).map { line in
+        let rowHeight = cells.map(\.count).max() ?? 0
+        return (0..<rowHeight).map { line in
             let parts = cells.enumerated().map { column, lines in
                 let text = line < lines.count ? lines[line] : ""
                 let padding = String(repeating: " ", count: max(0, widths[column] - text.count))

@@ -3,7 +3,11 @@ import Planning
 import SavedText
 
 /// Rewrites the arguments of `what-if`, so that each setting, step and event is one word.
+///
+/// Users may write freely: `with 3 workers` becomes `workers=3`, and `kill master` becomes `kill-master`. `normalised`
+/// splits the arguments, drops filler words, joins words that belong together, and expands short forms.
 struct QuestionWords {
+    /// The names of the model's scenarios, which are valid events too.
     let scenarios: [String]
 
     private static let fillers: Set<String> = ["and", "with", "a", "an", "the", "we", "to", "of", "on", "had", "have"]
@@ -29,17 +33,22 @@ struct QuestionWords {
 
     /// An event with its count, for `kill 2 masters` or `2 workers die`; nil for other words.
     private func countedEvent(_ words: [String]) -> [String]? {
-        guard words.count == 3, let index = words.prefix(2).firstIndex(where: { Int($0) != nil }) else { return nil }
-        let thing = words[index + 1].replacing(/s$/, with: "")
-        let verb = words[index == 0 ? 2 : 0]
+        guard words.count == 3, let numberIndex = words.prefix(2).firstIndex(where: { Int($0) != nil }) else {
+            return nil
+        }
+        let singularNoun = words[numberIndex + 1].replacing(/s$/, with: "")
+        let verb = words[numberIndex == 0 ? 2 : 0]
         // `3 workers drain` is a change and an event.
-        if index == 0, AskedEvent.usual.contains(verb) { return nil }
-        return AskedEvent.name(meantBy: verb + thing, scenarios: scenarios).map { [$0, "count=\(words[index])"] }
+        if numberIndex == 0, AskedEvent.usual.contains(verb) { return nil }
+        return AskedEvent.name(meantBy: verb + singularNoun, scenarios: scenarios).map {
+            [$0, "count=\(words[numberIndex])"]
+        }
     }
 
     /// One argument may have several settings, but the value of a single one may contain spaces and commas.
     private static func parts(of argument: String) -> [String] {
-        let isOneSetting = argument.count { $0 == "=" } == 1 && !argument.prefix { $0 != "=" }.trimmed.contains(" ")
+        let name = argument.prefix { $0 != "=" }.trimmed
+        let isOneSetting = argument.count { $0 == "=" } == 1 && !name.contains(" ")
         if isOneSetting { return [argument.trimmed] }
         // A comma separates words if another NAME= follows it. So do all commas of an argument that has no "=" and does
         // not start like a number, such as `hook,pdb`.
@@ -92,8 +101,9 @@ struct QuestionWords {
         if word.wholeMatch(of: /valkey|(valkey|redis)[:=]?[\d.]+/) != nil {
             return "version=" + word.replacing("=", with: ":")
         }
-        if word.hasPrefix("no-"), !word.contains("=") { return "\(word.dropFirst(3))=none" }
+        if word.hasPrefix("no-"), !word.contains("=") { return "\(word.dropFirst("no-".count))=none" }
         if word == "anti-affinity" { return "anti-affinity=required" }
+        // A step that is switched on, such as `hook=yes`, becomes the ID of the step.
         let parts = word.split(separator: "=").map(String.init)
         guard parts.count == 2, Names.boolean(parts[1]) == true, !isSetting(parts[0], value: parts[1]) else {
             return word
@@ -108,6 +118,7 @@ extension Proposal.Kind {
         "poddisruptionbudget": .disruptionBudget, "addnode": .anotherWorker, "failbackjob": .failback,
     ]
 
+    /// The step whose ID or alias has the same letters as the word.
     init?(meantBy word: String) {
         let letters = Names.letters(of: word)
         guard

@@ -67,7 +67,7 @@ private struct ResultDecoder: Decoder, SingleValueDecodingContainer {
         return value
     }
 
-    /// Nil if the type decodes itself.
+    /// The node as a string, Boolean or number of this type; nil if the type is none of those, and decodes itself.
     private func scalar(of type: Any.Type) throws -> Any? {
         switch type {
         case is String.Type:
@@ -78,6 +78,7 @@ private struct ResultDecoder: Decoder, SingleValueDecodingContainer {
             return flag
         case is Double.Type: return try numeral().value
         case is Numeral.Type: return try numeral()
+        // A random seed needs all 64 bits, so it is parsed from its digits and not through a Double.
         case is UInt64.Type:
             guard let seed = UInt64(try numeral().digits) else { throw mismatch("a whole number") }
             return seed
@@ -98,6 +99,7 @@ private struct ResultDecoder: Decoder, SingleValueDecodingContainer {
 
 private struct ObjectDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
     let parent: ResultDecoder
+    /// The keys in their original order.
     let names: [String]
     let values: [String: JSONValue]
 
@@ -115,6 +117,7 @@ private struct ObjectDecoder<Key: CodingKey>: KeyedDecodingContainerProtocol {
     func decodeNil(forKey key: Key) throws -> Bool { try child(key).decodeNil() }
 
     func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
+        // An `@Inline` field has no key of its own: its fields are in the enclosing object.
         if type is any InlineField.Type { return try Value(from: parent) }
         if !contains(key), let optional = type as? any OptionalField.Type, let absent = optional.absent as? Value {
             return absent
@@ -153,6 +156,7 @@ private struct ListDecoder: UnkeyedDecodingContainer {
 
     mutating func decodeNil() throws -> Bool {
         if try next().decodeNil() { return true }
+        // The protocol requires that an element that is not null stays unread.
         currentIndex -= 1
         return false
     }

@@ -14,6 +14,9 @@ extension JSONValue {
 }
 
 /// One node of the tree that is being encoded. It is its own container for single values and for lists.
+///
+/// Unlike `JSONEncoder`, it keeps the order of fields, supports `@Inline`, and writes nil as null unless the field is
+/// `@OmittedIfNil`.
 private final class ResultEncoder: Encoder, SingleValueEncodingContainer, UnkeyedEncodingContainer {
     private enum Shape {
         case scalar(JSONValue)
@@ -21,6 +24,7 @@ private final class ResultEncoder: Encoder, SingleValueEncodingContainer, Unkeye
     }
 
     private var shape = Shape.object
+    /// The members of an object, or the elements of a list with empty names.
     private var children: [(name: String, node: ResultEncoder)] = []
 
     var codingPath: [any CodingKey] { [] }
@@ -65,6 +69,7 @@ private final class ResultEncoder: Encoder, SingleValueEncodingContainer, Unkeye
         node.shape = .scalar(scalar)
     }
 
+    /// The JSON of a string, number or Boolean; nil for any other value, which encodes itself.
     private static func scalar<Value>(_ value: Value) -> JSONValue? {
         // A cast would look through an Optional, which has to encode itself.
         guard !(Value.self is any OptionalField.Type) else { return nil }
@@ -96,6 +101,7 @@ private struct ObjectEncoder<Key: CodingKey>: KeyedEncodingContainerProtocol {
     func encodeNil(forKey key: Key) { child(key).encodeNil() }
 
     func encode(_ value: some Encodable, forKey key: Key) throws {
+        // An `@Inline` field writes its own fields into the enclosing object.
         if value is any InlineField { return try value.encode(to: node) }
         if let field = value as? any OmittableField, field.isOmitted { return }
         try child(key).encode(value)

@@ -1,3 +1,7 @@
+// The JSON of `rehearse advise`. A loss is fatal if writes do not resume without an operator. A "machine" is a worker
+// or host. The plan is the list of advised changes, and an offer is an optional change outside it. An `@Inline`
+// property has its fields directly in the enclosing JSON object.
+
 /// The single failures that are fatal, and the changes that help.
 package struct AdviseResult: CommandResult {
     package static let format = "rehearse.advise/v1"

@@ -1,3 +1,7 @@
+// The JSON of `rehearse availability`. Failure rates are uncertain, so most figures have a value at the expected rates,
+// and a range over the low and high rates. A loss is fatal if writes stop until an operator acts or the worker is back.
+// The plan is the list of advised fixes. An `@Inline` property has its fields directly in the enclosing JSON object.
+
 /// `rehearse.availability/v1`: a year of failures and maintenance. Counts and minutes are per year.
 package struct AvailabilityResult: CommandResult {
     package static let format = "rehearse.availability/v1"

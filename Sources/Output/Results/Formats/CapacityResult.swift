@@ -1,3 +1,8 @@
+// The JSON of `rehearse capacity`: whether the workload fits, which limits it reaches as it grows, and which resource
+// sizes it needs. `--in` sets the planning period. A child is the process that a server forks for a snapshot or an AOF
+// rewrite. A breaking point is the workload above which a failure is no longer survived. An `@Inline` property has its
+// fields directly in the enclosing JSON object.
+
 /// A sizing. Amounts are in bytes, seconds, bytes per second or fractions, unless a name says otherwise.
 package struct CapacityResult: CommandResult {
     package static let format = "rehearse.capacity/v1"

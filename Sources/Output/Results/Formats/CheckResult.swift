@@ -1,3 +1,7 @@
+// The JSON of `rehearse check`. The model is the cluster as Rehearse has read it from the input files. A finding is a
+// weakness in it, and a `Line` is one fact that was read, assumed or estimated. An `@Inline` property has its fields
+// directly in the enclosing JSON object.
+
 /// The findings on a model, and how its files were interpreted.
 package struct CheckResult: CommandResult {
     package static let format = "rehearse.check/v1"

@@ -1,3 +1,8 @@
+// The JSON of `rehearse clients`. A preset is the simulated behaviour of one client library with certain settings, and
+// its seeds are the addresses to which it first connects. `scenario`, `servers` and `clients` describe the first event
+// that was simulated, `others` the further failures, and `planned` maintenance such as a drain. An `@Inline` property
+// has its fields directly in the enclosing JSON object.
+
 /// The time until applications write again after a fault, by client library.
 package struct ClientsResult: CommandResult {
     package static let format = "rehearse.clients/v1"

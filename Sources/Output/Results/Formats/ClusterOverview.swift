@@ -1,3 +1,7 @@
+// The overview has a line for each event: a failure or a maintenance operation (see ClusterOverview+Event.swift). An
+// event's verdict says whether the cluster survives it, and its status also takes the downtime into account. The plan
+// is the list of advised fixes, each of which is a step.
+
 /// One cluster of an overview. Times are ms.
 package struct ClusterOverview: Codable, Sendable {
     /// The first word of a line in the overview, from best to worst. `unknown` is shown as `?`.

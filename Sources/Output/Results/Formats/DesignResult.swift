@@ -1,3 +1,7 @@
+// A goal is a list of conditions, such as `lose-worker:15s`. For a new cluster the result has `designs`, and for an
+// existing one `changes`. The files of the chosen answer are then checked against the goal, and `gate` has the outcome.
+// An `@Inline` property has its fields directly in the enclosing JSON object.
+
 /// `rehearse.design/v1`: the cheapest new cluster, or the smallest change of an existing one, that meets a goal.
 package struct DesignResult: CommandResult {
     package static let format = "rehearse.design/v1"

@@ -1,3 +1,7 @@
+// Parts of `DiffResult`. The words of a `what-if` question are its command-line arguments, and it has an alternative
+// for each value to try, as in `timeout=1s,2s`. A step is a fix that the planner can make, such as `hook`. The gate is
+// the set of conditions of `--fail-on`.
+
 extension DiffResult {
     /// A row of the table that shows both versions side by side.
     package struct Figure: Codable, Sendable {

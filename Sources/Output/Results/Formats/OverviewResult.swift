@@ -1,3 +1,7 @@
+// The JSON of the overview, which simulates the standard failures and maintenance for each cluster in the input. `Gate`
+// is the outcome of the pass-or-fail conditions of `--fail-on`, and other formats use it too. An `@Inline` property has
+// its fields directly in the enclosing JSON object.
+
 /// `rehearse.overview/v1`: one cluster, or all those of a dump.
 package struct OverviewResult: CommandResult {
     package static let format = "rehearse.overview/v1"
@@ -118,7 +122,8 @@ package struct ResultBasis: Codable, Sendable {
     /// The comparisons of the simulation with real systems.
     @OmittedIfNil package var validation: ResultProvenance.Validation?
 
-    /// Joins those of several results, without duplicates.
+    /// Merges the provenance of several results, without duplicates. The limitations and the validation status are
+    /// those of the first.
     package init(joining all: [ResultProvenance]) {
         guard let first = all.first else { return }
         func distinct<Element>(_ elements: [Element], by key: (Element) -> String) -> [Element] {

@@ -1,3 +1,7 @@
+// The JSON of `rehearse place`. A placement assigns a worker to each pod. The probabilities are exact if all of the
+// scheduler's random choices could be enumerated, and are otherwise estimated from samples. An `@Inline` property has
+// its fields directly in the enclosing JSON object.
+
 /// The placements that the scheduler may choose for the pods, with their probabilities.
 package struct PlaceResult: CommandResult {
     package static let format = "rehearse.place/v1"

@@ -1,3 +1,7 @@
+// One entry of `ReplayResult.recordings`. A recording has the replies of a real cluster during a fault. The same fault
+// is simulated many times, and those runs are the forecast. A transition is one change in one server's view, such as
+// flagging a master as PFAIL. A stage is a step of the failover as a whole.
+
 /// One recording, compared with the simulation. Times are in ms after the fault.
 package struct ReplayedRecording: Codable, Sendable {
     package enum TimeoutSource: String, CaseIterable, Codable, Sendable { case told, set, reckoned, assumed }

@@ -1,3 +1,7 @@
+// Parts of `AvailabilityResult` and of the overview, from simulated years of failures and maintenance. A rate is the
+// yearly frequency of one kind of event, with an expected, a low and a high value. A loss is fatal if writes stop until
+// an operator acts or the worker is back. The plan is the list of advised fixes.
+
 /// A figure at the expected rates, and its extremes over the low and high rates, sampling error included.
 package struct RateRange: Codable, Sendable {
     /// The value at the expected rates.

@@ -1,3 +1,6 @@
+// Parts of `CapacityResult`: the configured and the needed size of each resource, its use as the workload grows, and
+// the memory in use after a worker or zone is lost.
+
 /// One row of the table of sizes. Bytes, cores or a count.
 package struct ResourceSize: Codable, Sendable {
     package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, cores, count }
@@ -19,6 +22,7 @@ package struct ResourceSize: Codable, Sendable {
     /// The reason for the needed size.
     package var reason: String
 
+    /// Whether today's size is known and too small.
     package var isShort: Bool { today.map { needed > $0 } ?? false }
 
     package init(

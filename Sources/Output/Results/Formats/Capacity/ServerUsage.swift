@@ -1,3 +1,6 @@
+// One entry of `CapacityResult.servers`, computed for today's workload. A snapshot is an RDB file, and "table doubling"
+// is the resizing of the hash table of keys.
+
 /// The memory, files and traffic of one server.
 package struct ServerUsage: Codable, Sendable {
     package struct MemoryPart: Codable, Sendable {
