@@ -104,9 +104,9 @@ enum ValueFormat: String {
         switch self {
         case .text: return true
         case .mode:
-            // kubectl reads `0o644` as an octal number, but `Fragment` takes it for a string. Its digits are not
-            // checked.
-            return string.hasPrefix("0o")
+            // kubectl reads `0o644` as an octal number, but `Fragment` takes it for a string.
+            guard string.hasPrefix("0o"), let mode = UInt(string.dropFirst(2), radix: 8) else { return false }
+            return mode <= 0o777
         case .share:
             guard string.hasSuffix("%"), let percent = Int(string.dropLast()) else { return false }
             return (0...100).contains(percent)
