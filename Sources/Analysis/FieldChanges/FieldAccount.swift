@@ -51,7 +51,7 @@ package struct FieldAccount: Sendable {
             let result = versions.classify(directive: name)
             add(
                 "redis.conf", name, result, id: "directive/\(name.replacing(":", with: "/"))",
-                subject: result == .passwordChange ? "the servers' login" : "the directive \(name)")
+                subject: result.changedCredential == .password ? "the servers' login" : "the directive \(name)")
             addFinding(result, of: "redis.conf")
         }
         add(versions.objects.flatMap(\.differences), with: versions.consequences, in: versions)
@@ -97,11 +97,9 @@ package struct FieldAccount: Sendable {
     }
 
     private static func policyID(_ name: String, of fieldClass: FieldClass) -> String {
-        switch fieldClass {
-        case .passwordChange: "password"
-        case .tlsChange: "tls"
-        default: PrintableText.line(of: name).filter { !$0.isWhitespace && !":#\"'".contains($0) }
-        }
+        if let credential = fieldClass.changedCredential { return credential.rawValue }
+        // These characters have a meaning in a policy file.
+        return PrintableText.line(of: name).filter { !$0.isWhitespace && !":#\"'".contains($0) }
     }
 
     private mutating func add(_ object: String, _ path: String, _ result: FieldClass, id: String, subject: String) {
@@ -125,7 +123,9 @@ package struct FieldAccount: Sendable {
     private var notUnderstood: [(entry: Entry, reason: String)] {
         var seen: Set<String> = []
         return entries.compactMap { entry in
-            guard case .notUnderstood(let reason) = entry.fieldClass, seen.insert(entry.id).inserted else { return nil }
+            guard case .notUnderstood(let reason, _) = entry.fieldClass, seen.insert(entry.id).inserted else {
+                return nil
+            }
             return (entry, reason)
         }
     }
@@ -162,7 +162,7 @@ package struct FieldAccount: Sendable {
     /// Why no plan may make the change, as a clause.
     package var obstacleToPlan: String? {
         if let harm = withPlan.failedRollout { return "\(harm.object): \(harm.headline); \(harm.advice)" }
-        if entries.contains(where: { [.passwordChange, .tlsChange].contains($0.fieldClass) }) {
+        if entries.contains(where: { $0.fieldClass.changedCredential != nil }) {
             return "a change of passwords or TLS needs several rollouts; see docs/passwords.md"
         }
         let ids = notUnderstood.map(\.entry.id) + unread.map(\.id)

@@ -5,19 +5,30 @@ import ModelFile
 /// The effect of one field that differs between two versions of the manifests. The associated texts give the reason
 /// as a clause of a message, and never contain a password.
 package enum FieldClass: Equatable, Sendable {
+    /// A part of the login, which no single rollout can change. The raw value is its ID in a policy file.
+    package enum Credential: String, Sendable { case password, tls }
+
     /// The field is part of the model, so the simulations and findings of the two versions show its effect.
     case simulated
     case harmless(String)
-    case notUnderstood(String)
+    case notUnderstood(String, about: Credential? = nil)
     case harmful(Rule, String, advice: String)
 
     static let passwordChange = notUnderstood(
         "a password or its source changes. If the value differs, a plain merge cuts replicas off from their masters "
-            + "until both have restarted, and no password works on all shards meanwhile; see docs/passwords.md")
+            + "until both have restarted, and no password works on all shards meanwhile; see docs/passwords.md",
+        about: .password)
     static let tlsChange = notUnderstood(
         "TLS changes. If old and new servers can't connect, a plain merge leaves the cluster down; "
-            + "see docs/passwords.md")
+            + "see docs/passwords.md",
+        about: .tls)
 
+    var changedCredential: Credential? {
+        guard case .notUnderstood(_, let credential) = self else { return nil }
+        return credential
+    }
+
+    /// Its rank in the list of fields, which begins with the highest.
     var severity: Int {
         switch self {
         case .harmless: 0

@@ -17,6 +17,8 @@ package struct FindingChanges {
         var before = old.findings + SeparationRules.weaker(in: old.model, than: new.model)
         var after = new.findings + SeparationRules.weaker(in: new.model, than: old.model)
         after += FileFormats.unreadableFiles(from: old.model, to: new.model)
+        // One rule can report several things about one object, and only their sentences tell them apart. Both sides
+        // come from this program, so rewording a finding does not change the result.
         // Remove the findings that both versions have, in three passes: identical ones, those that differ only in
         // their numbers or objects, and those about the same object. Rule and severity must always be equal.
         let identities: [(Finding) -> String] = [

@@ -6,8 +6,8 @@ extension ServerSet {
     var movingTag: [Finding] {
         guard !container.image.isEmpty, container.usesLatestTag, ImagePull(of: container) == .always else { return [] }
         return [
-            note(
-                .movingTag,
+            Finding(
+                .movingTag, .note, object,
                 "image \(container.image) has no fixed tag: each start contacts the registry, fails while the registry "
                     + "is down, and may run another version",
                 advice: tagAdvice)

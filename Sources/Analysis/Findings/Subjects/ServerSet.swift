@@ -39,9 +39,8 @@ struct ServerSet {
         }
     }
 
-    /// A note on how servers are run. It counts as common unless it names this set's image.
+    /// A note on how servers are run that applies to nearly every cluster.
     func note(_ rule: Rule, _ sentence: String, advice: String) -> Finding {
-        let isOfImage = !container.image.isEmpty && sentence.contains(container.image)
-        return Finding(rule, .note, object, sentence, advice: advice, isCommon: !isOfImage)
+        Finding(rule, .note, object, sentence, advice: advice, isCommon: true)
     }
 }

@@ -47,8 +47,7 @@ struct PlacedPods: ClusterStage {
         let placedCount = nodes.count { $0 != nil }
         guard placedCount > 0 else { return }
         let down = DownPods(manifests, roster, deployment.containers)
-        let pending = down.pods.filter { $0.why == "Pending" }.map(\.number)
-        let missing = nodes.indices.filter { nodes[$0] == nil && !pending.contains($0) }
+        let missing = nodes.indices.filter { nodes[$0] == nil && !down.pending.contains($0) }
         if !missing.isEmpty, file.isResized {
             return notes.assume(
                 "placement", "the placement in the files is for a different cluster size; the scheduler places the pods"

@@ -9,6 +9,8 @@ package struct DownPods {
     package private(set) var pods: [(number: Int, why: String)] = []
     /// Pods whose server runs and fails its readiness probe.
     package private(set) var notReady: [Int] = []
+    /// The down pods that wait for the scheduler to give them a worker.
+    package private(set) var pending: [Int] = []
     private let roster: PodRoster
 
     package init(_ manifests: ManifestSet, _ roster: PodRoster, _ containers: [Container]) {
@@ -20,7 +22,10 @@ package struct DownPods {
             let name = roster.name(of: number)
             guard let pod = objects[name], let source = documents[name], let status = source["status"] else { continue }
             let container = containers[roster.seats[number].set].name
-            if let why = Self.reason(pod, status, container, unreadyNodes) {
+            if pod.phase == .pending, (pod.nodeName ?? "").isEmpty {
+                pending.append(number)
+                pods.append((number, "Pending"))
+            } else if let why = Self.reason(pod, status, container, unreadyNodes) {
                 pods.append((number, why))
             } else if source["metadata"]?["deletionTimestamp"]?.text?.contains("T") == true {
                 // The "T" tells a timestamp from an explicit null.
@@ -38,6 +43,7 @@ package struct DownPods {
 
     package mutating func forget(_ numbers: Set<Int>) {
         pods.removeAll { numbers.contains($0.number) }
+        pending.removeAll(where: numbers.contains)
         notReady.removeAll(where: numbers.contains)
     }
 
@@ -49,7 +55,7 @@ package struct DownPods {
         _ pod: Pod, _ status: YAMLNode, _ container: String, _ unreadyNodes: [KubernetesNode]
     ) -> String? {
         if pod.isFinished { return PrintableText.line(of: status["reason"]?.text ?? status["phase"]?.text ?? "ended") }
-        guard let name = pod.nodeName, !name.isEmpty else { return pod.phase == .pending ? "Pending" : nil }
+        guard let name = pod.nodeName, !name.isEmpty else { return nil }
         if unreadyNodes.contains(where: { $0.name == name }) { return "\(name) is not Ready" }
         if let state = Self.status(of: container, in: status)?["state"] {
             let ended = state["waiting"] ?? state["terminated"]
