@@ -1,4 +1,3 @@
-import Alternatives
 import Dataset
 import DiscreteEvent
 import Foundation
@@ -9,6 +8,8 @@ import RedisCluster
 import ScratchModels
 import SystemModel
 import Testing
+
+@testable import Alternatives
 
 @Suite("Each word gives the same end state as editing the files by hand")
 struct HandEditTests {
@@ -163,6 +164,18 @@ struct HandEditTests {
             AlternativeReader.read(ModelInput([path], overrides: [example.testDescription])).withDataset)
         #expect(byWord != today)
         for (part, state) in byHand { #expect(byWord[part] == state, "\(part)") }
+    }
+
+    /// The first matching word wins, so a name that is taken would silently edit something else.
+    @Test func noTwoWordsShareAName() {
+        var owners: [String: String] = [:]
+        for word in Word.all {
+            for name in [word.name] + word.aliases {
+                let spelling = name.lowercased().filter { $0.isLetter || $0.isNumber }
+                #expect(owners[spelling, default: word.name] == word.name, "\(name) is taken")
+                owners[spelling] = word.name
+            }
+        }
     }
 
     @Test func everyWordHasACase() {

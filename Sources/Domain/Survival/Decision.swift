@@ -158,8 +158,21 @@ extension ClusterState {
     private func isCertain(_ harm: Harm, of fault: Fault) -> Bool {
         // Settings decide these harms.
         if hasUnknownConfiguration, [.writesRefused, .keysLost, .storageLost].contains(harm) { return false }
-        if case .master = fault { return knowsRoles || areServersAlike }
-        if fault == .restartAll || fault == .loseNFS { return true }
+        switch fault {
+        case .master:
+            return knowsRoles || areServersAlike
+        case .restartAll, .loseNFS:
+            // These hit every server, whatever its role and worker.
+            return true
+        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone:
+            return isCertain(harm, afterLossOfWorkers: fault)
+        case .drain, .upgrade, .spotInterruption, .rollingRestart, .restartInTurn, .storageStall:
+            // Only a simulation finds the harms of these: see `harm(of:in:)`.
+            return false
+        }
+    }
+
+    private func isCertain(_ harm: Harm, afterLossOfWorkers fault: Fault) -> Bool {
         if knowsPlacement {
             return knowsRoles || losesWholeShard(fault) || (harm == .noQuorum && hasTooFewDomains(for: fault))
         }

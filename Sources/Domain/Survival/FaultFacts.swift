@@ -23,6 +23,8 @@ package struct FaultFacts: Sendable {
         package static let takesServers = Traits(rawValue: 128)
         /// It replaces every pod in turn, so its runs are long.
         package static let visitsEveryPod = Traits(rawValue: 256)
+        /// One master's process ends without warning, and loses the data that was only in its memory.
+        package static let killsMaster = Traits(rawValue: 512)
     }
 
     /// Together they describe any event of this kind: "a worker", "is drained".
@@ -62,8 +64,8 @@ extension FaultKind {
             FaultFacts("a spot worker", "is reclaimed", [eviction, .takesServers], cost: 5, rate: .spotInterruption)
         case .deletePod: FaultFacts("a master's pod", "is deleted", stop, cost: 1)
         case .freeze: FaultFacts("a master", "hangs", loss, cost: 9)
-        case .crash: FaultFacts("a master", "crashes", .takesServers, cost: 10)
-        case .outOfMemory: FaultFacts("a master", "is OOM-killed", .needsKubernetes, cost: 11)
+        case .crash: FaultFacts("a master", "crashes", [.killsMaster, .takesServers], cost: 10)
+        case .outOfMemory: FaultFacts("a master", "is OOM-killed", [.killsMaster, .needsKubernetes], cost: 11)
         }
     }
 
@@ -75,6 +77,7 @@ extension FaultKind {
     package var sumsHandovers: Bool { facts.traits.contains(.sumsHandovers) }
     package var evictsPods: Bool { facts.traits.contains(.evictsPods) }
     package var takesServers: Bool { facts.traits.contains(.takesServers) }
+    package var killsMaster: Bool { facts.traits.contains(.killsMaster) }
     package var visitsEveryPod: Bool { facts.traits.contains(.visitsEveryPod) }
 
     package static let quickestFirst: [FaultKind] = allCases.sorted { $0.facts.relativeCost < $1.facts.relativeCost }

@@ -33,6 +33,7 @@ package struct FixTraits: Sendable {
     /// Permanent losses whose effect depends on where the servers run, such as that of a worker or zone.
     private static let losses: [FaultKind] = FaultKind.quickestFirst.filter { $0.isLasting && $0.dependsOnPlacement }
     private static let evictions: [FaultKind] = FaultKind.allCases.filter(\.evictsPods)
+    private static let crashes: [FaultKind] = FaultKind.allCases.filter(\.killsMaster)
     /// Planned events, in which pods stop gracefully.
     private static let stops: [FaultKind] =
         FaultKind.quickestFirst.filter { $0.isPlanned && !$0.evictsPods } + evictions
@@ -58,10 +59,13 @@ package struct FixTraits: Sendable {
         let losses = Self.losses
         let evictions = Self.evictions
         let stops = Self.stops
+        let crashes = Self.crashes
+        // The events that only a failover ends quickly.
+        let failovers: [FaultKind] = losses + [.freeze] + crashes
         self =
             switch kind {
             case .connection: Self(layout: "repair", .repair, cures: FaultKind.allCases)
-            case .anotherReplica: Self(layout: "add-replica", cures: losses + [.freeze, .crash, .outOfMemory] + stops)
+            case .anotherReplica: Self(layout: "add-replica", cures: failovers + stops)
             case .anotherWorker: Self(layout: "add-worker", cures: losses + evictions)
             case .spareWorker: Self(layout: "spare-worker", cures: evictions)
             case .shardSpread: Self(layout: "shard-spread", cures: losses + evictions)
@@ -72,9 +76,9 @@ package struct FixTraits: Sendable {
             case .replicasElsewhere: Self(layout: "replicate", .roles, cures: losses + evictions)
             case .mastersElsewhere: Self(layout: "failover", .roles, cures: losses + evictions)
             case .safeRoles: Self(layout: "roles", .roles, cures: losses + evictions)
-            case .ownClaims: Self(layout: "claims", .repair, cures: stops + [.restartAll, .crash, .outOfMemory])
+            case .ownClaims: Self(layout: "claims", .repair, cures: stops + [.restartAll] + crashes)
             case .nodeTimeout:
-                Self("node-timeout", .variant, cures: losses + [.freeze, .crash, .outOfMemory], affects: nil)
+                Self("node-timeout", .variant, cures: failovers, affects: nil)
             case .minReplicas: Self("min-replicas", .offer, cures: losses + [.freeze] + stops, affects: nil)
             case .lazyFlush: Self("lazy-flush", .setting, cures: stops, affects: nil)
             case .shutdownFailover: Self("shutdown-failover", .setting, cures: stops, affects: stops + [.restartAll])
@@ -86,11 +90,11 @@ package struct FixTraits: Sendable {
             case .rejoin: Self("rejoin", .setting, cures: [.restartAll] + evictions, affects: [.restartAll] + evictions)
             case .announceAddress: Self("announce-ip", .alongRestart, cures: [], affects: [])
             case .moreProcessor:
-                Self("more-cpu", .variant, cures: [.crash, .outOfMemory, .restartAll, .deletePod], affects: nil)
+                Self("more-cpu", .variant, cures: crashes + [.restartAll, .deletePod], affects: nil)
             case .failback: Self("failback", .setting, cures: [], affects: [])
             case .moreMemory: Self("sizes", .setting, cures: FaultKind.allCases, affects: nil)
             case .appendOnly:
-                Self("aof", .variant, cures: [.crash, .outOfMemory, .restartAll], affects: nil)
+                Self("aof", .variant, cures: crashes + [.restartAll], affects: nil)
             }
     }
 }

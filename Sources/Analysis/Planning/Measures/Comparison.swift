@@ -83,7 +83,7 @@ struct Comparison {
         case .crash where hasPods: ("a master that crashes", "all is well again after a master crashes", nil)
         case .freeze where hasPods: ("a master that hangs", "all is well again after a master hangs", "master")
         case .freeze: ("a dead master", "all is well again after a master dies", "master")
-        default: nil
+        case .crash, .outOfMemory, .spotInterruption, .storageStall, .loseNFS: nil
         }
     }
 

@@ -67,13 +67,13 @@ package struct EventGrouping {
     private func phrase(_ faults: [Fault], _ worst: FaultResult, total: Int, isLast: Bool) -> String {
         switch faults[0] {
         case .restartAll: return "all pods restart at once"
-        case .rollingRestart: return "rolling restart (total)"
+        case .rollingRestart, .restartInTurn: return "rolling restart (total)"
         case .upgrade: return "workers are upgraded (total)"
         case .storageStall: return "NFS hangs for 30 s"
         case .loseNFS: return "the NFS server dies"
         case .master(let what, _): return phrase(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return phrase(domain.kind, "dies", faults, total: total, isLast: isLast)
-        default:
+        case .loseWorker, .loseWorkerOfMaster, .loseUnknownZone, .drain, .spotInterruption:
             let noun = isKubernetes ? "worker" : "host"
             let verb = worst.kind.facts.verb
             guard state.situations.isKnown || total == 1 else {

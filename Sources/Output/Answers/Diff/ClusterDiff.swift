@@ -69,9 +69,9 @@ struct ClusterDiff {
         changes = events.changes
         figures = DiffFigures(old: old.overview, new: new.overview)
         year = YearChange.figures(from: old, to: new)
-        if old.overview.predates(new.overview) || new.overview.predates(old.overview) {
+        for event in old.overview.eventsAdded(by: new.overview) + new.overview.eventsAdded(by: old.overview) {
             year = []
-            notes.append("lose-nfs and the year are not compared: the saved overview predates lose-nfs. Save it again.")
+            notes.append("\(event) and the year are not compared: the saved overview predates \(event). Save it again.")
         }
         guard let before = old.loaded, let after = new.loaded else {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
@@ -202,7 +202,7 @@ extension DiffResult.Field {
             switch entry.fieldClass {
             case .simulated: (.simulated, "the forecasts and the checks cover it")
             case .harmless(let reason): (.harmless, reason)
-            case .notUnderstood(let reason): (.notUnderstood, reason)
+            case .notUnderstood(let reason, _): (.notUnderstood, reason)
             case .harmful(_, let reason, _): (.harmful, reason)
             }
         self.init(object: entry.object, path: entry.path, class: kind, reason: reason)
