@@ -7,7 +7,7 @@ import PackageDescription
 /// The targets of each folder under Sources.
 let layers: [String: [String]] = [
     "Foundations": [
-        "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML",
+        "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON",
         "Wording", "OperatingSystem",
     ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording"],
@@ -121,8 +121,6 @@ let package = Package(
         system("CYAML", "yaml-0.1", from: "libyaml-dev"),
         // libevent: a small HTTP server.
         system("CEvent", "libevent_openssl", from: "libevent-dev"),
-        // Parses YAML and JSON into trees with source positions, within size limits.
-        optimised("YAML", ["CYAML"]),
         // The names, units and meanings of a run's results. Imports nothing.
         optimised("Quantities"),
         // Formats numbers and Markdown, the same way for the terminal and for reports. Imports nothing.
@@ -162,17 +160,17 @@ let package = Package(
         optimised(
             "Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
-        optimised("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
+        optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
         optimised("ContainerScripts", ["Kubernetes", "SavedText"]),
         // The parts that all readers share: fields, units, notes and findings.
         module("InputFields", ["SavedText", "SystemModel"]),
         // Reads the texts of Redis: redis.conf, CLUSTER NODES, INFO and CONFIG GET.
         optimised(
-            "RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel", "YAML"]),
+            "RedisText", ["ContainerScripts", "InputFields", "RedisCluster", "SavedText", "SystemModel"]),
         // Decodes Kubernetes objects, expands operators' resources, and lays manifests over a dump.
         module(
-            "Manifests", ["InputFields", "Kubernetes", "RedisCluster", "SavedText", "SystemModel", "Wording", "YAML"]),
+            "Manifests", ["InputFields", "Kubernetes", "RedisCluster", "SavedText", "SystemModel", "Wording"]),
         // Reads environment.yaml, demand.yaml and `--set`.
         module(
             "Settings",
@@ -185,7 +183,7 @@ let package = Package(
             "ModelSources",
             [
                 "ContainerScripts", "InputFields", "Kubernetes", "Manifests", "OperatingSystem", "RedisCluster",
-                "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel", "YAML",
+                "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel",
             ]),
         // Finds the workloads that run servers, and how their pods configure, start, probe and stop them.
         module(
@@ -193,7 +191,6 @@ let package = Package(
             [
                 "ContainerScripts", "Indirection", "InputFields", "Kubernetes", "Manifests", "ModelSources",
                 "RedisCluster", "RedisText", "Rollouts", "Runbook", "SavedText", "Settings", "SystemModel", "Wording",
-                "YAML",
             ]),
         // Assembles a SystemModel from these readers, or reports diagnostics.
         module(
@@ -413,7 +410,7 @@ let package = Package(
             [
                 "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "OperatingSystem", "Recording",
                 "RedisClient",
-                "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
+                "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording",
             ]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
         // command `apply` imports it.

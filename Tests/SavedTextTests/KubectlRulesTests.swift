@@ -1,5 +1,4 @@
 import Testing
-import YAML
 
 @testable import SavedText
 
@@ -47,9 +46,10 @@ struct KubectlRulesTests {
         let text = "metadata: {managedFields: \(nested)}\n"
         let unread = YAMLSkippedKeys(
             everywhere: ["metadata": ["managedFields"]], inItems: [:], ofKind: "Pod", without: [], text)
+        let limits = YAMLLimits(depth: 100, values: 1000, documents: 1)
         let problem = #expect(throws: YAMLProblem.self) {
-            try YAMLParser.documents(of: text, YAMLLimits(depth: 100, values: 1000, documents: 1), leavingOut: unread)
+            try YAMLParser.read(EditedText(text, path: "a.yaml"), limits, leavingOut: unread) { _ in false }
         }
-        #expect(problem?.what == .depth)
+        #expect(problem?.cause == .depth)
     }
 }

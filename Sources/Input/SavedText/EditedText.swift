@@ -6,8 +6,12 @@ struct EditedText {
     private var edits: [[Int: ColumnMap]] = []
 
     init(_ file: SourceFile) {
-        path = file.path
-        text = file.text
+        self.init(file.text, path: file.path)
+    }
+
+    init(_ text: String, path: String) {
+        self.path = path
+        self.text = text
     }
 
     var lines: [Substring] { SourceFile.lines(of: text) }

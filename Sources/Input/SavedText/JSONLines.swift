@@ -1,5 +1,3 @@
-import YAML
-
 /// Handles JSON extensions that YAML can't parse: comments with slashes, and concatenated objects.
 struct JSONLines {
     // The scanner's state at the end of the previous line.

@@ -1,5 +1,3 @@
-import YAML
-
 /// JSON escapes characters beyond U+FFFF, mostly emoji, as surrogate pairs: `\ud83d\ude80`. YAML needs one escape each.
 enum SurrogatePairs {
     static func mayBe(in text: String) -> Bool {

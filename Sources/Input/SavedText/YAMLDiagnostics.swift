@@ -1,17 +1,15 @@
-import YAML
-
 /// Turns the parser's errors into diagnostics.
 enum YAMLDiagnostics {
     static func diagnostic(of problem: YAMLProblem, in file: EditedText) -> Diagnostic {
-        let location = file.location(line: problem.position.line, column: problem.position.column)
+        let location = problem.location
         func fault(_ what: String, _ why: String, _ instead: String) -> Diagnostic {
             Diagnostic(at: location, what, why, instead: instead)
         }
         func tooLarge(_ what: String) -> Diagnostic {
             fault(what, "that exceeds the limit for input files", "keep only the objects that Redis needs")
         }
-        switch problem.what {
-        case .syntax(let phrase): return syntax(phrase, at: problem.position, in: file)
+        switch problem.cause {
+        case .syntax(let phrase, let line): return syntax(phrase, at: location, line: line, in: file)
         case .invalidCharacter(let byte):
             return Diagnostic(
                 at: SourceFile.location(ofByte: byte, in: file.text.utf8, path: file.path),
@@ -45,15 +43,16 @@ enum YAMLDiagnostics {
         }
     }
 
-    private static func syntax(_ problem: String, at mark: YAMLValue.Position, in file: EditedText) -> Diagnostic {
-        let location = file.location(line: max(1, mark.line), column: max(1, mark.column))
-        if let column = tabColumn(at: mark, in: file) {
+    private static func syntax(_ problem: String, at location: InputLocation, line: Int, in file: EditedText)
+        -> Diagnostic
+    {
+        if let column = tabColumn(ofLine: line, in: file) {
             return Diagnostic(
-                at: file.location(line: max(1, mark.line), column: column), "a tab in the indentation",
+                at: file.location(line: line, column: column), "a tab in the indentation",
                 "YAML must be indented with spaces", instead: "replace the tab with spaces")
         }
         let explanation = explanation(for: problem)
-        if missing.contains(where: problem.contains), let end = end(of: file), mark.line >= end {
+        if missing.contains(where: problem.contains), let end = end(of: file), line >= end {
             return Diagnostic(
                 at: file.location(line: end, column: 1), "not YAML", "\(explanation.why), and the text ends here",
                 instead: "\(explanation.instead); or copy the whole text, if it was cut off")
@@ -72,10 +71,10 @@ enum YAMLDiagnostics {
     }
 
     /// The column of a tab in the leading white space of the line where the parser gave up.
-    private static func tabColumn(at mark: YAMLValue.Position, in file: EditedText) -> Int? {
-        let lines = file.text.split(separator: "\n", maxSplits: mark.line, omittingEmptySubsequences: false)
-        guard mark.line >= 1, mark.line <= lines.count else { return nil }
-        let indentation = lines[mark.line - 1].prefix { $0 == " " || $0 == "\t" }
+    private static func tabColumn(ofLine line: Int, in file: EditedText) -> Int? {
+        let lines = file.text.split(separator: "\n", maxSplits: line, omittingEmptySubsequences: false)
+        guard line >= 1, line <= lines.count else { return nil }
+        let indentation = lines[line - 1].prefix { $0 == " " || $0 == "\t" }
         guard let tab = indentation.firstIndex(of: "\t") else { return nil }
         return indentation.distance(from: indentation.startIndex, to: tab) + 1
     }

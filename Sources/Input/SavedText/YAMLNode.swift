@@ -1,5 +1,3 @@
-import YAML
-
 /// One value of a YAML or JSON document, with its source location. Anchors are expanded and merge keys applied.
 package struct YAMLNode: Sendable {
     package enum Content: Sendable {
@@ -60,7 +58,6 @@ package struct YAMLNode: Sendable {
     /// The value under a key of a mapping.
     package subscript(key: String) -> YAMLNode? {
         guard case .mapping(let entries) = content else { return nil }
-        // A plain loop: closures are slow in unoptimised builds, and this runs for every object.
         for index in entries.indices where entries[index].key == key { return entries[index].value }
         return nil
     }
@@ -92,27 +89,6 @@ extension YAMLNode {
         case (.sequence(let one), .sequence(let two)):
             one.count == two.count && zip(one, two).allSatisfy { $0.hasSameContent(as: $1) }
         default: false
-        }
-    }
-}
-
-extension YAMLNode {
-    /// Wraps a parsed value, adding its locations in the file.
-    init(_ value: YAMLValue, in file: EditedText) {
-        location = file.location(line: value.position.line, column: value.position.column)
-        switch value.content {
-        case .scalar(let text, .plain): content = .scalar(text, .plain)
-        case .scalar(let text, .quoted): content = .scalar(text, .quoted)
-        case .scalar(let text, .block): content = .scalar(text, .block)
-        case .sequence(let elements): content = .sequence(elements.map { YAMLNode($0, in: file) })
-        case .mapping(let entries):
-            content = .mapping(
-                entries.map { entry in
-                    Entry(
-                        key: entry.key,
-                        keyLocation: file.location(line: entry.position.line, column: entry.position.column),
-                        value: YAMLNode(entry.value, in: file))
-                })
         }
     }
 }

@@ -1,5 +1,3 @@
-package import YAML
-
 /// Reads the documents of a YAML or JSON file into trees with source locations. Resource use is bounded for any input.
 package enum YAMLReader {
     /// The nesting limit, which is deeper than any real manifest.
@@ -42,23 +40,23 @@ package enum YAMLReader {
     ) throws(Diagnostic) -> [YAMLNode] {
         let limits = YAMLLimits(depth: depthLimit, values: nodeLimit - nodes, documents: documentLimit)
         do {
-            let values = try YAMLParser.documents(
-                of: text.text, limits, leavingOut: unread(text.text), isForKubectl: isKubernetesObject)
-            nodes += values.reduce(0) { $0 + $1.count }
-            var documents = values.map { YAMLNode($0, in: text) }
-            for key in values.flatMap(\.ignoredKeys).prefix(ignoredKeyLimit) {
-                attach(warning(about: key, in: text), to: &documents)
+            let parsed = try YAMLParser.read(
+                text, limits, leavingOut: unread(text.text), isForKubectl: isKubernetesObject)
+            nodes += parsed.valueCount
+            var documents = parsed.documents
+            for key in parsed.ignoredKeys.prefix(ignoredKeyLimit) {
+                attach(warning(about: key), to: &documents)
             }
             return documents
         } catch {
             // The caller sees that the limit is exceeded, and reads no further files.
-            if case .values = error.what { nodes = nodeLimit + 1 }
+            if case .values = error.cause { nodes = nodeLimit + 1 }
             throw YAMLDiagnostics.diagnostic(of: error, in: text)
         }
     }
 
     /// Kubernetes objects may repeat a key, because kubectl allows that. In all other documents it is an error.
-    private static func isKubernetesObject(_ document: YAMLValue) -> Bool {
+    private static func isKubernetesObject(_ document: YAMLNode) -> Bool {
         if case .sequence(let elements) = document.content { return elements.contains(where: isKubernetesObject) }
         guard case .mapping(let entries) = document.content else { return false }
         func text(_ key: String) -> String? {
@@ -70,8 +68,8 @@ package enum YAMLReader {
         return !["environment", "demand", "scenario", "experiment"].contains(kind)
     }
 
-    private static func warning(about ignored: YAMLValue.IgnoredKey, in text: EditedText) -> Diagnostic {
-        let location = text.location(line: ignored.position.line, column: ignored.position.column)
+    private static func warning(about ignored: IgnoredKey) -> Diagnostic {
+        let location = ignored.location
         let key = "the key \"\(YAMLNode.shortened(ignored.key))\""
         if ignored.losesToMerge {
             return Diagnostic(

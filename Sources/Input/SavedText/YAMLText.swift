@@ -1,5 +1,3 @@
-import YAML
-
 /// Normalises the text of a saved or pasted YAML or JSON file to the characters that the parser expects.
 enum YAMLText {
     static func of(_ file: SourceFile) -> (text: EditedText, replacements: [LookalikeCharacters.Replacement]) {

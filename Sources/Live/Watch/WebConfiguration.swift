@@ -1,6 +1,6 @@
 import FoundationEssentials
+import SavedText
 import StatusServer
-import YAML
 
 /// `--web.config.file`: the supported subset of the Prometheus exporter format. Other keys are rejected, because
 /// ignoring them could change who has access.
@@ -16,12 +16,13 @@ package struct WebConfiguration {
             throw Failure(description: "\(path): can't be read")
         }
         var access = StatusAccess()
-        let documents: [YAMLValue]
+        let documents: [YAMLNode]
         do {
-            documents = try YAMLParser.documents(of: text, YAMLLimits(depth: 8, values: 10_000, documents: 1))
+            documents = try YAMLParser.documents(
+                of: text, path: path, YAMLLimits(depth: 8, values: 10_000, documents: 1))
         } catch {
             throw Failure(
-                description: "\(path):\(error.position.line):\(error.position.column): this is not valid YAML")
+                description: "\(error.location): this is not valid YAML")
         }
         guard let root = documents.first, !isEmpty(root) else {
             throw Failure(
@@ -39,12 +40,12 @@ package struct WebConfiguration {
         return access
     }
 
-    private func isEmpty(_ value: YAMLValue) -> Bool {
+    private func isEmpty(_ value: YAMLNode) -> Bool {
         if case .scalar("", .plain) = value.content { true } else { false }
     }
 
     /// The message never repeats the value, which may be a password.
-    private func hash(of user: YAMLValue.Entry) throws -> String {
+    private func hash(of user: YAMLNode.Entry) throws -> String {
         let text = try value(of: user)
         guard StatusAccess.isHash(text) else {
             throw fault(
@@ -55,7 +56,7 @@ package struct WebConfiguration {
         return text
     }
 
-    private func tls(_ section: YAMLValue.Entry) throws -> StatusAccess.TLS {
+    private func tls(_ section: YAMLNode.Entry) throws -> StatusAccess.TLS {
         var fields: [String: String] = [:]
         let known = ["cert_file", "key_file", "client_ca_file", "client_auth_type", "min_version"]
         for entry in try entries(section.value) {
@@ -89,27 +90,27 @@ package struct WebConfiguration {
         file.hasPrefix("/") ? file : URL(filePath: path).deletingLastPathComponent().appending(path: file).path
     }
 
-    private func entries(_ value: YAMLValue) throws -> [YAMLValue.Entry] {
+    private func entries(_ value: YAMLNode) throws -> [YAMLNode.Entry] {
         switch value.content {
         case .mapping(let entries): return entries
         case .scalar("", .plain): return []
         default:
-            throw Failure(description: "\(path):\(value.position.line):\(value.position.column): expected a mapping")
+            throw Failure(description: "\(value.location): expected a mapping")
         }
     }
 
-    private func value(of entry: YAMLValue.Entry) throws -> String {
+    private func value(of entry: YAMLNode.Entry) throws -> String {
         guard case .scalar(let text, _) = entry.value.content, !text.isEmpty else {
             throw fault(entry, "\(entry.key): expected a string")
         }
         return text
     }
 
-    private func unknown(_ entry: YAMLValue.Entry, _ known: String) -> Failure {
+    private func unknown(_ entry: YAMLNode.Entry, _ known: String) -> Failure {
         fault(entry, "\(entry.key) is not supported; the supported keys are \(known)")
     }
 
-    private func fault(_ entry: YAMLValue.Entry, _ what: String) -> Failure {
-        Failure(description: "\(path):\(entry.position.line):\(entry.position.column): \(what)")
+    private func fault(_ entry: YAMLNode.Entry, _ what: String) -> Failure {
+        Failure(description: "\(entry.keyLocation): \(what)")
     }
 }

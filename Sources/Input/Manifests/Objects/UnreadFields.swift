@@ -1,5 +1,4 @@
 package import SavedText
-import YAML
 
 extension YAMLReader {
     /// The documents of a file that may be a listing of a whole namespace.

@@ -1,6 +1,5 @@
 import RedisCluster
 import SavedText
-import YAML
 
 /// Files that were concatenated by `cat` and piped in. Without `---` between them, the next file's first keys appear
 /// twice in one mapping.

@@ -1,5 +1,4 @@
 package import SavedText
-import YAML
 
 /// A source of manifests that must be rendered first: a Helm chart, a kustomization, a template.
 package struct UnrenderedManifests {

@@ -3,7 +3,6 @@ import Kubernetes
 import Manifests
 import Runbook
 import SavedText
-import YAML
 
 /// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
 ///

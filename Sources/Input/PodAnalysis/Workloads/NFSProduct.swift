@@ -1,4 +1,4 @@
-import YAML
+import SavedText
 
 /// Recognises the managed and highly available NFS services, which outlive the failure of a host.
 package enum NFSProduct {

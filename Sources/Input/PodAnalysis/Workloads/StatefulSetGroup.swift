@@ -1,7 +1,6 @@
 import Kubernetes
 import Manifests
 import SavedText
-import YAML
 
 /// Finds the StatefulSets that run one Redis Cluster together, as operators create them: one for the masters and one
 /// for the replicas, or one for each shard.

@@ -1,5 +1,4 @@
 import SavedText
-import YAML
 
 /// Recovers the lines of CLUSTER NODES from a copy that is numbered, bulleted, in a table, CSV, or wrapped at any
 /// width. It first looks for a whole node in each line. If other lines remain, it tries joining them as wrapped text.

@@ -1,6 +1,5 @@
 import FoundationEssentials
 package import SavedText
-import YAML
 
 /// The lines of CLUSTER NODES in pasted text: below a prompt, in a JSON string with `\n`, in a table, or from several
 /// nodes in a row.

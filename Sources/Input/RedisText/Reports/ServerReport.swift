@@ -2,7 +2,6 @@ import InputFields
 package import RedisCluster
 package import SavedText
 package import SystemModel
-import YAML
 
 /// One server's answers to INFO, CONFIG GET and CLUSTER NODES, as far as the model uses them. Pasted output of INFO or
 /// CONFIG GET is a partial report.

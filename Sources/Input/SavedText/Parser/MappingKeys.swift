@@ -1,8 +1,16 @@
+/// A written key whose value kubectl ignores, because the key is set again later in its mapping.
+struct IgnoredKey {
+    let key: String
+    let location: InputLocation
+    /// The later value comes from a merge key.
+    let losesToMerge: Bool
+}
+
 /// The entries of one mapping as they are written, with its merge keys and repeated keys.
 struct MappingKeys {
-    private var written: [YAMLValue.Entry] = []
+    private var written: [YAMLNode.Entry] = []
     /// The entries under each `<<`, and the number of written entries before it.
-    private var merges: [(position: Int, entries: [YAMLValue.Entry])] = []
+    private var merges: [(position: Int, entries: [YAMLNode.Entry])] = []
     /// Filled only for large mappings: small ones are searched linearly.
     private var seen: Set<String> = []
     private var hasRepeatedKey = false
@@ -20,17 +28,17 @@ struct MappingKeys {
         return isNew
     }
 
-    mutating func add(_ entry: YAMLValue.Entry) { written.append(entry) }
+    mutating func add(_ entry: YAMLNode.Entry) { written.append(entry) }
 
     /// Adds `<<: *base` or `<<: [*first, *second]`, where the first mapping wins.
-    mutating func merge(_ value: YAMLValue) throws(YAMLProblem) {
+    mutating func merge(_ value: YAMLNode) throws(YAMLProblem) {
         var mappings = [value]
         if case .sequence(let elements) = value.content { mappings = elements }
-        var entries: [YAMLValue.Entry] = []
+        var entries: [YAMLNode.Entry] = []
         var keys: Set<String> = []
         for mapping in mappings {
             guard case .mapping(let more) = mapping.content else {
-                throw YAMLProblem(what: .merge, position: mapping.position)
+                throw YAMLProblem(cause: .merge, location: mapping.location)
             }
             entries += more.filter { keys.insert($0.key).inserted }
         }
@@ -38,7 +46,7 @@ struct MappingKeys {
     }
 
     /// By the specification: a written key wins over a merged one.
-    var standardEntries: [YAMLValue.Entry] {
+    var standardEntries: [YAMLNode.Entry] {
         guard !merges.isEmpty else { return written }
         var keys = Set(written.map(\.key))
         return written + merges.flatMap(\.entries).filter { keys.insert($0.key).inserted }
@@ -46,10 +54,10 @@ struct MappingKeys {
 
     /// As kubectl reads it: the last value of a key wins, whether it is written or merged. Also returns the written
     /// entries that lose.
-    var kubectlEntries: (entries: [YAMLValue.Entry], ignored: [YAMLValue.IgnoredKey]) {
-        var kept: [YAMLValue.Entry] = []
-        var merged: [YAMLValue.Entry] = []
-        var ignored: [YAMLValue.IgnoredKey] = []
+    var kubectlEntries: (entries: [YAMLNode.Entry], ignored: [IgnoredKey]) {
+        var kept: [YAMLNode.Entry] = []
+        var merged: [YAMLNode.Entry] = []
+        var ignored: [IgnoredKey] = []
         var isWinnerMerged: [String: Bool] = [:]
         var pending = merges
         // Walk backwards, so that the first value found for a key is the one that wins.
@@ -64,7 +72,7 @@ struct MappingKeys {
             guard index > 0 else { break }
             let entry = written[index - 1]
             if let isMerged = isWinnerMerged[entry.key] {
-                ignored.append(YAMLValue.IgnoredKey(key: entry.key, position: entry.position, losesToMerge: isMerged))
+                ignored.append(IgnoredKey(key: entry.key, location: entry.keyLocation, losesToMerge: isMerged))
             } else {
                 isWinnerMerged[entry.key] = false
                 kept.append(entry)
