@@ -26,7 +26,7 @@ package struct DesignManifests {
 
     /// - Parameters:
     ///   - design: nil gives six pods without sizes.
-    ///   - directives: they replace those of the same name.
+    ///   - directives: lines of redis.conf, which replace the defaults of the same name.
     package func text(of design: ClusterDesign?, directives: [(name: String, value: String)]) -> String {
         let defaults: [(name: String, value: String)] = [
             ("cluster-enabled", "yes"), ("dir", "/data"), ("appendonly", "yes"), ("save", "\"\""),
@@ -38,7 +38,7 @@ package struct DesignManifests {
         ]
         return Fragment.file(of: [
             object("v1", "ConfigMap", "data", ["redis.conf": .script(lines)]),
-            object("v1", "Service", "spec", service), object("apps/v1", "StatefulSet", "spec", set(design)),
+            object("v1", "Service", "spec", service), object("apps/v1", "StatefulSet", "spec", statefulSetSpec(design)),
         ])
     }
 
@@ -51,8 +51,8 @@ package struct DesignManifests {
         ]
     }
 
-    private func set(_ design: ClusterDesign?) -> Fragment {
-        // The user of the official images.
+    private func statefulSetSpec(_ design: ClusterDesign?) -> Fragment {
+        // 999 is the user and group ID of the official images.
         let security: Fragment = [
             "runAsNonRoot": .plain("true"), "runAsUser": 999, "runAsGroup": 999, "fsGroup": 999,
             "seccompProfile": ["type": "RuntimeDefault"],
@@ -100,13 +100,14 @@ extension ClusterDesign {
     package static func quantity(_ bytes: Double) -> String { size(bytes, units: ("Gi", "Mi")) }
 
     private static func size(_ bytes: Double, units: (large: String, small: String) = ("gb", "mb")) -> String {
-        let mebibytes = Int((bytes / 0x1p20).rounded(.up))
+        let bytesPerMebibyte: Double = 0x1p20
+        let mebibytes = Int((bytes / bytesPerMebibyte).rounded(.up))
         return mebibytes.isMultiple(of: 1024) ? "\(mebibytes / 1024)\(units.large)" : "\(mebibytes)\(units.small)"
     }
 
     package var cpu: String { "\(Int((sizes.cores * 1000).rounded()))m" }
 
-    /// A server without data files still needs a volume for nodes.conf.
+    /// A server without data files still needs a volume for nodes.conf, and gets 1 GiB.
     package var volumeBytes: Double { sizes.volume ?? 0x1p30 }
     package var volume: String { Self.quantity(volumeBytes) }
 
@@ -124,10 +125,10 @@ extension ClusterDesign {
     package func directives(like sample: SystemModel, _ sizing: SizingDirectives) -> [(name: String, value: String)] {
         let lines = [("cluster-node-timeout", "\(nodeTimeout)"), ("maxmemory", Self.size(sizes.maxMemory))]
         guard let backlog = sizes.backlog, let buffer = sizes.replicaBuffer else { return lines }
-        let ownBacklog = Double(sample.conf.replicationBacklogBytes)
-        let limit = "replica \(Self.size(max(buffer, ownBacklog, sizing.replicaBufferHard))) 0 0"
+        let sampleBacklogBytes = Double(sample.conf.replicationBacklogBytes)
+        let limit = "replica \(Self.size(max(buffer, sampleBacklogBytes, sizing.replicaBufferHard))) 0 0"
         return lines + [
-            ("repl-backlog-size", Self.size(max(backlog, ownBacklog))), ("client-output-buffer-limit", limit),
+            ("repl-backlog-size", Self.size(max(backlog, sampleBacklogBytes))), ("client-output-buffer-limit", limit),
             // A replica that moved to another master by itself could end up in that master's zone.
             ("cluster-migration-barrier", "100"),
         ]

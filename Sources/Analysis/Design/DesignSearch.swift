@@ -25,19 +25,22 @@ package struct DesignSearch {
 
     private let space: DesignSpace
     private let goal: Goal
+    /// The node timeouts that the goal allows, the longest first.
     private var timeouts: [Int64] = []
     /// The sum of the servers of all screened designs.
-    private var work = 0
-    /// The index among `rejections` of the first simulated layout with a number of replicas that missed a condition.
+    private var screenedServers = 0
+    /// For each kind of failure, the index in `rejections` of the first layout that failed in that way.
     private var firstMisses: [Miss: Int] = [:]
 
+    /// A kind of failure in simulation. Layouts with the same kind share one rejection.
     private struct Miss: Hashable {
         let replicas: Int
         let condition: String?
         let isUndecided: Bool
     }
 
-    /// After this much work, only the designs with the fewest shards are simulated, and only if the safest one passes.
+    /// Once `screenedServers` exceeds this limit,
+    /// only the designs with the fewest shards are simulated, and only if the safest one passes.
     private static let maxWork = 100
     private static let maxSaferDesigns = 2
 
@@ -50,13 +53,13 @@ package struct DesignSearch {
     /// If the evaluator throws, the search keeps what it has found so far.
     package mutating func run(judge: inout some DesignEvaluator) throws {
         timeouts = space.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
-        let tooLong = space.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
-        obstacle = timeouts.isEmpty ? tooLong : space.tooSmall.last
+        let timeoutRejection = space.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
+        obstacle = timeouts.isEmpty ? timeoutRejection : space.tooSmall.last
         guard !timeouts.isEmpty else { return }
         try findCheapest(in: space.designs, &judge)
         guard let cheapest else { return }
         obstacle = nil
-        rejections += [tooLong, goal.rejectionWithoutFailback(of: cheapest)].compactMap(\.self)
+        rejections += [timeoutRejection, goal.rejectionWithoutFailback(of: cheapest)].compactMap(\.self)
         let candidates = space.designs.drop { $0.layout != cheapest.layout }.filter {
             $0.layout.shards == cheapest.layout.shards && !$0.gains(over: cheapest).isEmpty
                 && goal.rejection(of: $0) == nil
@@ -77,7 +80,7 @@ package struct DesignSearch {
         for design in designs where cheapest == nil {
             var rejection = goal.rejection(of: design)
             if rejection == nil {
-                if work > Self.maxWork, safestPasses == nil, let safest {
+                if screenedServers > Self.maxWork, safestPasses == nil, let safest {
                     obstacle = try screenWithShortestTimeout(safest, &judge)
                     safestPasses = obstacle == nil
                 }
@@ -89,13 +92,13 @@ package struct DesignSearch {
             }
             guard let rejection else { continue }
             if design == safest { obstacle = rejection }
-            note(rejection, of: design)
+            record(rejection, of: design)
         }
         if cheapest == nil, obstacle == nil { obstacle = rejections.last }
     }
 
     /// Each rule is listed once, and so are simulated layouts that fail alike.
-    private mutating func note(_ rejection: Rejection, of design: ClusterDesign) {
+    private mutating func record(_ rejection: Rejection, of design: ClusterDesign) {
         guard !rejections.contains(where: { $0.subject == rejection.subject }) else { return }
         if goal.rejection(of: design) == nil {
             let miss = Miss(
@@ -115,7 +118,7 @@ package struct DesignSearch {
         var lastFailure: (timeout: Int64, shortfall: Shortfall)?
         for timeout in timeouts {
             design.nodeTimeout = timeout
-            work += design.layout.servers
+            screenedServers += design.layout.servers
             guard let shortfall = try judge.screen(design) ?? judge.prove(design) else {
                 cheapest = design
                 if let lastFailure {
@@ -125,10 +128,12 @@ package struct DesignSearch {
                 return nil
             }
             // If the yearly downtime is too high, check once whether even the shortest timeout is enough.
-            let isFirstOfYear = shortfall.cause == .slowYear && lastFailure?.shortfall.cause != .slowYear
+            let newlyMissesYearlyLimit = shortfall.cause == .slowYear && lastFailure?.shortfall.cause != .slowYear
             lastFailure = (timeout, shortfall)
             if shortfall.cause == .other { break }
-            if isFirstOfYear, timeout != timeouts.last, let rejection = try screenWithShortestTimeout(design, &judge) {
+            if newlyMissesYearlyLimit, timeout != timeouts.last,
+                let rejection = try screenWithShortestTimeout(design, &judge)
+            {
                 return rejection
             }
         }
@@ -140,7 +145,7 @@ package struct DesignSearch {
     ) throws -> Rejection? {
         var design = design
         design.nodeTimeout = timeouts.last ?? design.nodeTimeout
-        work += design.layout.servers
+        screenedServers += design.layout.servers
         return try judge.screen(design).map { Rejection(design.layout.summary, $0) }
     }
 }

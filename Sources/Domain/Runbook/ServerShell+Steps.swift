@@ -14,7 +14,7 @@ extension ServerShell {
         redis(replica, "CLUSTER REPLICATE \(id(of: master))")
     }
 
-    /// Makes a replica of a member that is empty, or that follows another replica.
+    /// Makes `server` a replica of `master`. It must be a cluster member that is empty or follows another replica.
     package func attach(_ server: Int, to master: Int) -> Step {
         Step(.attach(server: name(of: server), master: name(of: master)), shown: replicateCommand(server, master))
     }
@@ -69,9 +69,10 @@ extension ServerShell {
 
     /// Sets `maxmemory` to 25 % more than the server uses.
     package func raiseMaxmemory(_ server: Int) -> Step {
-        let needed = redis(server, "INFO memory") + " | awk -F: '/^used_memory:/ {printf \"%.0f\", $2 * 1.25}'"
+        let newLimitCommand = redis(server, "INFO memory") + " | awk -F: '/^used_memory:/ {printf \"%.0f\", $2 * 1.25}'"
         return Step(
-            .raiseMaxmemory(server: name(of: server)), shown: redis(server, "CONFIG SET maxmemory \"$(\(needed))\""))
+            .raiseMaxmemory(server: name(of: server)),
+            shown: redis(server, "CONFIG SET maxmemory \"$(\(newLimitCommand))\""))
     }
 
     /// Finishes the slot migrations that are open.
@@ -94,19 +95,19 @@ extension ServerShell {
     /// old address: CLUSTER NODES looks healthy, but that replica can't take over. CLUSTER REPLICATE resets the
     /// address.
     package var reconnection: [Step] {
-        let all = Array(0..<model.shape.nodes)
-        let meetings = [Step(shown: all.dropFirst().map { meet($0, with: 0) }, planned: [.reconnect])]
+        let servers = Array(0..<model.shape.nodes)
+        let meetings = [Step(shown: servers.dropFirst().map { meet($0, with: 0) }, planned: [.reconnect])]
         guard model.shape.isReplicated else { return meetings }
         let masterID = cli.call("CLUSTER NODES") + " | grep myself | cut -d \" \" -f 4"
         let repair =
             "if \(cli.call("INFO replication")) | grep -q master_link_status:down; then "
             + "\(cli.call("CLUSTER REPLICATE $(\(masterID))")); fi"
         let script = "sh -c \(Phrase.shellQuoted(cli.afterLogin(repair)))"
-        let haveSameContainerName = Set(all.map(containerName)).count == 1
+        let haveSameContainerName = Set(servers.map(containerName)).count == 1
         let loop =
-            "for pod in \(quoted(all.map(target))); do "
+            "for pod in \(quoted(servers.map(target))); do "
             + kubectl("exec", "\"$pod\" -c \(Phrase.shellQuoted(containerName(0))) -- \(script); done")
-        let shown = haveSameContainerName ? [loop] : all.map { exec($0, script) }
+        let shown = haveSameContainerName ? [loop] : servers.map { exec($0, script) }
         return meetings + [
             Step(shown: ["sleep 10"]),
             .hint("repair the replicas that still follow their master's old address"),

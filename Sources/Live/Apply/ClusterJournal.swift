@@ -13,13 +13,13 @@ final class ClusterJournal: Journal {
 
     private let client: KubernetesClient
     private let name: ObjectName
-    /// A plan and its recovery share the lock, but not the record.
+    /// The record's key in the ConfigMap. A plan and its recovery share the lock, but not the record.
     private let key: String
     private let lease: Lease
-    private var object: Fragment?
+    private var configMap: Fragment?
     private let terminal: any ApplyTerminal
     /// The version of the ConfigMap whose lease was seen to end.
-    private var abandoned: String?
+    private var expiredLeaseVersion: String?
 
     init(_ client: KubernetesClient, cluster: String, isRecovery: Bool, terminal: any ApplyTerminal) {
         self.terminal = terminal
@@ -30,32 +30,34 @@ final class ClusterJournal: Journal {
     }
 
     func read() throws(CallFailure) -> ApplyRecord? {
-        object = try client.get(name)
-        if let holder = object?.text("data", "holder"), !holder.isEmpty, try isActive(holder) {
+        configMap = try client.get(name)
+        if let holder = configMap?.text("data", "holder"), !holder.isEmpty, try isActive(holder) {
             throw CallFailure(
                 "another rehearse apply is running on this cluster (\(Lease.displayName(holder))); wait until it has "
                     + "ended", isFinal: true)
         }
-        guard let json = object?.text("data", key), !json.isEmpty else { return nil }
+        guard let json = configMap?.text("data", key), !json.isEmpty else { return nil }
         return try .parse(json, at: location)
     }
 
     /// The clocks of two machines may differ, so another machine's lease ends once it is seen not to be renewed.
     private func isActive(_ holder: String) throws(CallFailure) -> Bool {
-        if let isValid = Lease.isValidOnThisMachine(holder, renewed: object?.text("data", "renewed")) { return isValid }
-        let version = object?.text("metadata", "resourceVersion")
-        guard version != abandoned else { return false }
+        if let isValid = Lease.isValidOnThisMachine(holder, renewed: configMap?.text("data", "renewed")) {
+            return isValid
+        }
+        let version = configMap?.text("metadata", "resourceVersion")
+        guard version != expiredLeaseVersion else { return false }
         terminal.show("waiting up to \(Int(Lease.seconds)) s to see whether \(Lease.displayName(holder)) still runs")
         let deadline = ContinuousClock.now + .seconds(Lease.seconds)
         while .now < deadline {
             if terminal.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
             sleep(2)
-            object = try client.get(name)
-            guard object?.text("metadata", "resourceVersion") == version else {
-                return object?.text("data", "holder")?.isEmpty == false
+            configMap = try client.get(name)
+            guard configMap?.text("metadata", "resourceVersion") == version else {
+                return configMap?.text("data", "holder")?.isEmpty == false
             }
         }
-        abandoned = version
+        expiredLeaseVersion = version
         return false
     }
 
@@ -64,15 +66,15 @@ final class ClusterJournal: Journal {
             "name": .string(String(name.resource.trimmingPrefix("configmap/"))),
             "labels": ["app.kubernetes.io/managed-by": "rehearse"],
         ]
-        var locked = object ?? ["apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata]
+        var locked = configMap ?? ["apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata]
         locked[at: ["data", "holder"]] = .string(Lease.holder)
         locked[at: ["data", "renewed"]] = .string("\(Lease.now)")
         // With the resourceVersion that was read, only one of two runs succeeds.
-        do { try client.run([object == nil ? "create" : "replace", "-f", "-"], input: locked.json) } catch {
+        do { try client.run([configMap == nil ? "create" : "replace", "-f", "-"], input: locked.json) } catch {
             guard error.description.contains(/Conflict|AlreadyExists/) else { throw error }
             throw CallFailure("another rehearse apply has used this cluster in the meantime; run this again")
         }
-        object = locked
+        configMap = locked
         lease.keepRenewing()
     }
 
@@ -81,14 +83,14 @@ final class ClusterJournal: Journal {
     func write(_ record: ApplyRecord?) throws(CallFailure) {
         let json = try record?.json ?? ""
         // Even a failed call may have saved it.
-        object?[at: ["data", key]] = .string(json)
+        configMap?[at: ["data", key]] = .string(json)
         try lease.renew(setting: [key: json])
     }
 
     func unlock() {
         lease.stopRenewing()
-        let isEmpty = ["rollout", "recovery"].allSatisfy { object?.text("data", $0)?.isEmpty ?? true }
-        if isEmpty, (try? lease.renew()) != nil, (try? client.run(["delete", name.resource])) != nil { return }
+        let hasNoRecords = ["rollout", "recovery"].allSatisfy { configMap?.text("data", $0)?.isEmpty ?? true }
+        if hasNoRecords, (try? lease.renew()) != nil, (try? client.run(["delete", name.resource])) != nil { return }
         try? lease.renew(setting: ["holder": ""])
     }
 }
@@ -98,7 +100,7 @@ private final class Lease: Sendable {
     static let seconds: Double = 60
     static var now: Int { Int(Date().timeIntervalSince1970) }
 
-    /// Process IDs are comparable between runs that have the same value.
+    /// Identifies the boot and the PID namespace. Process IDs are comparable only if this value is the same.
     private static let machine: String = {
         let boot = try? OpenFile("/proc/sys/kernel/random/boot_id").read(upTo: 36)
         let namespace = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/ns/pid")
@@ -134,6 +136,7 @@ private final class Lease: Sendable {
         self.name = name
     }
 
+    /// Whether less than half of the lease has passed since its last renewal.
     var isFresh: Bool { Double(Self.now - lastRenewal.load(ordering: .relaxed)) < Self.seconds / 2 }
 
     func renew(setting data: [String: String] = [:]) throws(CallFailure) {

@@ -26,12 +26,13 @@ final class HelmRelease {
     private let client: KubernetesClient
     private let prompts: Prompts
     private let request: ApplyRequest
+    /// How long to wait for Helm, in seconds.
     private var patience: Double { request.patience }
     /// The chart's hooks that an upgrade would run, according to the last rendering.
     private(set) var hooks: [String] = []
     private let name: String
     /// The description that this plan gives its revisions, by which a later run recognises them.
-    private let mark: String
+    private let revisionMark: String
     private var plan: RolloutPlan { folder.plan }
     private var isInstallation: Bool { plan.change?.isInstallation == true }
 
@@ -57,7 +58,7 @@ final class HelmRelease {
         }
         let patches = try? folder.text(of: "\(PostRenderer.folder)/kustomization.yaml")
         let contents = try spec.valuesFiles.map(folder.text) + [folder.id, patches ?? ""]
-        mark = "\(Self.markPrefix) \(SHA256.digits(of: Array(contents.joined().utf8)).prefix(8))"
+        revisionMark = "\(Self.markPrefix) \(SHA256.digits(of: Array(contents.joined().utf8)).prefix(8))"
     }
 
     @discardableResult
@@ -104,7 +105,7 @@ final class HelmRelease {
 
     func hasChange() throws(CallFailure) -> Bool {
         guard let revision = try latest(skippingFailed: true) else { return false }
-        return revision.status == "deployed" && revision.description.hasPrefix(mark)
+        return revision.status == "deployed" && revision.description.hasPrefix(revisionMark)
     }
 
     private func manifest(of revision: Int? = nil) throws(CallFailure) -> String {
@@ -163,16 +164,16 @@ final class HelmRelease {
 
     /// The values of each Secret. They are only compared, in memory.
     private func secrets(in manifest: String) throws(CallFailure) -> [String: [String: Data]] {
-        var found: [String: [String: Data]] = [:]
+        var valuesBySecret: [String: [String: Data]] = [:]
         for object in try client.parse(manifest) where object.text("kind") == "Secret" {
             var values: [String: Data] = [:]
             for entry in object["data"]?.entries ?? [] {
                 values[entry.key] = Data(base64Encoded: entry.value.text ?? "", options: .ignoreUnknownCharacters)
             }
             for entry in object["stringData"]?.entries ?? [] { values[entry.key] = Data((entry.value.text ?? "").utf8) }
-            found[object.objectName.resource] = values
+            valuesBySecret[object.objectName.resource] = values
         }
-        return found
+        return valuesBySecret
     }
 
     /// The manifest that the upgrade would deploy. Throws if it would change a value in a Secret, as a chart that
@@ -205,9 +206,9 @@ final class HelmRelease {
             }
             return object.texts.filter { $0 != "null" }.flatMap { $0.split(whereSeparator: \.isWhitespace) }
         }
-        let plain = try objects(in: rendering(.withoutPlan))
+        let objectsWithoutPlan = try objects(in: rendering(.withoutPlan))
         return try objects(in: deployedManifest()).filter { old in
-            !plain.contains { $0.objectName == old.objectName && content($0) == content(old) }
+            !objectsWithoutPlan.contains { $0.objectName == old.objectName && content($0) == content(old) }
         }.map(\.objectName.resource)
     }
 
@@ -239,19 +240,19 @@ final class HelmRelease {
             try SetRecreation(client: client, resource: set.objectName.resource).delete(live)
         }
         if holding {
-            try runUpgrade(["--description", mark + Self.heldSuffix], .holding(plan.workloads))
+            try runUpgrade(["--description", revisionMark + Self.heldSuffix], .holding(plan.workloads))
         } else {
-            try runUpgrade(["--description", mark], .planned)
+            try runUpgrade(["--description", revisionMark], .planned)
         }
     }
 
     /// Records the chart's own strategy in a second revision, so that a later rollback does not bring OnDelete back. It
     /// is left out if the chart renders another pod template each time, because that would restart the pods.
     func endHold() throws(CallFailure) {
-        guard try latest(skippingFailed: true)?.description == mark + Self.heldSuffix,
+        guard try latest(skippingFailed: true)?.description == revisionMark + Self.heldSuffix,
             try !edits(from: manifest(), to: rendering()).contains(where: \.changesTemplate)
         else { return }
-        try runUpgrade(["--no-hooks", "--description", mark], .planned)
+        try runUpgrade(["--no-hooks", "--description", revisionMark], .planned)
     }
 
     private func postRenderers() throws(CallFailure) -> PostRenderers {
@@ -286,11 +287,11 @@ final class HelmRelease {
     private func isRolledBack(to revision: Int) throws(CallFailure) -> Bool {
         guard let latest = try latest(), latest.number != revision else { return true }
         if latest.status == "deployed", latest.isRollback(to: revision) { return true }
-        let isOwn = latest.status == "failed" ? latest.isRollback : latest.isByRehearse
-        if isOwn { return false }
+        let isFromRehearse = latest.status == "failed" ? latest.isRollback : latest.isByRehearse
+        if isFromRehearse { return false }
         // Somebody else's upgrade is harmless if it has deployed the same objects as this plan's revision.
         let history = try Fragment(json: helm(["history", name, "-o", "json"])).items ?? []
-        let number = history.last { $0.text("description")?.hasPrefix(mark) == true }?.text("revision")
+        let number = history.last { $0.text("description")?.hasPrefix(revisionMark) == true }?.text("revision")
         let planObjects = try client.parse(manifest(of: number.flatMap { Int($0) } ?? revision + 1))
         let now = try client.parse(manifest())
         let isSame = planObjects.allSatisfy { object in

@@ -50,7 +50,9 @@ struct ObjectName: Sendable, Hashable, Codable {
 struct KubernetesClient: Sendable {
     private(set) var options: KubectlOptions
     let namespace: String
+    /// The API server's address, for display.
     let server: String
+    /// The default time limit of a call, in seconds.
     let timeout: Double
 
     static let fieldManager = "rehearse"
@@ -99,8 +101,8 @@ struct KubernetesClient: Sendable {
     {
         let text = try run(arguments + ["-o", "json"], in: namespace, input: input)
         guard !text.isEmpty else { return [] }
-        let found = try Fragment(json: text)
-        return found["items"]?.items ?? [found]
+        let response = try Fragment(json: text)
+        return response["items"]?.items ?? [response]
     }
 
     /// Nil only if the API server says that it does not exist.
@@ -175,8 +177,9 @@ struct KubernetesClient: Sendable {
         let object = try objects(
             ["get", name.resource, "--ignore-not-found", "--show-managed-fields"], in: name.namespace)
         let entries = object.first?[at: ["metadata", "managedFields"]]?.items ?? []
-        let own = entries.indices.reversed().filter { entries[$0]["manager"]?.text == Self.fieldManager }
-        let operations = own.flatMap { index -> [Fragment] in
+        // Descending order keeps the remaining indices valid as entries are removed.
+        let ownedIndices = entries.indices.reversed().filter { entries[$0]["manager"]?.text == Self.fieldManager }
+        let operations = ownedIndices.flatMap { index -> [Fragment] in
             let path = "/metadata/managedFields/\(index)"
             return [
                 ["op": "test", "path": .string("\(path)/manager"), "value": .string(Self.fieldManager)],

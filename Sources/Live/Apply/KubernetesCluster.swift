@@ -9,6 +9,7 @@ final class KubernetesCluster: ServerConnection {
     let client: KubernetesClient
     private let plan: RolloutPlan
     private let target: KubernetesTarget
+    /// The time limit of `redis-cli --cluster`, in seconds.
     private let patience: Double
     private var supportsResize: Bool = false
     /// From the last reading. The pods are keyed by server.
@@ -70,14 +71,16 @@ final class KubernetesCluster: ServerConnection {
 
     // MARK: Reading
 
-    /// Everything but the servers' replies.
+    /// Reads the workloads, the pods and optionally the workers. It sends no command to the servers.
     func read(withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
         workloads = plan.workloads.isEmpty ? [] : try client.objects(["get", "--ignore-not-found"] + plan.workloads)
         let selectors = workloads.map { Self.labels($0[at: ["spec", "selector", "matchLabels"]]) }
-        let common = (selectors.first ?? [:]).filter { label in selectors.allSatisfy { $0[label.key] == label.value } }
+        let sharedLabels = (selectors.first ?? [:]).filter { label in
+            selectors.allSatisfy { $0[label.key] == label.value }
+        }
         // The labels of a missing workload are unknown, and its pods may still run.
         let isWorkloadMissing = workloads.count < plan.workloads.count
-        let selector = isWorkloadMissing ? [] : common.map { "\($0.key)=\($0.value)" }.sorted()
+        let selector = isWorkloadMissing ? [] : sharedLabels.map { "\($0.key)=\($0.value)" }.sorted()
         let all = try client.objects(["get", "pods", "--selector=\(selector.joined(separator: ","))"])
         let servers = plan.servers.map { server in
             let workload = workloads.first { $0.objectName.resource == server.workload }
@@ -102,12 +105,12 @@ final class KubernetesCluster: ServerConnection {
         guard workload?.text("kind") == "Deployment" else {
             return pods.first { $0.text("metadata", "name") == server.name }
         }
-        let own = pods.filter { pod in
+        let deploymentPods = pods.filter { pod in
             let hash = pod.text("metadata", "labels", "pod-template-hash") ?? ""
             return pod.text("metadata", "generateName") == "\(server.name)-\(hash)-"
         }
         func creationTime(_ pod: Fragment) -> String { pod.text("metadata", "creationTimestamp") ?? "" }
-        return own.max { creationTime($0) < creationTime($1) }
+        return deploymentPods.max { creationTime($0) < creationTime($1) }
     }
 
     private static func container(_ name: String?, in list: Fragment?) -> Fragment? {
@@ -254,11 +257,13 @@ final class KubernetesCluster: ServerConnection {
     }
 
     private func begin(_ commands: [[String]], on server: String) throws(CallFailure) -> ExecSession {
-        let open = sessions.removeValue(forKey: server)
+        let cachedSession = sessions.removeValue(forKey: server)
         let arguments = try exec(in: server) + target(of: server).client
         let statuses = pods[server]?[at: ["status", "containerStatuses"]]
         let container = Self.container(containerName(of: server), in: statuses)?.text("containerID")
-        if let open, open.container == container, open.send(commands) { return open }
+        if let cachedSession, cachedSession.container == container, cachedSession.send(commands) {
+            return cachedSession
+        }
         let session = ExecSession(client.start(arguments, input: nil), container: container)
         session.send(commands)
         return session
@@ -305,6 +310,7 @@ final class KubernetesCluster: ServerConnection {
         }
     }
 
+    /// - Parameter json: the update strategy; nil for OnDelete.
     func setStrategy(of workload: String, to json: String?) throws(CallFailure) {
         let strategy = json ?? #"{"type": "OnDelete", "rollingUpdate": null}"#
         try client.patch(ObjectName(resource: workload), #"{"spec": {"updateStrategy": \#(strategy)}}"#)
@@ -335,10 +341,10 @@ final class KubernetesCluster: ServerConnection {
     func isSynced() throws(CallFailure) -> Bool {
         guard !plan.workloads.isEmpty else { return false }
         let objects = try client.objects(["get", "--ignore-not-found", "--show-managed-fields"] + plan.workloads)
-        let marks = objects.flatMap { object in
+        let keysAndManagers = objects.flatMap { object in
             ["labels", "annotations"].flatMap { Self.labels(object[at: ["metadata", $0]]).keys }
                 + (object[at: ["metadata", "managedFields"]]?.items ?? []).compactMap { $0.text("manager") }
         }
-        return marks.contains { $0.hasSuffix(".toolkit.fluxcd.io/name") || $0.hasPrefix("argocd") }
+        return keysAndManagers.contains { $0.hasSuffix(".toolkit.fluxcd.io/name") || $0.hasPrefix("argocd") }
     }
 }

@@ -33,6 +33,7 @@ struct ObjectBackup: Codable {
 /// the new value, and only the words that it removes are saved as text.
 struct FieldBackup: Codable {
     private enum Piece: Codable {
+        /// A run of words in the new value, starting at the word with index `from`.
         case kept(from: Int, count: Int)
         case removed(text: String)
     }
@@ -60,12 +61,12 @@ struct FieldBackup: Codable {
         newDigest = Self.digest(new)
         let newWords = Self.words(new)
         let oldWords = Self.words(old)
-        let positions = Dictionary(grouping: newWords.indices) { newWords[$0] }
+        let positionsInNewValue = Dictionary(grouping: newWords.indices) { newWords[$0] }
         var index = 0
         while index < oldWords.count {
             // The longest run of old words from here on that the new value has too. Trying only 64 positions bounds the
             // time.
-            let runs = (positions[oldWords[index]] ?? []).prefix(64).map { start in
+            let runs = (positionsInNewValue[oldWords[index]] ?? []).prefix(64).map { start in
                 (start: start, count: zip(newWords[start...], oldWords[index...]).prefix(while: ==).count)
             }
             if let run = runs.max(by: { $0.count < $1.count }) {
@@ -86,10 +87,10 @@ struct FieldBackup: Codable {
     /// The object with the old value; nil if somebody else has changed the field since.
     func restored(in object: Fragment) -> Fragment? {
         let current = Self.json(object[at: path])
-        let source = Self.words(current)
+        let currentWords = Self.words(current)
         let old = pieces.map { piece in
             switch piece {
-            case .kept(let from, let count): source.dropFirst(max(0, from)).prefix(max(0, count)).joined()
+            case .kept(let from, let count): currentWords.dropFirst(max(0, from)).prefix(max(0, count)).joined()
             case .removed(let text): text
             }
         }.joined()

@@ -17,10 +17,10 @@ struct ObjectEdit {
         self.old = old
         self.new = new
         guard let old else { return }
-        var kept: [[String]] = []
-        if old.text("kind") == "StatefulSet" { kept = [["spec", "updateStrategy"], ["spec", "replicas"]] }
-        kept += [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]]
-        for path in kept {
+        var preservedPaths: [[String]] = []
+        if old.text("kind") == "StatefulSet" { preservedPaths = [["spec", "updateStrategy"], ["spec", "replicas"]] }
+        preservedPaths += [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]]
+        for path in preservedPaths {
             self.new[at: path] = old[at: path]
         }
     }
@@ -29,6 +29,7 @@ struct ObjectEdit {
 
     var mergePatch: Fragment { MergePatch.difference(old, new) }
 
+    /// Whether nothing changes, apart from kubectl's last-applied annotation.
     var isEmpty: Bool {
         var before = old ?? [:]
         var after = new
@@ -135,11 +136,11 @@ struct PendingEdits {
         }
         let arguments = ["patch", "--local", "-f", "-", "--type", patch.type, "--patch-file", folder.path(patch.file)]
         if isGenerated || change.recreated.contains(patch.resource),
-            let local = try client.objects(arguments, input: live.json).first
+            let locallyPatched = try client.objects(arguments, input: live.json).first
         {
             // A generated ConfigMap may be immutable.
-            if isGenerated { return ObjectEdit(from: live, to: local) }
-            if let edit = try recreating(live, as: local) { return edit }
+            if isGenerated { return ObjectEdit(from: live, to: locallyPatched) }
+            if let edit = try recreating(live, as: locallyPatched) { return edit }
         }
         // The API server drops a field that an operator's CRD lacks, and only warns.
         let options = ["--dry-run=server"] + (patch.isCustomResource ? ["--warnings-as-errors"] : [])
@@ -147,14 +148,14 @@ struct PendingEdits {
         return result.map { ObjectEdit(from: live, to: $0) }
     }
 
-    /// Nil unless the plan recreates this StatefulSet, and has yet to.
+    /// Nil unless the plan recreates this StatefulSet, and has not done so yet.
     private func recreating(_ live: Fragment?, as object: Fragment) throws(CallFailure) -> ObjectEdit? {
         let resource = object.objectName.resource
         guard change.recreated.contains(resource) else { return nil }
         guard let live else {
-            var held = object
-            held[at: ["spec", "updateStrategy"]] = ["type": "OnDelete"]
-            return ObjectEdit(from: nil, to: held)
+            var withOnDelete = object
+            withOnDelete[at: ["spec", "updateStrategy"]] = ["type": "OnDelete"]
+            return ObjectEdit(from: nil, to: withOnDelete)
         }
         guard live.needsRecreation(toBecome: object) else { return nil }
         // A merge would keep the fields that only the live template has, and restart no pod.

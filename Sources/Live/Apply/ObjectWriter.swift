@@ -46,8 +46,9 @@ final class ObjectWriter {
     func checkFingerprints() throws(CallFailure) {
         let byResource = Dictionary(grouping: change.fingerprints, by: \.resource)
         for (resource, planned) in byResource.sorted(by: { $0.key < $1.key }) {
-            let found = try client.get(ObjectName(resource: resource)).map(ObjectChange.Fingerprint.all) ?? []
-            guard let changed = planned.first(where: { !found.contains($0) }) else { continue }
+            let liveFingerprints =
+                try client.get(ObjectName(resource: resource)).map(ObjectChange.Fingerprint.all) ?? []
+            guard let changed = planned.first(where: { !liveFingerprints.contains($0) }) else { continue }
             throw CallFailure(
                 "\(resource) is not as in the plan's input: \(changed.field) differs; make a new plan from the cluster",
                 isFinal: true)
@@ -186,7 +187,7 @@ final class ObjectWriter {
         return nil
     }
 
-    /// The same, including the user's manual edits.
+    /// Like `unwrittenPart`, but also checks the user's manual edits.
     func missingPart() throws(CallFailure) -> String? {
         if let part = try unwrittenPart() { return part }
         for name in plan.workloads where !change.manualMarkers.isEmpty {
@@ -256,7 +257,8 @@ final class ObjectWriter {
         }
     }
 
-    /// New objects go last, because the new pods use them until they are replaced.
+    /// Deletes the objects that the rollout created. This comes last,
+    /// because the new pods use them until they are replaced.
     func finishRevert(_ backup: ObjectBackup) throws(CallFailure) {
         if let edit = try reversals(backup).first {
             throw CallFailure(
@@ -266,8 +268,9 @@ final class ObjectWriter {
         try copies.delete()
         if let revision = backup.helmRevision { try release?.rollBack(to: revision) }
         // A claim or a namespace may hold data by now.
-        let kept = ["persistentvolume", "namespace/"]
-        for entry in backup.entries where entry.fields == nil && !kept.contains(where: entry.name.resource.hasPrefix) {
+        let preservedResourcePrefixes = ["persistentvolume", "namespace/"]
+        for entry in backup.entries
+        where entry.fields == nil && !preservedResourcePrefixes.contains(where: entry.name.resource.hasPrefix) {
             try client.run(["delete", entry.name.resource, "--ignore-not-found"], in: entry.name.namespace)
         }
     }

@@ -6,12 +6,12 @@ import SystemModel
 /// Digests of the pod templates and their ConfigMaps as the rollout has found or written them. The rollout deletes pods
 /// only while these are unchanged, so that it never rolls out somebody else's ("foreign") change.
 struct OwnRevision: Codable {
-    /// By resource.
+    /// Keyed by resource, such as `statefulset/redis`. Claim templates have a descriptive key of their own.
     private var digests: [String: String] = [:]
     /// The templates have the plan's change.
     var isChanged: Bool = false
 
-    /// Reads them from the cluster.
+    /// Computes the digests from the live workloads and the ConfigMaps that they use.
     init(of workloads: [String], _ client: KubernetesClient) throws(CallFailure) {
         let objects = try client.objects(["get", "--ignore-not-found"] + workloads)
         for object in objects {
@@ -19,9 +19,9 @@ struct OwnRevision: Codable {
             let claims: Fragment = ["claims": object[at: ["spec", "volumeClaimTemplates"]] ?? []]
             digests["the claim templates of \(object.objectName.resource)"] = Self.digest(claims)
         }
-        let maps = Set(objects.flatMap(\.configMapNames)).sorted().map { "configmap/\($0)" }
-        guard !maps.isEmpty else { return }
-        for map in try client.objects(["get", "--ignore-not-found"] + maps) {
+        let configMapResources = Set(objects.flatMap(\.configMapNames)).sorted().map { "configmap/\($0)" }
+        guard !configMapResources.isEmpty else { return }
+        for map in try client.objects(["get", "--ignore-not-found"] + configMapResources) {
             digests[map.objectName.resource] = Self.digest(["data": map["data"] ?? [:]])
         }
     }
@@ -36,8 +36,8 @@ struct OwnRevision: Codable {
     func changes(in now: OwnRevision) -> [String] { digests.filter { now.digests[$0.key] != $0.value }.keys.sorted() }
 
     func isForeign(_ workload: Fragment) -> Bool {
-        guard let own = digests[workload.objectName.resource] else { return false }
-        return own != Self.digest(workload[at: Fragment.templatePath])
+        guard let expectedDigest = digests[workload.objectName.resource] else { return false }
+        return expectedDigest != Self.digest(workload[at: Fragment.templatePath])
     }
 
     /// Restores a workload's expected template from its ControllerRevision. Applying the plan's files again would not

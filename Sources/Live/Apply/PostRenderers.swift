@@ -12,7 +12,7 @@ struct PostRenderers {
         case planned
         /// An additional post-renderer sets OnDelete on these workloads.
         case holding([String])
-        /// Only those that the release has already.
+        /// Only the post-renderers that the release has already.
         case withoutPlan
     }
 
@@ -25,11 +25,11 @@ struct PostRenderers {
     init(of folder: PlanFolder, manifest: String, prompts: Prompts) throws(CallFailure) {
         planRenderer = folder.path(PostRenderer.folder)
         marksOfRelease = Self.marks(in: manifest)
-        let missing = marksOfRelease.subtracting(Self.marks(inFolder: planRenderer))
-        guard !missing.isEmpty else { return }
+        let missingMarks = marksOfRelease.subtracting(Self.marks(inFolder: planRenderer))
+        guard !missingMarks.isEmpty else { return }
         let prompt = "the folder \"kustomize\" of the earlier patch, which this release uses"
         let path = try prompts.value(of: "POST_RENDERER", prompt)
-        guard missing.isSubset(of: Self.marks(inFolder: path)) else {
+        guard missingMarks.isSubset(of: Self.marks(inFolder: path)) else {
             throw CallFailure("\(path) is not the post-renderer of this release", isFinal: true)
         }
         earlier = URL(filePath: path).resolvingSymlinksInPath().path
@@ -90,6 +90,7 @@ struct PostRenderers {
         return try body(["sh", "\(chain)/helm.sh"])
     }
 
+    /// A kustomization that sets the workloads' update strategy to OnDelete.
     private static func hold(_ workloads: [String]) -> String {
         let patch: Fragment = [["op": "add", "path": "/spec/updateStrategy", "value": ["type": "OnDelete"]]]
         let entries = workloads.map { workload -> Fragment in

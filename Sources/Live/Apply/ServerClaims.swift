@@ -41,11 +41,12 @@ final class ServerClaims {
         if changes.isEmpty { return nil }
     }
 
-    private var replaced: [String] { changes.filter { $0.method == .replace }.map(\.claim) }
+    private var claimsToReplace: [String] { changes.filter { $0.method == .replace }.map(\.claim) }
 
     private func read() throws(CallFailure) {
-        let found = try client.objects(["get", "persistentvolumeclaims", "--ignore-not-found"] + changes.map(\.claim))
-        claims = Dictionary(found.map { ($0.text("metadata", "name") ?? "", $0) }) { _, last in last }
+        let liveClaims = try client.objects(
+            ["get", "persistentvolumeclaims", "--ignore-not-found"] + changes.map(\.claim))
+        claims = Dictionary(liveClaims.map { ($0.text("metadata", "name") ?? "", $0) }) { _, last in last }
     }
 
     private func volume(of claim: String) -> String? { claims[claim]?.text("spec", "volumeName") }
@@ -111,13 +112,13 @@ final class ServerClaims {
         try read()
         var record = earlier ?? VolumeRecord()
         record.isUndoing = false
-        for claim in replaced where record.original[claim] == nil {
+        for claim in claimsToReplace where record.original[claim] == nil {
             guard let volume = volume(of: claim),
                 let policy = try client.get(name(ofVolume: volume))?.text("spec", "persistentVolumeReclaimPolicy")
             else { throw CallFailure("the claim \(claim) has no volume") }
             record.original[claim] = .init(name: volume, reclaimPolicy: policy)
         }
-        record.outdated = replaced.filter { volume(of: $0) == record.original[$0]?.name }.compactMap {
+        record.outdated = claimsToReplace.filter { volume(of: $0) == record.original[$0]?.name }.compactMap {
             claims[$0]?.text("metadata", "uid")
         }
         return record
@@ -158,15 +159,16 @@ final class ServerClaims {
 
     /// A claim that is being deleted, or that has no successor yet.
     var claimInTransit: String? {
-        replaced.first { claims[$0] == nil || claims[$0]?[at: ["metadata", "deletionTimestamp"]] != nil }
+        claimsToReplace.first { claims[$0] == nil || claims[$0]?[at: ["metadata", "deletionTimestamp"]] != nil }
     }
 
-    /// The record once the StatefulSets have the old templates again: all other claims are outdated.
+    /// The record once the StatefulSets have the old templates again.
+    /// Claims that are not on their original volumes are outdated.
     func afterUndo(_ earlier: VolumeRecord) throws(CallFailure) -> VolumeRecord {
         try read()
         var record = earlier
         record.isUndoing = true
-        record.outdated = replaced.filter { volume(of: $0) != record.original[$0]?.name }.compactMap {
+        record.outdated = claimsToReplace.filter { volume(of: $0) != record.original[$0]?.name }.compactMap {
             claims[$0]?.text("metadata", "uid")
         }
         return record
@@ -189,22 +191,26 @@ final class ServerClaims {
         }
         // List only the servers that came back with a new node ID. Others may still use their old files, because some
         // provisioners give a new claim the directory of the old one with the same name.
-        let old = changes.filter { progress.rejoined?.contains($0.server) == true }.compactMap {
+        let oldVolumes = changes.filter { progress.rejoined?.contains($0.server) == true }.compactMap {
             record?.original[$0.claim]
         }
-        let provisioned = old.filter { $0.reclaimPolicy == "Delete" }.map(\.name)
-        let manual = old.map(\.name).filter { !provisioned.contains($0) }
-        let abandoned = changes.filter { $0.method == .abandon }.map(\.claim)
+        let autoDeletedVolumes = oldVolumes.filter { $0.reclaimPolicy == "Delete" }.map(\.name)
+        let manuallyDeletedVolumes = oldVolumes.map(\.name).filter { !autoDeletedVolumes.contains($0) }
+        let abandonedClaims = changes.filter { $0.method == .abandon }.map(\.claim)
         var commands: [String] = []
-        if !provisioned.isEmpty {
+        if !autoDeletedVolumes.isEmpty {
             commands.append(
                 command(
-                    ["patch", "pv"] + provisioned + ["-p", #"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#]))
+                    ["patch", "pv"] + autoDeletedVolumes + [
+                        "-p", #"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#,
+                    ]))
         }
-        if !manual.isEmpty {
-            commands.append(command(["delete", "pv"] + manual) + "    # and then remove their files")
+        if !manuallyDeletedVolumes.isEmpty {
+            commands.append(command(["delete", "pv"] + manuallyDeletedVolumes) + "    # and then remove their files")
         }
-        if !abandoned.isEmpty { commands.append(command(["delete", "pvc", "-n", client.namespace] + abandoned)) }
+        if !abandonedClaims.isEmpty {
+            commands.append(command(["delete", "pvc", "-n", client.namespace] + abandonedClaims))
+        }
         guard !commands.isEmpty else { return [] }
         let hasLosses = progress.audit?.losses.isEmpty == false
         let condition = hasLosses ? ", once you are sure that nothing is missing" : ""

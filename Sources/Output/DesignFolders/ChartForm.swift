@@ -64,10 +64,10 @@ package struct ChartForm: DesignForm {
         release.setResources(design.resources, volume: design.volume)
         if !design.hasWorkerPerPod { release.removeDisruptionBudget() }
         // The safeguards depend on the rendered objects, so the chart is first rendered with the sizes alone.
-        let sized = try PatchFolder.withTemporary(plan + [valuesFile(release)], read)
-        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: sized.model)
+        let modelWithSizes = try PatchFolder.withTemporary(plan + [valuesFile(release)], read)
+        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: modelWithSizes.model)
         let directives = try settings.directives(of: design, like: sample).map(FileChange.Edit.directive)
-        let changed = sized.files(with: FileChange(directives) + safeguards.change)
+        let changed = modelWithSizes.files(with: FileChange(directives) + safeguards.change)
         release.add(changed.values ?? [:])
         var deployment = DesignDeployment(
             files: [valuesFile(release)], installation: installation, manualSteps: safeguards.manualSteps)
@@ -75,7 +75,7 @@ package struct ChartForm: DesignForm {
             deployment.files.append(.init(path: Self.objectsName, text: Fragment.file(of: changed.objects)))
             deployment.installation.manifests = [Self.objectsName]
         }
-        // Patches of the chart's objects would not last, so the gate judges the design without them.
+        // Patches of the chart's objects would be lost at the next upgrade, so the design is checked without them.
         if !changed.patches.isEmpty || !changed.omissions.isEmpty {
             let missing = changed.unsupportedByChart + changed.omissions.map(\.what)
             deployment.notes = [

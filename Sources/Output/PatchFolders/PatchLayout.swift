@@ -91,7 +91,7 @@ package struct PatchLayout {
         }
     }
 
-    /// Files are placed by name. Two files with the same name keep their folders.
+    /// The path in the patch folder for each input file. Files whose short paths collide keep their directories.
     private var paths: [String: String] {
         let files = loaded.fileTexts.map { name, _ in name }
         let shortPaths = files.map(path)
@@ -124,10 +124,11 @@ package struct PatchLayout {
 
     /// Patches go in a subfolder, so that `kubectl apply -f FOLDER` does not treat them as whole objects.
     private mutating func addPatches(_ changed: ChangedFiles) {
-        let isOfChart = if case .chart = changed.owner { true } else { false }
-        let folder = isOfChart ? PostRenderer.folder : PatchIndex.patchesName
+        let isOwnedByChart = if case .chart = changed.owner { true } else { false }
+        let folder = isOwnedByChart ? PostRenderer.folder : PatchIndex.patchesName
         let comment =
-            isOfChart ? "For the post-renderer. Don't apply it with kubectl." : "For kubectl patch, not kubectl apply."
+            isOwnedByChart
+            ? "For the post-renderer. Don't apply it with kubectl." : "For kubectl patch, not kubectl apply."
         var names: [String] = []
         for patch in changed.patches {
             let kind = patch["kind"]?.text ?? ""
@@ -144,14 +145,14 @@ package struct PatchLayout {
             patches.append(Patch(path: "\(folder)/\(file)", kind: kind, name: name, resource: "\(type)/\(name)"))
             if !changed.lacksTarget(patch) { index.patchFiles.append("\(folder)/\(file)") }
         }
-        let objects = "\(PatchIndex.patchesName)/new-objects.yaml"
+        let newObjectsPath = "\(PatchIndex.patchesName)/new-objects.yaml"
         if !changed.objects.isEmpty {
-            add(Fragment.file(of: changed.objects), at: objects)
-            manifests.append(objects)
-            index.objectFiles.append(objects)
+            add(Fragment.file(of: changed.objects), at: newObjectsPath)
+            manifests.append(newObjectsPath)
+            index.objectFiles.append(newObjectsPath)
         }
-        if !isOfChart, changed.texts.isEmpty { addComponent(Array(zip(names, changed.patches)), changed) }
-        guard isOfChart, !patches.isEmpty else { return }
+        if !isOwnedByChart, changed.texts.isEmpty { addComponent(Array(zip(names, changed.patches)), changed) }
+        guard isOwnedByChart, !patches.isEmpty else { return }
         // Helm would undo kubectl patches at the next upgrade, so a post-renderer applies them instead.
         patches = []
         hasPostRenderer = true

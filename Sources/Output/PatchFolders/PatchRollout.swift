@@ -115,24 +115,27 @@ package struct PatchRollout {
 
     /// How the change gets into the user's repository.
     private var reminder: String {
-        let check = "If kubectl diff then shows no change of the pod template, the next sync restarts nothing."
+        let verificationHint =
+            "If kubectl diff then shows no change of the pod template, the next sync restarts nothing."
         switch changed.owner {
         case .user where layout.hasComponent:
             return "Make the same change in your repository, or the next deployment undoes it. With kustomize, copy "
-                + "the folder \(PatchIndex.patchesName) there, and list it under components. \(check)"
+                + "the folder \(PatchIndex.patchesName) there, and list it under components. \(verificationHint)"
         case .user:
-            return "Copy the edited files into your repository, or the next deployment undoes the change. \(check)"
+            return
+                "Copy the edited files into your repository, or the next deployment undoes the change. "
+                + verificationHint
         case .chart:
             let kind = chart?.gitOps.map { "the \($0.kind)" }
             let values = "Merge \(PatchIndex.valuesName) into \(kind.map { "the values of \($0)" } ?? "your values")."
             let patches =
                 kind.map { "Add the patches in kustomize/ to the post-renderer of \($0)." }
                 ?? "Run each later upgrade as sh kustomize/helm.sh upgrade ..., whose patches override your values."
-            var work: [String] = []
-            if changed.values != nil { work.append(values) }
-            if layout.hasPostRenderer { work.append(patches) }
-            guard !work.isEmpty else { return "Keep the new objects in your repository." }
-            return (work + ["Otherwise the next upgrade undoes the change."]).joined(separator: " ")
+            var instructions: [String] = []
+            if changed.values != nil { instructions.append(values) }
+            if layout.hasPostRenderer { instructions.append(patches) }
+            guard !instructions.isEmpty else { return "Keep the new objects in your repository." }
+            return (instructions + ["Otherwise the next upgrade undoes the change."]).joined(separator: " ")
         case .resource: return "Make the same change wherever you keep \(changed.owner.displayName)."
         }
     }
@@ -171,8 +174,10 @@ extension RolloutPlan {
         plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
         plan.kubernetes?.namespace = loaded.namespace(with: chart)
         plan.kubernetes?.asksForNamespace = loaded.isBeforeKustomize
-        let kept = ["demand.", "environment.redis.statefulSet="]
-        plan.forecastOptions = overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
+        let forwardedPrefixes = ["demand.", "environment.redis.statefulSet="]
+        plan.forecastOptions = overrides.filter { forwardedPrefixes.contains(where: $0.hasPrefix) }.flatMap {
+            ["--set", $0]
+        }
         return plan
     }
 

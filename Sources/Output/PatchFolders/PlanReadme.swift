@@ -92,7 +92,7 @@ package struct PlanReadme {
         return "Run one command at a time\(context), and wait each time until all replicas are in sync."
     }
 
-    /// What `apply` does besides the commands that a fix shows.
+    /// The precautions that `apply` takes in addition to the commands that a fix shows.
     private func precautions(for step: RolloutStep) -> [String] {
         switch step {
         case .reassign:
@@ -176,13 +176,18 @@ package struct PlanReadme {
     }
 
     private func resizeCommands(_ step: RolloutStep) -> [String] {
-        let manager = "# in one pod: \(shell.cli.program) --cluster"
+        let clusterCommandPrefix = "# in one pod: \(shell.cli.program) --cluster"
         return switch step {
         case .addShard(let servers, _):
-            ["\(manager) add-node for \(servers[0]), and with --cluster-slave --cluster-master-id for its replicas"]
-        case .attach(let server, _) where commands.isEmpty: ["\(manager) add-node --cluster-slave for \(server)"]
-        case .balanceSlots: ["\(manager) rebalance IP:PORT --cluster-use-empty-masters, and then --cluster check"]
-        case .drainShards: ["\(manager) rebalance IP:PORT --cluster-weight ID=0, and then --cluster check"]
+            [
+                "\(clusterCommandPrefix) add-node for \(servers[0]), and with "
+                    + "--cluster-slave --cluster-master-id for its replicas"
+            ]
+        case .attach(let server, _) where commands.isEmpty:
+            ["\(clusterCommandPrefix) add-node --cluster-slave for \(server)"]
+        case .balanceSlots:
+            ["\(clusterCommandPrefix) rebalance IP:PORT --cluster-use-empty-masters, and then --cluster check"]
+        case .drainShards: ["\(clusterCommandPrefix) rebalance IP:PORT --cluster-weight ID=0, and then --cluster check"]
         case .spreadServers(let leaving) where !leaving.isEmpty:
             ["# with CLUSTER REPLICATE and FAILOVER, leave no shard dependent on \(Phrase.list(leaving))"]
         case .shrink(let workload, let replicas):

@@ -24,7 +24,7 @@ package struct ChangeFolder {
 
     /// - Parameters:
     ///   - sides: the names of the old and the new input of `diff`.
-    ///   - chart: the chart whose values the `sides` of the comparison are; nil if they are manifests.
+    ///   - chart: the chart, if `sides` names values files; nil if they are manifests.
     ///   - shards: the number of shards that the user asks for.
     /// - Throws: `NoSafeWay` or `Interrupted`.
     package init(
@@ -37,12 +37,13 @@ package struct ChangeFolder {
         if chart != nil, let other = sets.first(where: { !Self.isNeeded($0, study) }) {
             throw NoSafeWay("the upgrade would also roll out \(other.reference); change one at a time")
         }
-        let secrets = objects.filter { $0.key.kind == "Secret" }.map { secret in
+        let manualSecretSteps = objects.filter { $0.key.kind == "Secret" }.map { secret in
             RolloutStep.manual(text: "apply \(secret.key.reference), because a plan holds no Secret", details: [])
         }
         let pinned = manifests.editedConfigMaps.filter(study.today.uses).map(\.name)
-        let safe = try SafeChange(for: study, shards: shards, edits: secrets, pinned: pinned, options.effort())
-        cost = safe.cost
+        let safeChange = try SafeChange(
+            for: study, shards: shards, edits: manualSecretSteps, pinned: pinned, options.effort())
+        cost = safeChange.cost
         var change = ObjectChange()
         change.changesImages = study.changesImages
         change.fingerprints = study.today.fingerprints
@@ -56,7 +57,7 @@ package struct ChangeFolder {
         change.newTemplates = study.change.sets.filter { study.templates.contains($0.name) }.map(\.resource)
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
-        var plan = safe.plan.aimed(
+        var plan = safeChange.plan.aimed(
             at: study.today, chart: options.input.chart, overrides: options.input.absoluteOverrides)
         plan.change = change
         plan.reminder = Self.reminder(study.change)
@@ -105,7 +106,7 @@ package struct ChangeFolder {
         return file.flatMap { try? JSONDecoder().decode(RolloutPlan.self, from: Data($0.text.utf8)) }
     }
 
-    /// A new configuration alone restarts no pod, so their template gets the annotation of `kubectl rollout restart`.
+    /// A new configuration alone restarts no pod, so the pod template gets the annotation of `kubectl rollout restart`.
     private mutating func addRestart(to change: inout ObjectChange, _ study: MergeStudy, written: [String]) throws {
         let pods = study.change.replacedPods.filter { study.today.model.outdatedPods[$0] == nil }
         let sets = study.change.sets.filter { set in

@@ -7,6 +7,9 @@ import SavedText
 package import SystemModel
 
 /// The edits of the input files that a list of settings, such as `workers=4 memory=8Gi`, adds up to.
+///
+/// A setting is either a `Word` (a short name such as `memory`) or a key of the model or of redis.conf. Each word
+/// records its edits through an extension of this type, and `finish` then turns them into patches of the objects.
 package struct InputDraft: Sendable {
     /// The cluster without the settings.
     package let today: LoadedModel
@@ -19,7 +22,9 @@ package struct InputDraft: Sendable {
     /// The edits of other objects.
     var objects = InputEdits()
     var layout = LayoutChange()
+    /// The requested number of shards; nil if no setting gives it.
     var shards: Int?
+    /// The requested replicas per master; nil if no setting gives them.
     var replicas: Int?
     /// The claim templates of each workload, by its name, if they change.
     var claimTemplates: [String: [Fragment]] = [:]
@@ -27,7 +32,7 @@ package struct InputDraft: Sendable {
     var resources: [PodResource: PodResource.Amounts] = [:]
     /// The choices that were made for the user, as clauses.
     package internal(set) var assumptions: [String] = []
-    /// Why `fileChange` does not describe the whole change.
+    /// Why `fileChange` does not describe the whole change; nil if it does.
     package internal(set) var unwritable: String?
     private var directives = FileChange()
 
@@ -53,12 +58,12 @@ package struct InputDraft: Sendable {
 
     /// The whole change as the owner of the manifests would make it.
     package var fileChange: FileChange {
-        let added = objects.added.map(FileChange.Edit.object)
+        let addedObjects = objects.added.map(FileChange.Edit.object)
         let size = newShape.map { [FileChange.Edit.workload([.init("replicas", .plain("\($0.nodes)"))])] } ?? []
-        return workloads + directives + FileChange(added + size)
+        return workloads + directives + FileChange(addedObjects + size)
     }
 
-    /// Whether the change is only of kinds for which the keys of charts are known.
+    /// Whether Helm values can express the change: it keeps the shards, and edits only affinity or resources of pods.
     package var hasChartKeys: Bool {
         let keepsShards = newShape.map { $0.masters == today.model.shape.masters } ?? true
         return keepsShards

@@ -41,12 +41,14 @@ enum AntiAffinity: String, WordChoice {
 
 /// The values of the setting `pdb`: `none`, or `maxUnavailable N`.
 enum BudgetText {
+    /// Normalizes a boolean, `N` or `maxUnavailable N`. Returns nil for any other text.
     static func parse(_ text: String) -> String? {
         if let isWanted = Names.boolean(text) { return isWanted ? "maxUnavailable 1" : "none" }
         let match = text.wholeMatch(of: /(?i)(?:max-?unavailable[ :=])?(?<pods>\d{1,3})/)
         return match.map { "maxUnavailable \($0.pods)" }
     }
 
+    /// Describes the cluster's current PodDisruptionBudgets.
     static func of(_ loaded: LoadedModel) -> String {
         guard loaded.model.kubernetes?.hasPDB == true else { return "none" }
         let limits = loaded.disruptionBudgets.flatMap { budget in
@@ -87,12 +89,13 @@ extension InputDraft {
         }
         objects.removed.formUnion(today.disruptionBudgets.map(\.key))
         unwritable = "a PodDisruptionBudget needs no rollout, and the step pdb writes the advised one"
-        guard let count = Int(text.filter(\.isNumber)) else { return }
+        // The value `none` has no number, and only removes the existing PodDisruptionBudgets.
+        guard let maxUnavailable = Int(text.filter(\.isNumber)) else { return }
         let name = today.disruptionBudgets.first?.key.name ?? deployment.roster.sets[0].name
         objects.added.append([
             "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
             "metadata": ["name": .string(name), "namespace": .string(deployment.roster.namespace)],
-            "spec": ["maxUnavailable": .plain("\(count)"), "selector": deployment.serverSelector.fragment],
+            "spec": ["maxUnavailable": .plain("\(maxUnavailable)"), "selector": deployment.serverSelector.fragment],
         ])
     }
 }
@@ -112,14 +115,14 @@ extension LoadedModel {
         let namespace = model.kubernetes?.roster.namespace
         return editable.listed.filter { object in
             guard object.key.kind == kind, names.contains(object.key.name) else { return false }
-            let stated = object.node["metadata"]?["namespace"]?.text
-            return kind == "PersistentVolume" || stated == nil || stated == namespace
+            let statedNamespace = object.node["metadata"]?["namespace"]?.text
+            return kind == "PersistentVolume" || statedNamespace == nil || statedNamespace == namespace
         }
     }
 }
 
 extension SystemModel {
-    /// In ns.
+    /// The termination grace period of the first workload's pods, in ns; nil without Kubernetes.
     var gracePeriod: Double? {
         kubernetes.map { Double($0.roster.sets[0].template.spec.terminationGraceSeconds) * 1e9 }
     }

@@ -25,7 +25,8 @@ enum Storage: String, WordChoice {
             self = model.isOnNFS ? .nfs : .local
             return
         }
-        if deployment.files[0].dataset <= .pod {
+        let losesDataWithPod = deployment.files[0].dataset <= .pod
+        if losesDataWithPod {
             self = .ephemeral
         } else if model.podsTiedToWorkers > 0 {
             self = .local
@@ -118,19 +119,19 @@ extension InputDraft {
     /// A class with static volumes counts only if no other setting changes the cluster, which might need more of them.
     private func existingClass(for storage: Storage, in deployment: KubernetesDeployment) -> String? {
         let objects = deployment.objects
-        let listed = Set(today.editable.listed.filter { $0.key.kind == "StorageClass" }.map(\.key.name))
+        let classNamesInInput = Set(today.editable.listed.filter { $0.key.kind == "StorageClass" }.map(\.key.name))
         let suitable = objects.storageClasses.filter { candidate in
-            guard listed.contains(candidate.name) else { return false }
+            guard classNamesInInput.contains(candidate.name) else { return false }
             if candidate.provisions { return Storage(provisionedBy: candidate) == storage }
             guard storage == .local, Set(names).isSubset(of: ["storage", "volume"]) else { return false }
             let neededBytes = today.dataVolumeBytes ?? 0
-            let free = objects.persistentVolumes.filter {
+            let freeVolumes = objects.persistentVolumes.filter {
                 $0.storageClass == candidate.name && $0.claim == nil && $0.capacityBytes >= neededBytes
             }
-            guard free.count >= deployment.roster.count else { return false }
+            guard freeVolumes.count >= deployment.roster.count else { return false }
             return objects.nodes.allSatisfy { node in
                 let pods = (deployment.placement ?? []).count { $0 == node.name }
-                return free.count { $0.isLocal(to: node) } >= pods
+                return freeVolumes.count { $0.isLocal(to: node) } >= pods
             }
         }
         return (suitable.first(where: \.isDefault) ?? suitable.first)?.name
@@ -154,8 +155,8 @@ extension InputDraft {
         let request: Fragment = ["spec": ["resources": ["requests": ["storage": .string(size)]]]]
         let capacity: Fragment = ["spec": ["capacity": ["storage": .string(size)]]]
         for workload in today.editable.workloads {
-            let written = workload.node["spec"]?["volumeClaimTemplates"]?.elements?.map(Fragment.init) ?? []
-            let templates = claimTemplates[workload.name] ?? written
+            let currentTemplates = workload.node["spec"]?["volumeClaimTemplates"]?.elements?.map(Fragment.init) ?? []
+            let templates = claimTemplates[workload.name] ?? currentTemplates
             guard !templates.isEmpty else {
                 throw SettingError(
                     "the pods have no volumes of their own", correction: ["storage=block", "volume=\(size)"])
@@ -202,11 +203,11 @@ extension SystemModel {
         guard let deployment = kubernetes else { return 0 }
         let objects = deployment.objects
         let hasLocalVolumes = deployment.volumesOfServers.contains { objects.nodes.contains(where: $0.isLocal) }
-        let tied = deployment.roster.sets.filter { set in
+        let tiedSets = deployment.roster.sets.filter { set in
             set.volumeClaimTemplates.contains {
                 hasLocalVolumes || VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node
             }
         }
-        return tied.reduce(0) { $0 + $1.replicas }
+        return tiedSets.reduce(0) { $0 + $1.replicas }
     }
 }

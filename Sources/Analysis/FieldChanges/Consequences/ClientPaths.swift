@@ -16,6 +16,7 @@ extension VersionPair {
             guard let before = service.old, !old.clientPorts(of: before).isEmpty,
                 let result = loss(of: service, among: services)
             else { return nil }
+            // The cause is a change of the Service outside its metadata, or of a pod label in its selector.
             return Consequence(service.key, result) { field in
                 guard field.object.key != service.key else { return field.path.parts.first != "metadata" }
                 return field.path.parts.starts(with: ["spec", "template", "metadata", "labels"])
@@ -27,7 +28,7 @@ extension VersionPair {
     /// How the change affects the clients of one Service; nil if it does not.
     private func loss(of service: ObjectPair, among all: [ObjectPair]) -> FieldClass? {
         guard let before = service.old else { return nil }
-        // The Service of a single pod goes with that pod.
+        // The Service of a single pod is no longer needed once that pod is removed.
         if let pod = before.at("spec.selector")?["statefulset.kubernetes.io/pod-name"]?.text,
             new.deployment.roster.number(ofPod: pod) == nil
         {
@@ -66,7 +67,8 @@ extension VersionPair {
     }
 
     /// Set if NetworkPolicies no longer admit some peer to the client port. The input does not show the clients, so
-    /// this is only a doubt. The links between the servers are checked when the model is read.
+    /// the change is reported as not understood, rather than as harmful. The links between the servers are checked
+    /// when the model is read.
     var narrowedIngress: Consequence? {
         guard let (policy, allowed) = new.allowedClients else { return nil }
         if let (_, before) = old.allowedClients,
@@ -88,9 +90,10 @@ extension ServerObjects {
         return Set(numbers.compactMap(\.self).filter { $0 > 0 }.map(String.init))
     }
 
+    /// - Parameter target: a port number, or the name of a container port.
     private func isClientPort(_ target: String?) -> Bool {
-        let named = workloads.flatMap { $0.server?.list("ports") ?? [] }.first { $0["name"]?.text == target }
-        return ports.contains(named?["containerPort"]?.text ?? target ?? "")
+        let namedPort = workloads.flatMap { $0.server?.list("ports") ?? [] }.first { $0["name"]?.text == target }
+        return ports.contains(namedPort?["containerPort"]?.text ?? target ?? "")
     }
 
     /// The ports at which a Service leads to the servers. A headless one only gives their addresses.

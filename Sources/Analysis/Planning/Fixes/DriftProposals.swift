@@ -26,9 +26,10 @@ extension Proposals {
         let workers = state.usableWorkers.count
         let podsPerWorker = (pods + workers - 1) / workers
         // With a larger skew, a drain moves some pods, and they would lose their hostPath files.
-        let mustStay = deployment.files.contains { $0.identity == .worker }
+        let hasHostPathFiles = deployment.files.contains { $0.identity == .worker }
         let constraint = TopologySpreadConstraint(
-            maxSkew: mustStay ? 1 : podsPerWorker, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
+            maxSkew: hasHostPathFiles ? 1 : podsPerWorker, topologyKey: Self.hostname,
+            labelSelector: deployment.serverSelector)
         var edits = [FileChange.Edit.podItem("topologySpreadConstraints", constraint.fragment)]
         let needsPreference = podsPerWorker > 1 && roster.sets.allSatisfy(\.template.spec.affinity.podAnti.isEmpty)
         let antiAffinity = PodAffinityTerm(labelSelector: deployment.serverSelector, topologyKey: Self.hostname)
@@ -38,10 +39,13 @@ extension Proposals {
             role in
             deployment.objects.nodes.contains { $0.labels[role] != nil && !state.usableWorkers.contains($0.name) }
         }
-        let hasAffinity = roster.sets.contains { $0.template.spec.affinity.node.required != nil }
-        let exclusion = hasAffinity ? [] : controlPlaneLabels.map { LabelRequirement(key: $0, operator: .doesNotExist) }
-        if !exclusion.isEmpty {
-            let terms: Fragment = ["nodeSelectorTerms": [LabelSelector(matchExpressions: exclusion).fragment]]
+        let hasRequiredNodeAffinity = roster.sets.contains { $0.template.spec.affinity.node.required != nil }
+        let controlPlaneExclusion =
+            hasRequiredNodeAffinity ? [] : controlPlaneLabels.map { LabelRequirement(key: $0, operator: .doesNotExist) }
+        if !controlPlaneExclusion.isEmpty {
+            let terms: Fragment = [
+                "nodeSelectorTerms": [LabelSelector(matchExpressions: controlPlaneExclusion).fragment]
+            ]
             edits.append(
                 .pod([.init("affinity", ["nodeAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": terms]])]))
         }
@@ -50,8 +54,8 @@ extension Proposals {
             if needsPreference {
                 set.template.spec.affinity.podAnti.preferred = [.init(weight: 100, term: antiAffinity)]
             }
-            if !exclusion.isEmpty {
-                set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: exclusion)]
+            if !controlPlaneExclusion.isEmpty {
+                set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: controlPlaneExclusion)]
             }
         }
         let fitsWithoutOneWorker = podsPerWorker * (workers - 1) >= pods

@@ -20,10 +20,12 @@ package struct DataDirectory: Sendable, Equatable {
 struct PerPodClaims {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
-    /// The sets whose pods need claims, by index, with the volume to give them and the directory under it.
+    /// The sets whose pods need claims, by index, with the new volume's name and its mount point.
     private let needs: [(set: Int, dataDirectory: DataDirectory, volume: String)]
 
-    /// Nil if all files are already persistent.
+    /// Nil without Kubernetes, or if nodes.conf is already persistent in all pods.
+    ///
+    /// - Parameter directories: one for each workload, in the order of `roster.sets`.
     init?(_ model: SystemModel, _ directories: [DataDirectory]) {
         guard case .kubernetes(let deployment) = model.deployment, directories.count == deployment.roster.sets.count
         else {
@@ -42,14 +44,14 @@ struct PerPodClaims {
 
     /// A name that no volume of the set has.
     private static func freeName(in set: StatefulSet) -> String {
-        let taken = set.template.spec.volumes.map(\.name) + set.volumeClaimTemplates.map(\.name)
-        return ["data", "redis-data"].first { !taken.contains($0) } ?? "nodes-conf"
+        let usedNames = set.template.spec.volumes.map(\.name) + set.volumeClaimTemplates.map(\.name)
+        return ["data", "redis-data"].first { !usedNames.contains($0) } ?? "nodes-conf"
     }
 
     var proposal: Proposal {
         Proposal(
             kind: .ownClaims, title: "Add a PersistentVolumeClaim per pod, so that nodes.conf survives a restart",
-            layout: changed, files: files, steps: steps)
+            layout: modelWithClaims, files: files, steps: steps)
     }
 
     // MARK: File changes
@@ -92,16 +94,16 @@ struct PerPodClaims {
 
     // MARK: Model changes
 
-    private var changed: SystemModel {
+    private var modelWithClaims: SystemModel {
         var model = model
         var kubernetes = deployment
         let storage = storageClass
         if !kubernetes.objects.storageClasses.contains(storage) { kubernetes.objects.storageClasses.append(storage) }
         let needs = needs
-        let names = deployment.roster.sets.map(\.name)
+        let setNames = deployment.roster.sets.map(\.name)
         kubernetes.changeRoster { roster in
             roster.changeSets { set in
-                guard let need = needs.first(where: { names[$0.set] == set.name }) else { return }
+                guard let need = needs.first(where: { setNames[$0.set] == set.name }) else { return }
                 set.template.spec.volumes.removeAll { $0.name == need.volume }
                 set.volumeClaimTemplates.append(
                     PersistentVolumeClaim(
@@ -116,8 +118,10 @@ struct PerPodClaims {
 
     /// The default class, else one whose volumes are disks, else an assumed class.
     private var storageClass: StorageClass {
-        let known = deployment.objects.storageClasses.filter(\.provisions)
-        return known.first(where: \.isDefault) ?? known.first { StorageKind(driver: $0.provisioner) == .disk }
+        let provisioningClasses = deployment.objects.storageClasses.filter(\.provisions)
+        return provisioningClasses.first(where: \.isDefault) ?? provisioningClasses.first {
+            StorageKind(driver: $0.provisioner) == .disk
+        }
             ?? StorageClass(
                 name: "default", provisioner: "unknown", bindingMode: .waitForFirstConsumer, isDefault: true)
     }
@@ -126,7 +130,8 @@ struct PerPodClaims {
 
     /// Claims begin empty, so each server gets a new identity and must join the cluster again. A StatefulSet's
     /// controller fails to give a running pod the claim that it lacks, and does not look at later pods
-    /// (processReplica). So it replaces none by itself, and the pods must be deleted from ordinal 0 up.
+    /// (processReplica in the Kubernetes source). So it replaces none by itself, and the pods must be deleted
+    /// from ordinal 0 up.
     private var steps: [Step] {
         let shell = ServerShell(model)
         let roster = deployment.roster

@@ -4,7 +4,8 @@ import RedisCluster
 import Runbook
 import SystemModel
 
-/// More replicas.
+/// The proposal to add a replica to each master, through an operator's resource, by scaling StatefulSets, or by
+/// starting servers on hosts. New servers are numbered after the existing ones.
 extension Proposals {
     /// A third replica is only worth its memory if masters need two to accept writes.
     var hasEnoughReplicas: Bool {
@@ -34,6 +35,7 @@ extension Proposals {
         let assignedRoles = firstReplicas?.situation ?? separation?.result
         let changed = assignedRoles.map(scheduled.placed) ?? scheduled
         let shards = (assignedRoles ?? situation).shards
+        // Each shard lists its master first.
         let pairs = newServers.enumerated().map { index, server in
             (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
@@ -101,8 +103,8 @@ extension Proposals {
 
     private func replicaTitle(newWorkers: Int) -> String {
         let replicas = model.shape.replicasPerMaster
-        let counts = Set((0..<model.shape.masters).map { model.shape.replicas(of: $0).count })
-        let title = counts.count > 1 || replicas == 0 ? "Add a replica" : "Run \(replicas + 1) replicas"
+        let distinctReplicaCounts = Set((0..<model.shape.masters).map { model.shape.replicas(of: $0).count })
+        let title = distinctReplicaCounts.count > 1 || replicas == 0 ? "Add a replica" : "Run \(replicas + 1) replicas"
         let workers =
             switch newWorkers {
             case 0: ""
@@ -123,18 +125,18 @@ extension Proposals {
         guard pendingPods > 0 else { return (larger, []) }
         var withWorkers = larger
         var workers = [String]()
-        func add(_ count: Int) {
+        func addWorkers(_ count: Int) {
             for _ in 0..<count {
                 workers.append(newWorker(besides: workers))
                 withWorkers = withWorkers.withAnotherWorker(named: workers[workers.count - 1])
             }
         }
-        add(1)
+        addWorkers(1)
         let stillPending = withWorkers.podsWithoutNode(beside: model)
         // Each new worker takes as many pods as the first one.
         let podsPerWorker = pendingPods - stillPending
         guard podsPerWorker > 0 else { return (larger, []) }
-        add((stillPending + podsPerWorker - 1) / podsPerWorker)
+        addWorkers((stillPending + podsPerWorker - 1) / podsPerWorker)
         guard stillPending == 0 || withWorkers.podsWithoutNode(beside: model) == 0 else { return (larger, []) }
         return (withWorkers, workers)
     }
@@ -146,6 +148,7 @@ extension Proposals {
         }
     }
 
+    /// A new server and the master that it will replicate, as server numbers.
     private typealias Pair = (server: Int, master: Int)
 
     /// The steps for servers without Kubernetes.

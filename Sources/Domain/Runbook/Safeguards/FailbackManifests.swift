@@ -31,10 +31,10 @@ package struct FailbackManifests {
         let certificates = "mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
         let mayNeedPassword =
             login.password == nil && !login.client.lacksPassword && !model.evidence.unreadConfiguration.isEmpty
-        let unknown = "if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
+        let passwordNote = "if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
         var steps: [Step] = []
         if login.client.lacksPassword { steps.append(.manual(password)) }
-        if mayNeedPassword { steps.append(.note(unknown)) }
+        if mayNeedPassword { steps.append(.note(passwordNote)) }
         if login.client.lacksCertificates { steps.append(.manual(certificates)) }
         if !model.evidence.workers.isKnown, !login.client.isOnOpenShift {
             steps.append(.note("on OpenShift, delete runAsUser, runAsGroup and fsGroup from CronJob \(name)"))
@@ -102,7 +102,8 @@ package struct FailbackManifests {
     package var cronJob: Fragment {
         // The servers' selector, Services and PodDisruptionBudget must not match the job's pods.
         let template: Fragment = ["metadata": mesh.metadata(name: name), "spec": pod]
-        let intervalMinutes = FailbackJob.advised.interval / 60_000_000_000
+        let nanosecondsPerMinute: Int64 = 60_000_000_000
+        let intervalMinutes = FailbackJob.advised.interval / nanosecondsPerMinute
         let spec: Fragment = [
             "schedule": .string("*/\(intervalMinutes) * * * *"),
             "suspend": .plain("false"), "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
@@ -113,7 +114,7 @@ package struct FailbackManifests {
     }
 
     private var pod: Fragment {
-        let isBefore121 = deployment.budgetVersion.hasSuffix("beta1")
+        let predatesKubernetes121 = deployment.budgetVersion.hasSuffix("beta1")
         var security: [Fragment.Entry] = []
         // OpenShift assigns these IDs itself.
         if !login.client.isOnOpenShift {
@@ -121,15 +122,15 @@ package struct FailbackManifests {
             security += ["runAsUser", "runAsGroup", "fsGroup"].map { Fragment.Entry($0, nobody) }
         }
         var volumes: [Fragment] = [["name": "failback", "emptyDir": [:]]]
-        if !isBefore121 {
+        if !predatesKubernetes121 {
             security += [.init("runAsNonRoot", .plain("true")), .init("seccompProfile", ["type": "RuntimeDefault"])]
-            volumes.append(token)
+            volumes.append(tokenVolume)
         }
         let entries: [Fragment.Entry] = [
             .init("serviceAccountName", .string(name)), .init("restartPolicy", "Never"),
-            .init("automountServiceAccountToken", .plain("\(isBefore121)")),
+            .init("automountServiceAccountToken", .plain("\(predatesKubernetes121)")),
             .init("securityContext", .map(security)),
-            .init("initContainers", [placesContainer(mountsToken: !isBefore121)]),
+            .init("initContainers", [placesContainer(mountsToken: !predatesKubernetes121)]),
             .init("containers", .list([failbackContainer] + proxyStopper)),
             .init("volumes", .list(volumes + login.client.volumes)),
         ]
@@ -137,7 +138,7 @@ package struct FailbackManifests {
     }
 
     /// Only the init container gets the service account's token. Releases before 1.21 may not support this volume.
-    private var token: Fragment {
+    private var tokenVolume: Fragment {
         let sources: Fragment = [
             ["serviceAccountToken": ["path": "token", "expirationSeconds": 600]],
             ["configMap": ["name": "kube-root-ca.crt", "items": [["key": "ca.crt", "path": "ca.crt"]]]],
@@ -181,6 +182,7 @@ package struct FailbackManifests {
             env: env + login.client.env, envFrom: login.client.envFrom, mounts: login.client.volumeMounts)
     }
 
+    /// A container that stops the service mesh's sidecar, so that the job can finish. Empty without a sidecar.
     private var proxyStopper: [Fragment] {
         guard mesh.hasProxy else { return [] }
         return [container("stop-proxy", image: Self.curlImage, script: FailbackMesh.stopScript, env: [], mounts: [])]

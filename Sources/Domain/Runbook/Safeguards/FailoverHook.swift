@@ -52,6 +52,7 @@ package enum FailoverHook {
     package static func isEdited(in model: SystemModel) -> Bool {
         commands(in: model).contains { command in
             guard let version = Version(of: command) else { return false }
+            // The first four words are `sh -c SCRIPT sh`.
             let usersCommand = command.dropFirst(4).map(Fragment.string)
             let original = script(version, for: model).command(then: usersCommand)
             guard case .list(let words) = original else { return true }
@@ -70,8 +71,8 @@ package enum FailoverHook {
         return lines.filter { !$0.isEmpty && !$0.hasPrefix("#") }
     }
 
-    /// How long the server keeps running after its handover, s.
-    package static func pause(for model: SystemModel) -> Int { max(0, min(fullPause, spareSeconds(in: model))) }
+    /// How long the server keeps running after its handover, in seconds.
+    package static func pause(for model: SystemModel) -> Int { max(0, min(fullPauseSeconds, spareSeconds(in: model))) }
 
     /// The grace period minus the handover (at most 5 s), a margin of 3 s, and the time in which the server
     /// saves its data. Negative if it does not even cover those.
@@ -89,11 +90,12 @@ package enum FailoverHook {
     package static func shortfall(for model: SystemModel) -> String? {
         let seconds = pause(for: model)
         guard seconds <= 10 else { return nil }
-        return "An old master redirects its clients for only \(seconds) s. For the full \(fullPause) s, first raise "
-            + "terminationGracePeriodSeconds by at least \(fullPause - spareSeconds(in: model))."
+        return
+            "An old master redirects its clients for only \(seconds) s. For the full \(fullPauseSeconds) s, "
+            + "first raise terminationGracePeriodSeconds by at least \(fullPauseSeconds - spareSeconds(in: model))."
     }
 
-    private static let fullPause: Int = Int(RolloutController.defaultRedirectionSeconds)
+    private static let fullPauseSeconds: Int = Int(RolloutController.defaultRedirectionSeconds)
 
     /// The part of the grace period that the user's own hook leaves.
     private static func availableSeconds(in model: SystemModel) -> Int {
@@ -101,7 +103,7 @@ package enum FailoverHook {
         let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
         var stops = deployment?.stops ?? []
         if commands(in: model).contains(where: { Version(of: $0) != nil }) {
-            // The pause of our own hook is replaced with its script.
+            // The new script replaces the installed one, so the installed script's pause does not count.
             for index in stops.indices {
                 stops[index].hook.removeAll { if case .sleep(_, afterFailover: true) = $0 { true } else { false } }
             }
@@ -143,7 +145,7 @@ package enum FailoverHook {
             "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
             "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
         ]
-        body += waits(version, for: model)
+        body += waitingLines(version, for: model)
         let head: [String] = [
             "role() { \(cli.call("ROLE")) | head -n 1; }",
             "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",
@@ -170,11 +172,11 @@ package enum FailoverHook {
     }
 
     /// Waits for the handover, and then for the clients.
-    private static func waits(_ version: Version, for model: SystemModel) -> [String] {
+    private static func waitingLines(_ version: Version, for model: SystemModel) -> [String] {
         // One iteration takes 0.1 s plus the time that redis-cli needs, so about 7 fit into a second. The loop leaves 5
         // s of the grace period.
-        let turns = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
-        let loop = "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] ||"
+        let maxPolls = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
+        let loop = "for turn in $(seq \(maxPolls)); do [ \"$(role)\" != slave ] ||"
         let failure = "fail 'the replica did not take over'"
         guard version != .withoutPause else { return ["\(loop) exit 0; sleep 0.1; done", failure] }
         var lines: [String] = ["\(loop) break; sleep 0.1; done", "[ \"$(role)\" = slave ] || \(failure)"]

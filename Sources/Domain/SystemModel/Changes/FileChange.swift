@@ -3,7 +3,7 @@ package struct FileChange: Sendable, Equatable {
     package enum Edit: Sendable, Equatable {
         /// Keys of the spec of each workload whose pods are the servers.
         case workload([Fragment.Entry])
-        /// Keys of the spec of their pods, in its template.
+        /// Keys of the spec in those workloads' pod templates.
         case pod([Fragment.Entry])
         /// Keys of the container in which the server runs.
         case container([Fragment.Entry])
@@ -33,7 +33,7 @@ package struct FileChange: Sendable, Equatable {
         indirect case only(String, Edit)
     }
 
-    /// For a container that has no readiness probe yet.
+    /// The period, in seconds, for a container that has no readiness probe yet.
     package static let probePeriod = 5
     package static let probeTimings: [Fragment.Entry] = [
         .init("periodSeconds", .plain("\(probePeriod)")), .init("timeoutSeconds", 3),
@@ -45,7 +45,7 @@ package struct FileChange: Sendable, Equatable {
 
     package var isEmpty: Bool { edits.isEmpty }
 
-    /// It changes the pod template, so applying it starts a rolling restart.
+    /// Whether the change edits the pod template, so that applying it starts a rolling restart.
     package var restartsPods: Bool {
         edits.contains { edit in
             switch edit {
@@ -66,15 +66,15 @@ extension FileChange {
 
     /// The change for applying by hand: each fragment follows a comment that says where it belongs.
     ///
-    /// - Parameter template: "the StatefulSet's spec.template".
+    /// - Parameter template: the location of the pod template, such as "the StatefulSet's spec.template".
     package func lines(template: String) -> [String] {
         let workload = template.replacing(".template", with: "")
         var lines: [String] = []
         let objects = edits.compactMap { edit in if case .object(let object) = edit { object } else { nil } }
-        let isLong = objects.reduce(0) { $0 + $1.yaml().count } > Self.maxListedLines
+        let summarizesObjects = objects.reduce(0) { $0 + $1.yaml().count } > Self.maxListedLines
         for edit in edits {
             switch edit {
-            case .object(let object) where isLong:
+            case .object(let object) where summarizesObjects:
                 let kinds = objects.compactMap { $0["kind"]?.text }.joined(separator: ", ")
                 if object == objects[0] { lines.append("# --patch FOLDER writes these objects: \(kinds)") }
             case .workload(let entries): lines += ["# in \(workload)"] + Fragment.map(entries).yaml()

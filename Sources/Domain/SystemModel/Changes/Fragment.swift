@@ -48,37 +48,37 @@ extension Fragment: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral, Exp
 // MARK: YAML
 
 extension Fragment {
-    /// Short mappings fit on one line, as people write labels.
+    /// Lists and mappings of at most this many characters are written on one line, in flow style.
     private static let maxInlineLength = 60
 
     /// The lines of a mapping's entries, or of a list's items.
     ///
     /// - Parameter indent: blanks before each line.
     package func yaml(indent: Int = 0) -> [String] {
-        let blanks = String(repeating: " ", count: indent)
+        let indentation = String(repeating: " ", count: indent)
         switch self {
-        case .map(let entries): return entries.flatMap { Fragment.yaml($0, blanks, indent) }
+        case .map(let entries): return entries.flatMap { Fragment.yaml($0, indentation, indent) }
         case .list(let items):
             return items.flatMap { item -> [String] in
-                if let line = item.line { return ["\(blanks)- \(line)"] }
+                if let line = item.line { return ["\(indentation)- \(line)"] }
                 if case .script(let lines) = item {
-                    return ["\(blanks)- |"] + lines.map { $0.isEmpty ? "" : "\(blanks)  \($0)" }
+                    return ["\(indentation)- |"] + lines.map { $0.isEmpty ? "" : "\(indentation)  \($0)" }
                 }
                 var lines = item.yaml(indent: indent + 2)
                 // The first line of an item begins after its dash.
-                if let first = lines.first { lines[0] = "\(blanks)- \(first.dropFirst(indent + 2))" }
+                if let first = lines.first { lines[0] = "\(indentation)- \(first.dropFirst(indent + 2))" }
                 return lines
             }
-        case .script(let lines): return ["\(blanks)|"] + lines.map { $0.isEmpty ? "" : "\(blanks)  \($0)" }
-        case .plain, .string: return ["\(blanks)\(line ?? "")"]
+        case .script(let lines): return ["\(indentation)|"] + lines.map { $0.isEmpty ? "" : "\(indentation)  \($0)" }
+        case .plain, .string: return ["\(indentation)\(line ?? "")"]
         }
     }
 
-    private static func yaml(_ entry: Entry, _ blanks: String, _ indent: Int) -> [String] {
-        let key = "\(blanks)\(quoted(entry.key)):"
+    private static func yaml(_ entry: Entry, _ indentation: String, _ indent: Int) -> [String] {
+        let key = "\(indentation)\(quoted(entry.key)):"
         if let line = entry.value.line { return ["\(key) \(line)"] }
         guard case .script(let lines) = entry.value else { return [key] + entry.value.yaml(indent: indent + 2) }
-        return ["\(key) |"] + lines.map { $0.isEmpty ? "" : "\(blanks)  \($0)" }
+        return ["\(key) |"] + lines.map { $0.isEmpty ? "" : "\(indentation)  \($0)" }
     }
 
     /// The inline form after a key or a dash; nil if it needs lines of its own.
@@ -98,7 +98,7 @@ extension Fragment {
         }
     }
 
-    /// The inline form for use inside brackets.
+    /// The inline form for use inside brackets; nil for scripts, mappings, and lists that contain either.
     private var flowValue: String? {
         switch self {
         case .plain(let text): text
@@ -147,6 +147,7 @@ extension Fragment {
             case "\n": quoted += "\\n"
             case "\t": quoted += "\\t"
             case _ where scalar.value < 0x20:
+                // Other control characters are escaped with four hexadecimal digits.
                 quoted += "\\u00" + (scalar.value < 16 ? "0" : "") + String(scalar.value, radix: 16)
             default: quoted.unicodeScalars.append(scalar)
             }

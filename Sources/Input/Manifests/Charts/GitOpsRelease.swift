@@ -7,7 +7,7 @@ package struct GitOpsRelease: Sendable {
     package let name: String
     package let namespace: String?
     private let object: YAMLNode
-    /// The objects beside it, which may hold its values.
+    /// The input's objects, whose ConfigMaps and Secrets may contain the release's values.
     private let others: [YAMLNode]
 
     /// Nil for any other object.
@@ -39,11 +39,11 @@ package struct GitOpsRelease: Sendable {
     /// The one release among some documents; nil if there is none.
     ///
     /// - Parameter wanted: the name of `--release`, which chooses among several.
-    package static func find(in documents: [YAMLNode], beside more: [YAMLNode], named wanted: String?)
+    package static func find(in documents: [YAMLNode], beside otherDocuments: [YAMLNode], named wanted: String?)
         throws(ModelError) -> Self?
     {
         let objects = ListedObject.all(in: documents)
-        let others = ListedObject.all(in: documents + more).map(\.node)
+        let others = ListedObject.all(in: documents + otherDocuments).map(\.node)
         let all = objects.compactMap { GitOpsRelease($0.node, among: others) }
         if all.isEmpty, let other = objects.first(where: { ["ApplicationSet", "HelmChart"].contains($0.key.kind) }) {
             throw refusal(
@@ -61,9 +61,10 @@ package struct GitOpsRelease: Sendable {
 
     var mentionsServers: Bool { ["redis", "valkey"].contains(where: object.mentions) }
 
-    private static func refusal(_ node: YAMLNode, _ what: String, instead: String) -> ModelError {
+    private static func refusal(_ node: YAMLNode, _ problem: String, instead: String) -> ModelError {
         ModelError([
-            Diagnostic(at: node.location, what, "the chart would not be rendered as it is deployed", instead: instead)
+            Diagnostic(
+                at: node.location, problem, "the chart would not be rendered as it is deployed", instead: instead)
         ])
     }
 
@@ -117,22 +118,22 @@ package struct GitOpsRelease: Sendable {
         let kind = reference["kind"]?.text ?? ""
         let name = reference["name"]?.text ?? ""
         let key = reference["valuesKey"]?.text ?? "values.yaml"
-        let holder = others.last { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name }
-        let holderNamespace = holder?["metadata"]?["namespace"]?.text ?? ""
-        let found = holder.flatMap {
-            kind == "Secret" ? SecretKeys([$0]).configuration(key, of: name, holderNamespace) : $0["data"]?[key]
+        let sourceObject = others.last { $0["kind"]?.text == kind && $0["metadata"]?["name"]?.text == name }
+        let sourceNamespace = sourceObject?["metadata"]?["namespace"]?.text ?? ""
+        let referencedValues = sourceObject.flatMap {
+            kind == "Secret" ? SecretKeys([$0]).configuration(key, of: name, sourceNamespace) : $0["data"]?[key]
         }
         // The text of a password changes nothing that is simulated.
         if let path = reference["targetPath"], path.text?.lowercased().hasSuffix("password") == true {
             return [try Self.setting(path, to: Fragment.string("placeholder").node(at: path.location), isText: true)]
         }
-        guard let found else {
+        guard let referencedValues else {
             throw Self.refusal(
                 reference, "the values in \(YAMLNode.shortened("\(kind) \(name)")) are missing",
                 instead: "pass the file that has this object too; if it does not exist, one with empty values")
         }
-        guard let path = reference["targetPath"] else { return try Self.parsed(found) }
-        return [try Self.setting(path, to: found, isText: false)]
+        guard let path = reference["targetPath"] else { return try Self.parsed(referencedValues) }
+        return [try Self.setting(path, to: referencedValues, isText: false)]
     }
 
     /// Values may be a mapping, or YAML in a string.
@@ -151,9 +152,10 @@ package struct GitOpsRelease: Sendable {
         }
         // Split at dots, except those that a backslash escapes.
         let keys = name.matches(of: /(?:\\.|[^.\\])+/).map { String($0.output.filter { $0 != "\\" }) }
-        let isTyped = !isText && (["true", "false", "null"].contains(text) || Int(text).map(String.init) == text)
+        let isBooleanNullOrInteger =
+            !isText && (["true", "false", "null"].contains(text) || Int(text).map(String.init) == text)
         var values = Fragment.map([])
-        values[at: keys] = isTyped ? .plain(text) : .string(text)
+        values[at: keys] = isBooleanNullOrInteger ? .plain(text) : .string(text)
         return values.node(at: path.location)
     }
 }

@@ -12,13 +12,13 @@ package struct OperatorExpansion {
 
     private static let workloadKinds: [String] = ["StatefulSet", "Deployment"]
 
-    package init(_ written: [YAMLNode], _ notes: ManifestNotes) {
-        documents = written
+    package init(_ inputDocuments: [YAMLNode], _ notes: ManifestNotes) {
+        documents = inputDocuments
         self.notes = notes
-        let found = written.flatMap(Self.objects).compactMap(OperatorResource.init)
-        guard !found.isEmpty else { return }
-        documents = written.flatMap(Self.objects).filter { OperatorResource($0) == nil }
-        for resource in found { choose(resource) }
+        let declaredResources = inputDocuments.flatMap(Self.objects).compactMap(OperatorResource.init)
+        guard !declaredResources.isEmpty else { return }
+        documents = inputDocuments.flatMap(Self.objects).filter { OperatorResource($0) == nil }
+        for resource in declaredResources { addOrReplace(resource) }
         for index in resources.indices {
             resources[index].restrict(to: OperatorInstallation(resources[index].kind, among: documents).release, notes)
             resources[index].hasDerivedPods = !documents.filter(Self.isWorkload).contains(where: resources[index].owns)
@@ -41,7 +41,7 @@ package struct OperatorExpansion {
     }
 
     /// Adds a resource, or lets it replace the dumped version of itself.
-    private mutating func choose(_ resource: OperatorResource) {
+    private mutating func addOrReplace(_ resource: OperatorResource) {
         guard let index = resources.firstIndex(where: resource.isSame) else { return resources.append(resource) }
         let first = resources[index]
         if first.isApplied {
@@ -54,6 +54,7 @@ package struct OperatorExpansion {
         }
     }
 
+    /// Generates the resource's objects, unless the input has running workloads that already reflect its spec.
     private mutating func expand(_ resource: OperatorResource) {
         let running = documents.filter(resource.owns)
         let workloads = running.filter(Self.isWorkload)
@@ -64,9 +65,9 @@ package struct OperatorExpansion {
                 "its running objects are read, not its spec; to try a changed spec, delete its status",
                 at: resource.node.location)
         } else {
-            let errors = notes.log.errors.count
+            let errorCountBefore = notes.log.errors.count
             let generated = generate(resource, running: running)
-            guard notes.log.errors.count == errors else { return }
+            guard notes.log.errors.count == errorCountBefore else { return }
             let subject = workloads.isEmpty ? "its pods" : "the templates of its running pods"
             notes.assume(
                 resource.reference, "\(subject) are as \(resource.operatorVersion) creates them",
@@ -101,18 +102,18 @@ package struct OperatorExpansion {
 
     /// Existing Services and claims are kept, since they hold addresses and bindings.
     private mutating func replace(_ running: [YAMLNode], by generated: [YAMLNode], of resource: OperatorResource) {
-        let kept = ["Service", "PersistentVolumeClaim"]
+        let keptKinds = ["Service", "PersistentVolumeClaim"]
         let namespace = running.first?["metadata"]?["namespace"]
         let hasConfigMap = generated.contains { $0["kind"]?.text == "ConfigMap" }
-        var replaced = Self.workloadKinds + ["PodDisruptionBudget"]
-        if hasConfigMap { replaced.append("ConfigMap") }
-        documents.removeAll { resource.owns($0) && replaced.contains($0["kind"]?.text ?? "") }
+        var replacedKinds = Self.workloadKinds + ["PodDisruptionBudget"]
+        if hasConfigMap { replacedKinds.append("ConfigMap") }
+        documents.removeAll { resource.owns($0) && replacedKinds.contains($0["kind"]?.text ?? "") }
         for var object in generated {
             func isSame(_ other: YAMLNode) -> Bool {
                 other["kind"]?.text == object["kind"]?.text && resource.sharesNamespace(with: other)
                     && other["metadata"]?["name"]?.text == object["metadata"]?["name"]?.text
             }
-            if kept.contains(object["kind"]?.text ?? ""), documents.contains(where: isSame) { continue }
+            if keptKinds.contains(object["kind"]?.text ?? ""), documents.contains(where: isSame) { continue }
             if let old = running.first(where: isSame), Self.isWorkload(old) {
                 rejectChangedClaims(in: object, running: old, of: resource)
                 for path in Self.immutable { object = object.setting(path, to: old.value(at: path)) }
@@ -155,6 +156,9 @@ package struct OperatorExpansion {
     private static func isWorkload(_ object: YAMLNode) -> Bool { workloadKinds.contains(object["kind"]?.text ?? "") }
 
     private static func podCount(_ objects: [YAMLNode]) -> Int {
-        objects.filter(isWorkload).reduce(0) { $0 + Int(Int32($1["spec"]?["replicas"]?.text ?? "") ?? 1) }
+        objects.filter(isWorkload).reduce(0) { total, workload in
+            let replicas = Int32(workload["spec"]?["replicas"]?.text ?? "") ?? 1
+            return total + Int(replicas)
+        }
     }
 }

@@ -8,7 +8,7 @@ package struct OperatorResource {
         case redisCluster = "RedisCluster"
         case valkeyCluster = "ValkeyCluster"
 
-        /// Other operators have kinds of the same names.
+        /// The API group, which distinguishes this kind from other operators' kinds of the same name.
         var group: String {
             switch self {
             case .redisCluster: "redis.redis.opstreelabs.in"
@@ -52,7 +52,7 @@ package struct OperatorResource {
     var operatorVersion: String { "\(kind.operatorName) \(release.simulatedTag)" }
 
     /// The fields under `spec` that only later releases apply.
-    private var laterFields: [(path: String, feature: OperatorRelease.Feature)] {
+    private var versionDependentFields: [(path: String, feature: OperatorRelease.Feature)] {
         guard kind == .redisCluster else {
             return [
                 ("scheduling", .schedulingSection), ("scheduling.zone", .zoneRules), ("podDisruptionBudget", .budget),
@@ -73,7 +73,7 @@ package struct OperatorResource {
     /// Sets the operator's release, and drops the fields that it does not apply.
     mutating func restrict(to release: OperatorRelease, _ notes: ManifestNotes) {
         self.release = release
-        for field in laterFields where !release.has(field.feature) {
+        for field in versionDependentFields where !release.has(field.feature) {
             let path = ["spec"] + field.path.split(separator: ".").map(String.init)
             guard let value = node.value(at: path) else { continue }
             node = node.setting(path, to: nil)
@@ -91,7 +91,7 @@ package struct OperatorResource {
     /// The name used in findings: `rediscluster/cache`.
     var reference: String { "\(kind.rawValue.lowercased())/\(name)" }
 
-    /// It comes unchanged from a running cluster, so the operator's objects already reflect it.
+    /// Whether the resource comes unchanged from a running cluster, so the operator's objects already reflect it.
     var isApplied: Bool { node["status"]?.entries != nil && annotation(Self.patchedAnnotation) != "true" }
 
     func annotation(_ key: String) -> String? { node["metadata"]?["annotations"]?[key]?.text }
@@ -168,11 +168,11 @@ extension ManifestFields {
     /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change
     /// the pods, so each gets a warning.
     func finishResource() {
-        let ignored = notes.all.ignored.count
-        let warnings = notes.all.warnings.count
+        let ignoredCountBefore = notes.all.ignored.count
+        let warningCountBefore = notes.all.warnings.count
         finish()
-        let suspected = notes.all.warnings.dropFirst(warnings).map(\.location)
-        for field in notes.all.ignored.dropFirst(ignored) where !suspected.contains(field.first) {
+        let warnedLocations = notes.all.warnings.dropFirst(warningCountBefore).map(\.location)
+        for field in notes.all.ignored.dropFirst(ignoredCountBefore) where !warnedLocations.contains(field.first) {
             notes.warn(
                 Diagnostic(
                     at: field.first, "an unknown field \(YAMLNode.shortened(field.path))",

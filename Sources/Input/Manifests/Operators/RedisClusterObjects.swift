@@ -6,9 +6,9 @@ import SystemModel
 struct RedisClusterObjects {
     private let resource: OperatorResource
     private let spec: ManifestFields
-    private let kubernetes: ManifestFields?
+    private let kubernetesConfig: ManifestFields?
     private let pod: RedisClusterPod
-    private let size: Int
+    private let clusterSize: Int
 
     private static let webhookAnnotation: String = "redisclusters.redis.redis.opstreelabs.in/role-anti-affinity"
 
@@ -17,18 +17,18 @@ struct RedisClusterObjects {
         self.spec = spec
         spec.require("clusterSize", example: "3")
         spec.require("kubernetesConfig", example: "{image: quay.io/opstree/redis:v7.0.15}")
-        size = spec.integer("clusterSize", in: 1...WorkloadManifest.replicaLimit) ?? 0
-        kubernetes = spec.child("kubernetesConfig")
+        clusterSize = spec.integer("clusterSize", in: 1...WorkloadManifest.replicaLimit) ?? 0
+        kubernetesConfig = spec.child("kubernetesConfig")
         pod = RedisClusterPod(
-            spec, kubernetes, resource.release, running: running.first { $0["kind"]?.text == "StatefulSet" })
+            spec, kubernetesConfig, resource.release, running: running.first { $0["kind"]?.text == "StatefulSet" })
     }
 
     func objects() -> [YAMLNode] {
         let leader = spec.child("redisLeader")
         let follower = spec.child("redisFollower")
         // rediscluster_types.go, GetReplicaCounts.
-        let leaders = leader?.integer("replicas", in: 1...WorkloadManifest.replicaLimit) ?? size
-        let followers = follower?.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? size
+        let leaders = leader?.integer("replicas", in: 1...WorkloadManifest.replicaLimit) ?? clusterSize
+        let followers = follower?.integer("replicas", in: 0...WorkloadManifest.replicaLimit) ?? clusterSize
         if followers > 0, followers < leaders {
             // redis.go, ExecuteRedisReplicationCommand: followers / leaders is 0, and its loop never advances.
             spec.notes.log.error(
@@ -41,18 +41,18 @@ struct RedisClusterObjects {
             objects(of: "leader", leader, count: leaders) + objects(of: "follower", follower, count: followers)
         warnOfIgnoredFields()
         spec.skip("podSecurityContext", "serviceAccountName")
-        kubernetes?.skip("imagePullSecrets", "persistentVolumeClaimRetentionPolicy", "ignoreAnnotations")
-        for fields in [kubernetes, leader, follower] { fields?.finishResource() }
+        kubernetesConfig?.skip("imagePullSecrets", "persistentVolumeClaimRetentionPolicy", "ignoreAnnotations")
+        for fields in [kubernetesConfig, leader, follower] { fields?.finishResource() }
         return objects
     }
 
     private func objects(of role: String, _ fields: ManifestFields?, count: Int) -> [YAMLNode] {
         let name = "\(resource.name)-\(role)"
         // labels.go, getRedisStableLabels; redis-cluster.go, CreateRedisClusterSetup.
-        let stable: [(key: String, value: YAMLDraft)] = [
+        let stableLabels: [(key: String, value: YAMLDraft)] = [
             ("app", .text(name)), ("redis_setup_type", "cluster"), ("role", .text(role)),
         ]
-        var labels = YAMLDraft.mapping(stable).node(at: resource.node.location)
+        var labels = YAMLDraft.mapping(stableLabels).node(at: resource.node.location)
         let resourceLabels = resource.node["metadata"]?["labels"]?.entries ?? []
         labels.content = .mapping(
             (labels.entries ?? []).filter { entry in !resourceLabels.contains { $0.key == entry.key } } + resourceLabels
@@ -60,22 +60,23 @@ struct RedisClusterObjects {
         if resource.release.has(.clusterLabel) {
             labels = labels.setting(["cluster"], to: YAMLDraft.text(resource.name).node(at: labels.location))
         }
-        let selector = YAMLDraft.mapping(stable.map { (key: $0.key, value: .copied(labels[$0.key])) })
+        let selector = YAMLDraft.mapping(stableLabels.map { (key: $0.key, value: .copied(labels[$0.key])) })
         // statefulset.go, generateStatefulSetsDef.
-        let set: YAMLDraft = [
+        let statefulSetSpec: YAMLDraft = [
             "replicas": .number(count), "serviceName": "\(name)-headless", "selector": ["matchLabels": selector],
             "podManagementPolicy": .copied(spec.value("podManagementPolicy")),
-            "updateStrategy": .copied(kubernetes?.value("updateStrategy")),
-            "minReadySeconds": .copied(kubernetes?.value("minReadySeconds")),
+            "updateStrategy": .copied(kubernetesConfig?.value("updateStrategy")),
+            "minReadySeconds": .copied(kubernetesConfig?.value("minReadySeconds")),
             "template": ["metadata": ["labels": .copied(labels)], "spec": pod.spec(name: name, fields)],
             "volumeClaimTemplates": pod.claimTemplates(name: name),
         ]
+        // The fields of `pdb` are read and checked even if the role has no pods.
         let budget = budget(name, role, fields?.child("pdb"))
         guard count > 0 else { return [] }
         // redis-cluster.go, CreateRedisClusterService. The other Services carry no traffic between servers.
         let service: YAMLDraft = ["clusterIP": "None", "selector": selector, "ports": [["port": .number(pod.port)]]]
         return [
-            resource.object("StatefulSet", name: name, [("spec", set)]),
+            resource.object("StatefulSet", name: name, [("spec", statefulSetSpec)]),
             resource.object("Service", name: "\(name)-headless", [("spec", service)]),
         ] + budget
     }
@@ -87,7 +88,7 @@ struct RedisClusterObjects {
         let maxUnavailable = fields.integer("maxUnavailable")
         let minAvailable = fields.integer("minAvailable")
         guard fields.boolean("enabled") else { return [] }
-        let majority = size / 2 + 1
+        let majority = clusterSize / 2 + 1
         var limit: (key: String, value: YAMLDraft) = ("minAvailable", .number(minAvailable ?? majority))
         if let maxUnavailable { limit = ("maxUnavailable", .number(maxUnavailable)) }
         let selector: YAMLDraft = ["matchLabels": ["app": .text(name), "role": .text(role)]]

@@ -13,6 +13,7 @@ struct RedisClusterPod {
     private let release: OperatorRelease
     private let hasTLS: Bool
     private var hasPassword = false
+    /// maxmemory as a percentage of the memory limit; nil if it is not set.
     private var memoryPercent: Int?
     /// The claim templates; nil without that volume.
     private var dataClaim: YAMLDraft?
@@ -27,6 +28,7 @@ struct RedisClusterPod {
         self.cluster = cluster
         self.kubernetes = kubernetes
         self.running = running
+        // The bus port is 10,000 higher, and must not exceed 65,535.
         port = cluster.integer("port", in: 1...55_535) ?? 6379
         hasTLS = cluster.has("TLS")
         kubernetes?.require("image", example: "quay.io/opstree/redis:v7.0.15")
@@ -129,7 +131,7 @@ struct RedisClusterPod {
         guard let config = cluster.child("redisConfig") else { return }
         memoryPercent = config.integer("maxMemoryPercentOfLimit", in: 1...100)
         _ = config.texts("dynamicConfig")
-        // redis-cluster.go, CreateRedisLeader and CreateRedisFollower read only their own.
+        // redis-cluster.go, CreateRedisLeader and CreateRedisFollower read only the redisConfig of their role.
         config.warn(
             of: "additionalRedisConfig", "the operator does not read it for a cluster",
             instead: "move it to redisConfig of both redisLeader and redisFollower")
@@ -174,8 +176,8 @@ struct RedisClusterPod {
 
     /// generateContainerDef.
     private func server(_ name: String, _ role: ManifestFields?, mounts: [YAMLDraft]) -> YAMLDraft {
-        let common = kubernetes?.value("resources")
-        let resources = role?.value("resources") ?? common
+        let sharedResources = kubernetes?.value("resources")
+        let resources = role?.value("resources") ?? sharedResources
         let hostPort = cluster.value("hostPort")
         let ports: YAMLDraft = [["containerPort": .number(port), "hostPort": .copied(hostPort)]]
         return [
@@ -198,8 +200,9 @@ struct RedisClusterPod {
             .placed(at: cluster.node["redisConfig"]?["maxMemoryPercentOfLimit"])
     }
 
-    /// The redis-cli call of the simulated probe and hook. They differ from the operator's, so no patch may use them.
-    private var client: String {
+    /// The redis-cli call of the simulated probe and hook. Their scripts only imitate the operator's,
+    /// so a patch must not copy them.
+    private var cliCommand: String {
         var command = "redis-cli -p \(port)"
         if hasPassword { command += " -a $REDIS_PASSWORD" }
         if hasTLS { command += " --tls --cacert /tls/ca.crt" }
@@ -208,7 +211,7 @@ struct RedisClusterPod {
 
     /// getProbeInfo: a probe without a handler sends PING.
     private func probe(_ written: YAMLNode?) -> YAMLDraft {
-        let script = release.has(.probeNeedsPong) ? "[ \"$(\(client) ping)\" = PONG ]" : "\(client) ping"
+        let script = release.has(.probeNeedsPong) ? "[ \"$(\(cliCommand) ping)\" = PONG ]" : "\(cliCommand) ping"
         let exec: YAMLDraft = ["command": ["sh", "-ec", .text(script)]]
         guard let written else { return ["exec": exec] }
         if ["exec", "httpGet", "tcpSocket", "grpc"].contains(where: { written[$0] != nil }) { return .copied(written) }
@@ -223,8 +226,8 @@ struct RedisClusterPod {
         }
         guard release.has(.preStopHook) else { return .absent }
         let script = """
-            replica=$(\(client) info replication | sed -n 's/^slave0:ip=//p' | cut -d, -f1)
-            if [ -n "$replica" ]; then \(client) -h "$replica" cluster failover; fi
+            replica=$(\(cliCommand) info replication | sed -n 's/^slave0:ip=//p' | cut -d, -f1)
+            if [ -n "$replica" ]; then \(cliCommand) -h "$replica" cluster failover; fi
             """
         return ["preStop": ["exec": ["command": ["sh", "-c", .text(script)]]]]
     }

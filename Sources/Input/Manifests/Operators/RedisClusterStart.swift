@@ -12,11 +12,13 @@ struct RedisClusterStart {
     private let resource: OperatorResource
     private let set: YAMLNode
     private let server: YAMLNode
+    /// Whether the operator's agent writes redis.conf in an init container, instead of entrypoint.sh.
     private let usesAgent: Bool
     /// The feature gate is inferred from the image, since no running StatefulSet shows it.
     private let isGateAssumed: Bool
     /// The reference to the ConfigMap of additionalRedisConfig.
-    private let external: YAMLNode?
+    private let externalConfigMapName: YAMLNode?
+    /// Whether that ConfigMap is in the input, but lacks the key that the servers read.
     private let lacksExternalFile: Bool
 
     private static let podSpec: [String] = ["spec", "template", "spec"]
@@ -39,7 +41,7 @@ struct RedisClusterStart {
         isGateAssumed = running == nil
         usesAgent = running.map(Self.hasAgent) ?? Self.lacksScript(server)
         let name = pod?["volumes"]?.elements?.first { $0["name"]?.text == "external-config" }?["configMap"]?["name"]
-        external = name
+        externalConfigMapName = name
         let map = maps.first { $0["metadata"]?["name"]?.text == name?.text }
         let isDefaultPath = Self.variable("EXTERNAL_CONFIG_FILE", of: server) == nil
         lacksExternalFile = name != nil && map != nil && isDefaultPath && map?["data"]?[Self.externalKey] == nil
@@ -91,14 +93,18 @@ struct RedisClusterStart {
             variables.append(.variable("POD_IP", field: "status.podIP"))
             command += ["--cluster-announce-ip", "$(POD_IP)"]
         }
-        let started = server.setting(["command"], to: YAMLDraft.texts(command).node(at: resource.node.location))
-            .setting(["args"], to: nil).appending(variables, to: ["env"])
-            .appending([.mount("generated-config", at: Self.folder)], to: ["volumeMounts"])
+        let serverWithCommand = server.setting(
+            ["command"], to: YAMLDraft.texts(command).node(at: resource.node.location)
+        )
+        .setting(["args"], to: nil).appending(variables, to: ["env"])
+        .appending([.mount("generated-config", at: Self.folder)], to: ["volumeMounts"])
         let path = Self.podSpec + ["containers"]
-        let others = set.value(at: path)?.elements?.dropFirst() ?? []
+        let otherContainers = set.value(at: path)?.elements?.dropFirst() ?? []
         let volume: YAMLDraft = ["name": "generated-config", "configMap": ["name": .text(mapName)]]
-        return set.setting(path, to: YAMLNode(content: .sequence([started] + others), location: server.location))
-            .appending([volume], to: Self.podSpec + ["volumes"])
+        return set.setting(
+            path, to: YAMLNode(content: .sequence([serverWithCommand] + otherContainers), location: server.location)
+        )
+        .appending([volume], to: Self.podSpec + ["volumes"])
     }
 
     var configMap: YAMLNode {
@@ -148,9 +154,9 @@ struct RedisClusterStart {
     /// external_config; then the operator's CONFIG SET (k8sutils/redis.go, applyDynamicConfig).
     private var userLines: [YAMLDraft] {
         var lines: [YAMLDraft] = []
-        if let external, !lacksExternalFile {
+        if let externalConfigMapName, !lacksExternalFile {
             let path = value("EXTERNAL_CONFIG_FILE") ?? "/etc/redis/external.conf.d/\(Self.externalKey)"
-            lines.append(YAMLDraft.text("include \(path)").placed(at: external))
+            lines.append(YAMLDraft.text("include \(path)").placed(at: externalConfigMapName))
         }
         for setting in dynamicConfig {
             if let text = setting.text { lines.append(YAMLDraft.text(text).placed(at: setting)) }
@@ -176,11 +182,11 @@ struct RedisClusterStart {
                 "operator/dynamicConfig", "\(resource.operatorVersion) may not set dynamicConfig again after a restart",
                 of: resource.reference, at: first.location)
         }
-        if let external, usesAgent, !resource.release.has(.agentReadsConfig) {
+        if let externalConfigMapName, usesAgent, !resource.release.has(.agentReadsConfig) {
             notes.doubt(
                 "operator/additionalRedisConfig",
                 "the init container of \(resource.operatorVersion) may ignore additionalRedisConfig",
-                of: resource.reference, at: external.location)
+                of: resource.reference, at: externalConfigMapName.location)
         }
         if isGateAssumed {
             let gate = "the operator's feature gate GenerateConfigInInitContainer"
@@ -190,10 +196,10 @@ struct RedisClusterStart {
                     ? "\(gate) is on, since the image is not OT-Container-Kit's"
                     : "\(gate) is off, and the image's entrypoint.sh writes redis.conf")
         }
-        if let external, lacksExternalFile {
+        if let externalConfigMapName, lacksExternalFile {
             notes.warn(
-                at: external.location,
-                "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
+                at: externalConfigMapName.location,
+                "ConfigMap \(YAMLNode.shortened(externalConfigMapName.text ?? "")) has no \(Self.externalKey)",
                 "the servers read only that key", instead: "rename its key to \(Self.externalKey)")
         }
         if !usesAgent, let variable = Self.variable("REDIS_MAX_MEMORY", of: server) {

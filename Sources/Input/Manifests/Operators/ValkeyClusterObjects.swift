@@ -94,6 +94,7 @@ struct ValkeyClusterObjects {
                 at: location, "persistence with workloadType Deployment", "the API server rejects it",
                 instead: "delete workloadType")
         }
+        // The running pods must have a claim exactly if the spec asks for persistence.
         guard let volumes = running.lazy.compactMap({ $0["spec"]?["template"]?["spec"]?["volumes"]?.elements }).first,
             volumes.contains(where: { $0["persistentVolumeClaim"] != nil }) != (claim != nil)
         else { return }
@@ -107,9 +108,10 @@ struct ValkeyClusterObjects {
     private func gracePeriod() -> Int {
         guard resource.release.has(.gracePeriod) else { return 30 }
         if let given = spec.integer("terminationGracePeriodSeconds", in: 1...Int(Int32.max)) { return given }
-        let timeout = spec.node["config"]?["cluster-manual-failover-timeout"]?.text.flatMap { Int32($0) } ?? 5000
-        // The timeout is in milliseconds. It is rounded up to seconds, plus a margin of 10 s.
-        return max(30, (Int(timeout) + 999) / 1000 + 10)
+        let timeoutMilliseconds =
+            spec.node["config"]?["cluster-manual-failover-timeout"]?.text.flatMap { Int32($0) } ?? 5000
+        // The timeout is rounded up to seconds, plus a margin of 10 s.
+        return max(30, (Int(timeoutMilliseconds) + 999) / 1000 + 10)
     }
 
     /// valkeycluster_pdb.go, reconcilePodDisruptionBudget. Early versions had a text in place of the mapping.
@@ -173,15 +175,15 @@ struct ValkeyClusterObjects {
         _ = spec.labels("config")
         for entry in (spec.node["config"]?.entries ?? []).sorted(by: { $0.key < $1.key }) {
             let line = "\(entry.key) \(entry.value.text ?? "")"
-            guard let fixed = base.first(where: { $0.hasPrefix(entry.key.lowercased() + " ") }) else {
+            guard let operatorLine = base.first(where: { $0.hasPrefix(entry.key.lowercased() + " ") }) else {
                 lines.append(.copied(YAMLDraft.text(line).node(at: entry.keyLocation)))
                 continue
             }
-            guard fixed != line else { continue }
+            guard operatorLine != line else { continue }
             spec.notes.warn(
                 Diagnostic(
                     at: entry.keyLocation, "\(YAMLNode.shortened(entry.key)) in spec.config has no effect",
-                    "the operator writes \(YAMLNode.shortened(fixed)) after it", instead: "delete the line"))
+                    "the operator writes \(YAMLNode.shortened(operatorLine)) after it", instead: "delete the line"))
         }
         return resource.configMap(
             name, file: "valkey.conf", lines: lines + base.map(YAMLDraft.text), others: ValkeyContainers.scripts)
@@ -198,8 +200,10 @@ struct ValkeyClusterObjects {
         }
         if resource.release.has(.shutdownHandover) { lines.append("shutdown-on-sigterm failover") }
         let text = running.lazy.compactMap { $0["data"]?["valkey.conf"]?.text }.first ?? ""
-        let written = text.split(separator: "\n").drop { $0 != "# Base Config" }.dropFirst()
-        if !written.isEmpty { lines = written.filter { !$0.hasPrefix("tls-") && $0 != "port 0" }.map(String.init) }
+        let runningBaseLines = text.split(separator: "\n").drop { $0 != "# Base Config" }.dropFirst()
+        if !runningBaseLines.isEmpty {
+            lines = runningBaseLines.filter { !$0.hasPrefix("tls-") && $0 != "port 0" }.map(String.init)
+        }
         guard tlsSecret != nil else { return lines }
         return lines + [
             "tls-port 6379", "port 0", "tls-cluster yes", "tls-replication yes", "tls-cert-file /tls/tls.crt",

@@ -19,7 +19,7 @@ struct ValkeyContainers {
 
     let all: [YAMLNode]
 
-    /// buildContainersDef, mergePatchContainers.
+    /// Builds the server and the exporter (buildContainersDef), then applies `spec.containers` (mergePatchContainers).
     init(_ resource: OperatorResource, _ spec: ManifestFields, hasTLS: Bool) {
         let base = [Self.server(resource, spec, hasTLS: hasTLS)] + Self.exporter(spec)
         let patches = spec.children("containers").filter { !$0.name().isEmpty }.map(\.node)
@@ -28,14 +28,14 @@ struct ValkeyContainers {
 
     private static func server(_ resource: OperatorResource, _ spec: ManifestFields, hasTLS: Bool) -> YAMLDraft {
         // users.go, getSystemPasswordSecretName.
-        let passwords = "internal-\(resource.name)-system-passwords"
+        let passwordSecret = "internal-\(resource.name)-system-passwords"
         var variables: [YAMLDraft] = [.variable("POD_IP", field: "status.podIP")]
         var command = ["valkey-server", "/config/valkey.conf", "--cluster-announce-ip", "$(POD_IP)"]
         if resource.release.has(.operatorLogin) {
             variables += [
-                .variable("PRIMARY_AUTH", secret: passwords, key: "_replication"),
+                .variable("PRIMARY_AUTH", secret: passwordSecret, key: "_replication"),
                 .variable("VALKEY_USER", "_operator"),
-                .variable("VALKEYCLI_AUTH", secret: passwords, key: "_operator"),
+                .variable("VALKEYCLI_AUTH", secret: passwordSecret, key: "_operator"),
             ]
             command += ["--primaryuser", "_replication", "--primaryauth", "$(PRIMARY_AUTH)"]
         }

@@ -36,17 +36,17 @@ struct ValkeyScheduling {
 
     init(_ spec: ManifestFields, of resource: OperatorResource) {
         cluster = resource.name
-        let hasSection = resource.release.has(.schedulingSection)
-        let fields = hasSection ? spec.child("scheduling") : spec
+        let hasSchedulingSection = resource.release.has(.schedulingSection)
+        let fields = hasSchedulingSection ? spec.child("scheduling") : spec
         let key = "topologySpreadConstraints"
-        var constraints = YAMLDraft.copied(hasSection ? fields?.value(key) : nil)
+        var constraints = YAMLDraft.copied(hasSchedulingSection ? fields?.value(key) : nil)
         if resource.release.has(.spreadsByShard) {
             constraints = .list(YAMLDraft.copies(spec.elements(key).map { Self.withinShard($0, of: resource.name) }))
         }
         copiedFields =
             ["affinity", "nodeSelector", "tolerations"].map { (key: $0, value: .copied(fields?.value($0))) }
             + [(key: key, value: constraints)]
-        guard let fields, hasSection else { return }
+        guard let fields, hasSchedulingSection else { return }
         let node = fields.child("node")
         let zone = fields.child("zone")
         spreads = Self.spreads(node?.child("spread"), Self.hostname) + Self.spreads(zone?.child("spread"), Self.zone)
@@ -108,10 +108,11 @@ struct ValkeyScheduling {
     }
 
     /// A pod's spec with its scheduling rules (valkeycluster_controller.go, buildClusterValkeyNode).
-    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at location: InputLocation)
+    func podSpec(_ otherFields: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at location: InputLocation)
         -> YAMLNode
     {
-        var spec = YAMLDraft.mapping(others + copiedFields).node(at: location)
+        var spec = YAMLDraft.mapping(otherFields + copiedFields).node(at: location)
+        // The operator treats node index 0 of each shard as its primary.
         for spread in spreads where spread.group != .primaries || node == 0 {
             let (rule, path) = rule(spread, shard: shard)
             spec = spec.appending([rule.placed(at: spread.field)], to: path)
@@ -121,7 +122,8 @@ struct ValkeyScheduling {
         return spec.setting(["nodeSelector", Self.zone], to: pinnedZones[(shard + node) % pinnedZones.count])
     }
 
-    /// withNodeShardAntiAffinity, nodeSpreadTSCs, zoneSpreadTSCs.
+    /// A scheduling rule, and the path of its list in the pod spec.
+    /// Mirrors withNodeShardAntiAffinity, nodeSpreadTSCs, zoneSpreadTSCs.
     private func rule(_ spread: Spread, shard: Int) -> (rule: YAMLDraft, path: [String]) {
         var labels: [(key: String, value: YAMLDraft)] = [(ManagedResource.clusterLabel, .text(cluster))]
         if spread.group == .shard { labels.append((ManagedResource.shardLabel, .number(shard))) }

@@ -84,8 +84,13 @@ extension Fragment {
         case .map(let entries): return .map(entries.map { Entry($0.key, $0.value.readable) })
         case .list(let items): return .list(items.map(\.readable))
         case .string(let text):
-            let isPlain = text.unicodeScalars.allSatisfy { $0 == "\n" || $0.properties.generalCategory != .control }
-            guard isPlain, text.hasSuffix("\n"), !text.hasSuffix("\n\n"), text.first?.isWhitespace == false else {
+            let hasNoControlCharacters = text.unicodeScalars.allSatisfy {
+                $0 == "\n" || $0.properties.generalCategory != .control
+            }
+            // A `|` block ends with exactly one line break, and leading whitespace would be read as indentation.
+            guard hasNoControlCharacters, text.hasSuffix("\n"), !text.hasSuffix("\n\n"),
+                text.first?.isWhitespace == false
+            else {
                 return self
             }
             return .script(text.dropLast().split(separator: "\n", omittingEmptySubsequences: false).map(String.init))

@@ -8,19 +8,21 @@ package enum MergePatch {
         "containers": "name", "initContainers": "name", "volumes": "name", "env": "name", "volumeMounts": "mountPath",
         "topologySpreadConstraints": "topologyKey",
     ]
-    private static let directive = "$patch"
+    private static let patchDirectiveKey = "$patch"
     /// The keys of a patch that only name its object.
-    private static let identity = [["apiVersion"], ["kind"], ["metadata", "name"], ["metadata", "namespace"]]
+    private static let identityPaths = [["apiVersion"], ["kind"], ["metadata", "name"], ["metadata", "namespace"]]
 
     static func isStrategic(kind: String?) -> Bool { kind == "StatefulSet" || kind == "Deployment" }
 
     /// The patch that turns one version of an object into another. It has only the object's identity and the changes.
     package static func between(_ before: Fragment, _ after: Fragment) -> Fragment {
-        var head: Fragment = [:]
-        for path in identity { head[at: path] = before[at: path] }
-        return head.overlaid(with: difference(before, after, isStrategic: isStrategic(kind: before["kind"]?.text)))
+        var identityFields: Fragment = [:]
+        for path in identityPaths { identityFields[at: path] = before[at: path] }
+        return identityFields.overlaid(
+            with: difference(before, after, isStrategic: isStrategic(kind: before["kind"]?.text)))
     }
 
+    /// The patch between two values. It omits unchanged keys, and sets removed keys to null.
     package static func difference(_ before: Fragment?, _ after: Fragment, isStrategic: Bool = false) -> Fragment {
         guard let before, let old = before.entries, let new = after.entries else { return after }
         let changed = new.filter { before[$0.key]?.isSame(as: $0.value) != true }.map { entry in
@@ -35,7 +37,9 @@ package enum MergePatch {
     private static func difference(_ before: [Fragment], _ after: [Fragment], by key: String) -> [Fragment] {
         let names = after.map { $0[key]?.text }
         // Two spread constraints may share a topology key, and merging by that key would lose one.
-        guard Set(names).count == names.count, !names.contains(nil) else { return after + [[directive: "replace"]] }
+        guard Set(names).count == names.count, !names.contains(nil) else {
+            return after + [[patchDirectiveKey: "replace"]]
+        }
         let changed = after.compactMap { item -> Fragment? in
             guard let old = before.first(where: { $0[key]?.text == item[key]?.text }) else { return item }
             guard !old.isSame(as: item) else { return nil }
@@ -43,7 +47,7 @@ package enum MergePatch {
                 with: difference(old, item, isStrategic: true))
         }
         let removed = before.filter { !names.contains($0[key]?.text) }
-        return changed + removed.map { [key: $0[key] ?? .null, directive: "delete"] }
+        return changed + removed.map { [key: $0[key] ?? .null, patchDirectiveKey: "delete"] }
     }
 
     /// The key by which a strategic patch merges this list; nil if it replaces the list as a whole.
@@ -57,17 +61,17 @@ package enum MergePatch {
     package static func removals(from old: Fragment, to new: Fragment) -> Fragment {
         var patch: Fragment = [:]
         for entry in old.entries ?? [] where entry.value != .null {
-            // Other tools keep their own entries in these two.
+            // Other tools keep their own entries in labels and annotations, so those are removed key by key.
             let isShared = ["labels", "annotations"].contains(entry.key)
             guard let kept = new[entry.key] ?? (isShared ? Fragment.map([]) : nil) else {
                 patch[at: [entry.key]] = .null
                 continue
             }
-            var inner = removals(from: entry.value, to: kept)
+            var nestedRemovals = removals(from: entry.value, to: kept)
             if let items = entry.value.items, let key = mergeKey(ofList: entry.key, items) {
-                inner = .list(items.compactMap { removal(of: $0, from: kept.items ?? [], by: key) })
+                nestedRemovals = .list(items.compactMap { removal(of: $0, from: kept.items ?? [], by: key) })
             }
-            if !inner.texts.isEmpty { patch[at: [entry.key]] = inner }
+            if !nestedRemovals.texts.isEmpty { patch[at: [entry.key]] = nestedRemovals }
         }
         return patch
     }
@@ -75,10 +79,10 @@ package enum MergePatch {
     private static func removal(of item: Fragment, from new: [Fragment], by key: String) -> Fragment? {
         guard let name = item[key] else { return nil }
         guard let kept = new.first(where: { $0[key]?.text == name.text }) else {
-            return [key: name, directive: "delete"]
+            return [key: name, patchDirectiveKey: "delete"]
         }
-        let inner = removals(from: item, to: kept)
-        return inner.texts.isEmpty ? nil : inner.overlaid(with: [key: name])
+        let nestedRemovals = removals(from: item, to: kept)
+        return nestedRemovals.texts.isEmpty ? nil : nestedRemovals.overlaid(with: [key: name])
     }
 
     /// The strategic patch that sets the fields of a manifest, and makes these removals.
@@ -96,17 +100,17 @@ package enum MergePatch {
                 continue
             }
             let kept = items.map { item in
-                let change = changes.first { $0[directive] == nil && $0[key]?.text == item[key]?.text }
+                let change = changes.first { $0[patchDirectiveKey] == nil && $0[key]?.text == item[key]?.text }
                 return combining(item, removals: change ?? [:])
             }
-            patch[at: [entry.key]] = .list(kept + changes.filter { $0[directive] != nil })
+            patch[at: [entry.key]] = .list(kept + changes.filter { $0[patchDirectiveKey] != nil })
         }
         return patch
     }
 
     /// Applies a patch to an object. Unchanged values keep their source locations.
     package static func apply(_ patch: YAMLNode, to object: YAMLNode) -> YAMLNode {
-        let changes = identity.reduce(patch) { $0.setting($1, to: nil) }
+        let changes = identityPaths.reduce(patch) { $0.setting($1, to: nil) }
         return merge(changes, into: object, isStrategic: isStrategic(kind: patch["kind"]?.text))
     }
 
@@ -135,13 +139,13 @@ package enum MergePatch {
     }
 
     private static func merge(_ changes: [YAMLNode], into old: [YAMLNode], by key: String) -> [YAMLNode] {
-        if changes.contains(where: { $0[directive]?.text == "replace" }) {
-            return changes.filter { $0[directive] == nil }
+        if changes.contains(where: { $0[patchDirectiveKey]?.text == "replace" }) {
+            return changes.filter { $0[patchDirectiveKey] == nil }
         }
         var items = old
         for change in changes {
             let index = items.firstIndex { $0[key]?.text == change[key]?.text }
-            if change[directive]?.text == "delete" {
+            if change[patchDirectiveKey]?.text == "delete" {
                 if let index { items.remove(at: index) }
             } else if let index {
                 items[index] = merge(change, into: items[index], isStrategic: true)

@@ -72,9 +72,9 @@ package struct PlannedChange {
             isPartial ? Self.completing(new[0], in: shared, with: before, except: running + after.objects) : shared
         isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }
         // The first match in this list counts as an object's old version.
-        let known = isOldOutdated ? running + before.objects : before.objects + running
+        let oldCandidates = isOldOutdated ? running + before.objects : before.objects + running
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
-            (new: object, old: known.first { $0.key.matches(object.key) })
+            (new: object, old: oldCandidates.first { $0.key.matches(object.key) })
         }
         // A dump has only the kinds that a model reads, so other objects that it lacks are not necessarily new.
         let hasOldManifests = !before.isDump && !old.isEmpty
@@ -84,10 +84,12 @@ package struct PlannedChange {
         changes = pairs.compactMap { pair in
             pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
         }.filter(\.changesAnything)
-        let hasBoth = before.isManifests && !isPartial
-        writtenState = hasBoth ? (before.objects.filter(\.key.isState), after.objects.filter(\.key.isState)) : ([], [])
+        let hasTwoCompleteVersions = before.isManifests && !isPartial
+        writtenState =
+            hasTwoCompleteVersions
+            ? (before.objects.filter(\.key.isState), after.objects.filter(\.key.isState)) : ([], [])
         let newVolumes = after.objects.filter { object in
-            object.key.kind.hasPrefix("PersistentVolume") && !known.contains { $0.key.matches(object.key) }
+            object.key.kind.hasPrefix("PersistentVolume") && !oldCandidates.contains { $0.key.matches(object.key) }
         }
         let changedPairs = pairs.filter { [changes] pair in
             pair.old == nil || changes.contains { $0.key == pair.old?.key }
@@ -95,7 +97,7 @@ package struct PlannedChange {
         changedObjects = newVolumes + changedPairs.map(\.new)
     }
 
-    /// The old objects that neither a dump nor a partial file has, such as Secrets, stay as they are.
+    /// Appends to the partial file at `path`, in memory, the old objects that `present` lacks, such as Secrets.
     private static func completing(_ path: String, in input: ModelInput, with old: Side, except present: [ListedObject])
         -> ModelInput
     {
@@ -141,10 +143,10 @@ package struct PlannedChange {
         if !retired.isEmpty { loaded = try read(new, removing: removed, retiring: retired, overrides: overrides) }
         guard let new = loaded.writtenConfiguration, let old = today.writtenConfiguration else { return loaded }
         // The running servers are meant to differ from the lines that the change edits.
-        let edited = new.differences(from: old)
+        let editedSettings = new.differences(from: old)
         var runtime = loaded.runtimeChanges
-        runtime.settings.removeAll { edited.contains($0.name) }
-        runtime.users.removeAll { edited.contains("user:\($0)") }
+        runtime.settings.removeAll { editedSettings.contains($0.name) }
+        runtime.users.removeAll { editedSettings.contains("user:\($0)") }
         loaded.setRuntimeChanges(runtime)
         return loaded
     }

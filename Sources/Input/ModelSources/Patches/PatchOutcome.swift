@@ -31,14 +31,14 @@ package struct PatchOutcome: Sendable {
     private var original: (servers: [String], namespace: String?) = ([], nil)
     private var addedWorkers: [Worker] = []
     /// The workers that the commands uncordon, and those that they make Ready again.
-    private var uncordoned: [String] = []
-    private var restarted: [String] = []
+    private var uncordonedWorkers: [String] = []
+    private var restartedWorkers: [String] = []
     private var growth = ClusterGrowth()
     /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
     private var servers: [Server] = []
     /// In the syntax of `--set`.
     package private(set) var settings: [String] = []
-    /// The pods that a paused rollout had left get the current template.
+    /// The pods that a paused rollout left outdated, and that the patch updates to the current template.
     private var updatedPods: [String] = []
     /// `apply` chooses the roles, because the input does not show them.
     private var choosesRoles: Bool = false
@@ -55,9 +55,9 @@ package struct PatchOutcome: Sendable {
         if after.outdatedPods.isEmpty { updatedPods = before.outdatedPods.keys.sorted() }
         let oldWorkers = before.kubernetesNodes
         for node in after.kubernetesNodes {
-            if let known = oldWorkers.first(where: { $0.name == node.name }) {
-                if known.unschedulable, !node.unschedulable { uncordoned.append(node.name) }
-                if !known.ready, node.ready { restarted.append(node.name) }
+            if let oldNode = oldWorkers.first(where: { $0.name == node.name }) {
+                if oldNode.unschedulable, !node.unschedulable { uncordonedWorkers.append(node.name) }
+                if !oldNode.ready, node.ready { restartedWorkers.append(node.name) }
                 continue
             }
             // A new worker is recorded as a copy of the similar one whose labels differ least.
@@ -79,8 +79,9 @@ package struct PatchOutcome: Sendable {
                 master: after.shape.master(of: server).map(after.name(ofProcess:)),
                 isRepaired: isRepaired)
         }
-        let isSame = servers.map(\.name) == names && placement == before.hostOfEachServer && after.shape == before.shape
-        if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
+        let isLayoutUnchanged =
+            servers.map(\.name) == names && placement == before.hostOfEachServer && after.shape == before.shape
+        if isLayoutUnchanged, !servers.contains(where: \.isRepaired) { servers = [] }
     }
 
     /// Only the workers and the settings.
@@ -118,8 +119,8 @@ package struct PatchOutcome: Sendable {
         }
         return [
             ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
-            ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
-            ("restartedWorkers", restarted.map(Fragment.string)),
+            ("uncordoned", uncordonedWorkers.map(Fragment.string)), ("servers", lines),
+            ("restartedWorkers", restartedWorkers.map(Fragment.string)),
             ("updatedPods", updatedPods.map(Fragment.string)), ("chosenByApply", choosesRoles ? ["roles"] : []),
         ] + growth.lists
     }
@@ -133,8 +134,8 @@ package struct PatchOutcome: Sendable {
         growth = ClusterGrowth(list: list)
         choosesRoles = list("chosenByApply").contains { $0.text == "roles" }
         updatedPods = list("updatedPods").compactMap(\.text)
-        uncordoned = list("uncordoned").compactMap(\.text)
-        restarted = list("restartedWorkers").compactMap(\.text)
+        uncordonedWorkers = list("uncordoned").compactMap(\.text)
+        restartedWorkers = list("restartedWorkers").compactMap(\.text)
         addedWorkers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
             return Worker(name: node["name"]?.text ?? "", templateName: node["like"]?.text ?? "", labels: labels)
@@ -180,6 +181,7 @@ package struct PatchOutcome: Sendable {
         var names = (0..<model.shape.nodes).map(model.name(ofProcess:))
         if case .processes = model.deployment { names += repairedServers.filter { !names.contains($0) } }
         let masters = servers.filter { $0.master == nil }.map(\.name)
+        // For each replica, the index of its master in `masters`.
         let attachments = servers.compactMap { $0.master.flatMap(masters.firstIndex) }
         let hosts = model.hostNames
         guard Set(names) == Set(servers.map(\.name)), masters.count == model.shape.masters,
@@ -227,8 +229,8 @@ package struct PatchOutcome: Sendable {
             for label in worker.labels { node.labels[label.key] = label.value.text }
             deployment.objects.nodes.append(node)
         }
-        for worker in uncordoned { deployment.uncordon(worker) }
-        for worker in restarted { deployment.restart(worker: worker) }
+        for worker in uncordonedWorkers { deployment.uncordon(worker) }
+        for worker in restartedWorkers { deployment.restart(worker: worker) }
     }
 }
 

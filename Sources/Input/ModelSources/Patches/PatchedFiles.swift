@@ -84,6 +84,7 @@ struct PatchedFiles {
     }
 
     private mutating func applyPatch(_ patch: ModelPatch, _ log: DiagnosticLog) {
+        // The equivalents imitate the effect of Helm values. They are not needed if Helm has rendered those values.
         let isRendered = patch.areEquivalentsOfValues && texts.hasRenderedChart
         let objects = isRendered ? patch.objects : patch.equivalentObjects + patch.objects
         let mergePatches = isRendered ? patch.patches : patch.equivalentPatches + patch.patches
@@ -92,8 +93,9 @@ struct PatchedFiles {
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {
                 // A file that is applied with -n leaves the namespace out.
                 let path = ["metadata", "namespace"]
-                let placed = key.namespace == nil ? object.setting(path, to: old.node.value(at: path)) : object
-                manifests = ListedObject.editing(manifests, [old.position: placed])
+                let namespacedObject =
+                    key.namespace == nil ? object.setting(path, to: old.node.value(at: path)) : object
+                manifests = ListedObject.editing(manifests, [old.position: namespacedObject])
             } else if key.isWorkload || key.kind == "ConfigMap" {
                 // A patch only changes such objects, and never adds one.
                 rejectUnknownTarget(object, log)

@@ -89,7 +89,7 @@ package struct ChangedFiles: Sendable {
         return parts.filter { !$0.setting.addsObjects } + [SettingChange(setting: .objects, edits: edits)]
     }
 
-    /// After `kubectl apply` of one of its objects, Helm 4 would refuse the next upgrade.
+    /// Throws if Helm owns an object of the part: after `kubectl apply` of it, Helm 4 would refuse the next upgrade.
     private func requireUnowned(_ part: SettingChange) throws(UnsafeEdit) {
         let edited = try part.applied(to: direct)
         let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: location)) }
@@ -106,17 +106,17 @@ package struct ChangedFiles: Sendable {
         switch owner {
         case .user: try makeDirectly(part, rereader)
         case .chart(let chart):
-            guard let found = chartValues(for: part, chart, rereader) else {
+            guard let newFields = chartValues(for: part, chart, rereader) else {
                 if part.setting.addsObjects { try requireUnowned(part) }
                 try makeDirectly(part, rereader)
                 if !part.setting.addsObjects { unsupportedByChart.append(part.displayName) }
                 return
             }
-            values = values?.overlaid(with: found) ?? found
+            values = values?.overlaid(with: newFields) ?? newFields
             indirect = (try? part.applied(to: indirect)) ?? indirect
         case .resource where part.setting.addsObjects: try makeDirectly(part, rereader)
         case .resource(let resource):
-            guard let found = fields(for: part, resource, rereader) else {
+            guard let newFields = fields(for: part, resource, rereader) else {
                 let version = resource.release?.simulatedTag ?? ""
                 var reason = "make this change in \(owner.displayName), if it has a field for it"
                 if resource.table != nil {
@@ -127,7 +127,7 @@ package struct ChangedFiles: Sendable {
                     "\(reason); its operator would undo a direct change to the StatefulSet or Deployment",
                     isFinal: resource.table != nil)
             }
-            resourceSpec = resourceSpec?.overlaid(with: found) ?? found
+            resourceSpec = resourceSpec?.overlaid(with: newFields) ?? newFields
             indirect = (try? part.applied(to: indirect)) ?? indirect
         }
     }
@@ -183,8 +183,8 @@ package struct ChangedFiles: Sendable {
             "apiVersion": .string(version),
             "kind": .string(resource.kind), "metadata": ["name": .string(resource.name)], "spec": spec,
         ]
-        let named = resource.node ?? loaded.editable.workloads.first?.node
-        patch[at: ["metadata", "namespace"]] = named?["metadata"]?["namespace"].map(Fragment.init)
+        let namespaceSource = resource.node ?? loaded.editable.workloads.first?.node
+        patch[at: ["metadata", "namespace"]] = namespaceSource?["metadata"]?["namespace"].map(Fragment.init)
         return patch
     }
 
@@ -231,7 +231,7 @@ package struct ChangedFiles: Sendable {
         let changed = direct.changed
         var files = changed.compactMap { userFile(of: $0.node) }
         if !direct.added.isEmpty, let workloadFile { files.append(workloadFile) }
-        var hasNewObjects = false
+        var areNewObjectsInApplicableFile = false
         while let file = files.first {
             files.removeAll { $0.path == file.path }
             var filePatches = changed.filter { $0.node.location.file == file.path }.map(\.patch)
@@ -245,15 +245,15 @@ package struct ChangedFiles: Sendable {
                     of: file, patches: filePatches, adding: direct.added, beside: neighbour)
             {
                 texts[file.path] = text
-                hasNewObjects = isApplicable(file)
+                areNewObjectsInApplicableFile = isApplicable(file)
             } else {
                 texts[file.path] = try EditedManifest.text(of: file, patches: filePatches, adding: [], beside: nil)
             }
             if isApplicable(file) { applicable.append(file.path) }
         }
         patches = changed.filter { !applicable.contains($0.node.location.file ?? "") }.map(\.patch)
-        objects = hasNewObjects ? [] : direct.added
-        // The patch of the failback job has only text of our own.
+        objects = areNewObjectsInApplicableFile ? [] : direct.added
+        // The patch of the failback job (a CronJob) is exempt, because Rehearse generates all of its text.
         guard !patches.contains(where: { $0["kind"]?.text != "CronJob" && $0.hasLiteralPassword }) else {
             throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
         }
@@ -326,7 +326,8 @@ package struct ChangedFiles: Sendable {
         if let values {
             let keys = values.readable.yaml()
             lines += ["# in your values for \(owner.displayName)"]
-            lines += keys.count > 80 ? ["# --patch FOLDER writes them to FOLDER/values.yaml"] : keys
+            let maxListedLines = 80
+            lines += keys.count > maxListedLines ? ["# --patch FOLDER writes them to FOLDER/values.yaml"] : keys
         }
         if let resourceSpec {
             lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml()
@@ -338,8 +339,10 @@ package struct ChangedFiles: Sendable {
             )
         }
         // A generated script has this text if it goes on to run the user's own command.
-        let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
-        if hasHook { lines.append("# keep your existing hook or probe: --patch writes one that runs both") }
+        let wrapsExistingCommand = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
+        if wrapsExistingCommand {
+            lines.append("# keep your existing hook or probe: --patch writes one that runs both")
+        }
         lines += directEdits.lines(template: template)
         lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
         return lines + omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }

@@ -139,8 +139,8 @@ struct DirectiveText {
 
     /// A configuration file with the directive as its last line.
     func appended(to configuration: String) -> String {
-        let isEnded = configuration.isEmpty || configuration.hasSuffix("\n")
-        return isEnded ? "\(configuration)\(name) \(value)\n" : "\(configuration)\n\(name) \(value)"
+        let endsWithCompleteLine = configuration.isEmpty || configuration.hasSuffix("\n")
+        return endsWithCompleteLine ? "\(configuration)\(name) \(value)\n" : "\(configuration)\n\(name) \(value)"
     }
 
     /// Inserts the directive after `cluster-enabled` in a command or script, in the same style; nil if it doesn't fit
@@ -167,6 +167,7 @@ struct DirectiveText {
             switch found.style {
             case .option: lines[index] = "\(head) --\(name) \(value)\(tail)"
             case .printed where tail.hasPrefix("\\n"): lines[index] = "\(head)\\n\(name) \(value)\(tail)"
+            // A copy of the command is safe only if it appends to the file.
             case .printed where !tail.contains(">>"): continue
             case .printed:
                 var copy = line
@@ -185,6 +186,7 @@ struct DirectiveText {
         lines(of: text).contains { $0.contains(anchor.name) && anchor.occurrences(in: $0).first?.style == .line }
     }
 
+    /// New directives are inserted after this one, which every cluster configuration has.
     private static let anchor = DirectiveText(name: "cluster-enabled", value: "yes")
 
     private func isOption(_ word: String) -> Bool {

@@ -29,7 +29,9 @@ struct KeyTable: Sendable {
         case containerPatches
         /// The affinity of a Job that would otherwise inherit the servers' anti-affinity.
         case jobAffinity
+        /// The number of all servers.
         case podCount
+        /// The number of servers that are not masters.
         case replicaCount
         case replicasPerMaster
         /// The lines of redis.conf that the user has in this key, which the rendering shows between two markers.
@@ -56,7 +58,7 @@ struct KeyTable: Sendable {
     /// For each setting, the alternative sets of keys that can apply it, best first.
     var alternatives: [Setting: [[Key]]]
 
-    private static let on = Source.literal(.plain("true"))
+    private static let enabled = Source.literal(.plain("true"))
 
     // MARK: Charts
 
@@ -77,9 +79,12 @@ struct KeyTable: Sendable {
             .readiness: [[Key("\(product).customReadinessProbe")]],
             .spread: [[Key("\(product).topologySpreadConstraints")]], .resources: [[Key("\(product).resources")]],
             .replicas: [[Key("cluster.nodes", .podCount), Key("cluster.replicas", .replicasPerMaster)]],
-            .claims: [[Key("persistence.enabled", on)]], .directives: [[Key("\(product).configmap", lines)]],
+            .claims: [[Key("persistence.enabled", enabled)]], .directives: [[Key("\(product).configmap", lines)]],
             .budget: [
-                [Key("pdb.create", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(""))]
+                [
+                    Key("pdb.create", enabled), Key("pdb.maxUnavailable", .literal(1)),
+                    Key("pdb.minAvailable", .literal("")),
+                ]
             ],
             .objects: [[Key("extraDeploy")]],
         ])
@@ -92,7 +97,7 @@ struct KeyTable: Sendable {
             .affinity: [[Key("affinity"), Key("clusterInitJob.affinity", .jobAffinity)], [Key("affinity")]],
             .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
             .replicas: [[Key("replicaCount", .podCount), Key("clusterReplicaCount", .replicasPerMaster)]],
-            .claims: [[Key("persistence.enabled", on)]],
+            .claims: [[Key("persistence.enabled", enabled)]],
             .directives: [
                 [Key("cluster.config.nodeTimeout", .directive("cluster-node-timeout"))],
                 [
@@ -104,13 +109,16 @@ struct KeyTable: Sendable {
             ],
             // The chart's default minAvailable: 1 would be rendered too, which Kubernetes rejects.
             .budget: [
-                [Key("pdb.enabled", on), Key("pdb.maxUnavailable", .literal(1)), Key("pdb.minAvailable", .literal(0))]
+                [
+                    Key("pdb.enabled", enabled), Key("pdb.maxUnavailable", .literal(1)),
+                    Key("pdb.minAvailable", .literal(0)),
+                ]
             ],
             .objects: [[Key("extraObjects")]],
         ])
 
     private static func customScript(_ hook: String) -> [Key] {
-        [Key("customScripts.\(hook).enabled", on), Key("customScripts.\(hook).command", .hookCommand(hook))]
+        [Key("customScripts.\(hook).enabled", enabled), Key("customScripts.\(hook).command", .hookCommand(hook))]
     }
 
     /// Keys that many charts have. They are used only if Helm shows that they take effect.
@@ -120,9 +128,9 @@ struct KeyTable: Sendable {
         .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
         .readiness: [[Key("customReadinessProbe")], [Key("readinessProbe")]],
         .replicas: [[Key("replicaCount", .podCount)], [Key("replicas", .podCount)]],
-        .claims: [[Key("persistence.enabled", on)]],
+        .claims: [[Key("persistence.enabled", enabled)]],
         .budget: ["pdb.create", "pdb.enabled", "podDisruptionBudget.enabled"].map { key in
-            [Key(key, on), Key("\(key.prefix { $0 != "." }).maxUnavailable", .literal(1))]
+            [Key(key, enabled), Key("\(key.prefix { $0 != "." }).maxUnavailable", .literal(1))]
         },
         .objects: [[Key("extraDeploy")], [Key("extraObjects")]],
     ])
@@ -137,26 +145,32 @@ struct KeyTable: Sendable {
     }
 
     private static func redisCluster(_ release: OperatorRelease) -> KeyTable {
-        func both(_ field: String, _ source: Source) -> [Key] {
+        func keysForBothRoles(_ field: String, _ source: Source) -> [Key] {
             [
                 Key("redisLeader.\(field)", source, of: "-leader"),
                 Key("redisFollower.\(field)", source, of: "-follower"),
             ]
         }
         var table = KeyTable(alternatives: [
-            .affinity: [both("affinity", .difference)], .resources: [[Key("kubernetesConfig.resources", .difference)]],
+            .affinity: [keysForBothRoles("affinity", .difference)],
+            .resources: [[Key("kubernetesConfig.resources", .difference)]],
             .replicas: [[Key("redisFollower.replicas", .replicaCount)]],
         ])
-        if release.has(.roleSpread) { table.alternatives[.spread] = [both("topologySpreadConstraints", .extendedList)] }
-        if release.has(.roleResources) { table.alternatives[.resources]?.append(both("resources", .whole)) }
-        if release.has(.probeCommands) { table.alternatives[.readiness] = [both("readinessProbe", .ownProbe)] }
+        if release.has(.roleSpread) {
+            table.alternatives[.spread] = [keysForBothRoles("topologySpreadConstraints", .extendedList)]
+        }
+        if release.has(.roleResources) { table.alternatives[.resources]?.append(keysForBothRoles("resources", .whole)) }
+        if release.has(.probeCommands) {
+            table.alternatives[.readiness] = [keysForBothRoles("readinessProbe", .ownProbe)]
+        }
         if release.has(.dynamicConfig), !release.has(.losesDynamicConfig) {
             table.alternatives[.directives] = [[Key("redisConfig.dynamicConfig", .extendedList)]]
         }
         return table
     }
 
-    /// It gets no postStart hook, because the operator repairs addresses or forgets the servers that have moved.
+    /// A ValkeyCluster gets no postStart hook, because the operator repairs addresses or forgets the servers
+    /// that have moved.
     private static func valkeyCluster(_ release: OperatorRelease, hasResource: Bool) -> KeyTable {
         let section = release.has(.schedulingSection) ? "scheduling." : ""
         var table = KeyTable(alternatives: [

@@ -5,6 +5,9 @@ import SystemModel
 
 /// Changes the text of a manifest as little as possible, so that comments, order and style stay. The result must be
 /// read again: `EditedManifest` does that.
+///
+/// Lines and columns in positions start at 1, but indices of `patch.lines` start at 0. "Flow" is YAML's bracketed
+/// style. An editing method returns false if it can't make its edit in place.
 struct ManifestEditor {
     private(set) var patch: TextPatch
     /// If false, the whole entry of a changed scalar is replaced, which works for any style.
@@ -29,9 +32,9 @@ struct ManifestEditor {
     // MARK: Mappings
 
     private mutating func change(_ node: YAMLNode, _ entries: [Fragment.Entry]) -> Bool {
-        guard let start = node.location.textPosition, let all = node.entries else { return false }
+        guard let start = node.location.textPosition, let oldEntries = node.entries else { return false }
         // A key from a merge (<<) is written at its anchor, which must not change. It is overridden instead.
-        let writtenHere = all.filter { $0.keyLocation.textPosition.map { $0 >= start } ?? false }
+        let writtenHere = oldEntries.filter { $0.keyLocation.textPosition.map { $0 >= start } ?? false }
         var new: [Fragment.Entry] = []
         for entry in entries where node[entry.key].map(Fragment.init)?.isSame(as: entry.value) != true {
             guard let old = writtenHere.first(where: { $0.key == entry.key }) else {
@@ -40,13 +43,13 @@ struct ManifestEditor {
             }
             guard change(old, to: entry, in: node) else { return false }
         }
-        for old in all where !entries.contains(where: { $0.key == old.key }) {
+        for old in oldEntries where !entries.contains(where: { $0.key == old.key }) {
             guard !isFlow(node), let key = old.keyLocation.textPosition, key >= start, beginsLine(key) else {
                 return false
             }
             let end = patch.end(ofKeyAt: key)
-            let kept = comments(from: key, to: end, besides: old.value).map { "\($0)\n" }.joined()
-            patch.replace(.init(line: key.line, column: 1), .init(line: end, column: 1), by: kept)
+            let keptComments = comments(from: key, to: end, besides: old.value).map { "\($0)\n" }.joined()
+            patch.replace(.init(line: key.line, column: 1), .init(line: end, column: 1), by: keptComments)
         }
         return new.isEmpty || add(new, to: node)
     }
@@ -66,9 +69,10 @@ struct ManifestEditor {
             return true
         }
         let end = patch.end(ofKeyAt: key)
-        let kept = comments(from: key, to: end, besides: old.value)
+        let keptComments = comments(from: key, to: end, besides: old.value)
         let lines = Fragment.map([entry]).readable.yaml(indent: key.column - 1)
-        let text = (beginsLine(key) ? kept + lines : lines + kept).joined(separator: "\n").dropFirst(key.column - 1)
+        let text = (beginsLine(key) ? keptComments + lines : lines + keptComments).joined(separator: "\n").dropFirst(
+            key.column - 1)
         // `end` is the one-based line after the entry.
         let endOfEntry = TextPatch.Position(line: end - 1, column: patch.lines[end - 2].unicodeScalars.count + 1)
         patch.replace(key, endOfEntry, by: String(text))
@@ -88,7 +92,7 @@ struct ManifestEditor {
     }
 
     private mutating func add(_ entries: [Fragment.Entry], to node: YAMLNode) -> Bool {
-        guard let start = node.location.textPosition, let known = node.entries else { return false }
+        guard let start = node.location.textPosition, let oldEntries = node.entries else { return false }
         if isFlow(node) {
             let inside = TextPatch.Position(line: start.line, column: start.column + 1)
             let texts = entries.map { "\(Fragment.json($0.key)): \($0.value.json)" }
@@ -102,7 +106,7 @@ struct ManifestEditor {
             patch.insert(texts.map { "\n\(blanks)\($0)," }.joined(), at: inside)
             return true
         }
-        guard let last = known.compactMap(\.keyLocation.textPosition).max(), last >= start else { return false }
+        guard let last = oldEntries.compactMap(\.keyLocation.textPosition).max(), last >= start else { return false }
         patch.insert(
             lines: Fragment.map(entries).readable.yaml(indent: last.column - 1), before: patch.end(ofKeyAt: last))
         return true
@@ -211,15 +215,15 @@ struct ManifestEditor {
         }
         let before = lines(old)
         let after = lines(new)
-        guard patch.character(at: header) == "|", let sample = before.firstIndex(where: { !$0.isEmpty }),
+        guard patch.character(at: header) == "|", let firstNonEmptyLine = before.firstIndex(where: { !$0.isEmpty }),
             header.line + before.count <= patch.lines.count
         else { return false }
-        let indent = patch.lines[header.line + sample].dropLast(before[sample].count)
-        let head = min(zip(before, after).prefix { $0 == $1 }.count, before.count - 1, after.count - 1)
-        let text = after[head...].map { $0.isEmpty ? "" : indent + $0 }.joined(separator: "\n")
+        let indent = patch.lines[header.line + firstNonEmptyLine].dropLast(before[firstNonEmptyLine].count)
+        let unchangedLineCount = min(zip(before, after).prefix { $0 == $1 }.count, before.count - 1, after.count - 1)
+        let text = after[unchangedLineCount...].map { $0.isEmpty ? "" : indent + $0 }.joined(separator: "\n")
         let last = header.line + before.count
         let end = TextPatch.Position(line: last, column: patch.lines[last - 1].unicodeScalars.count + 1)
-        patch.replace(.init(line: header.line + head + 1, column: 1), end, by: text)
+        patch.replace(.init(line: header.line + unchangedLineCount + 1, column: 1), end, by: text)
         return true
     }
 }

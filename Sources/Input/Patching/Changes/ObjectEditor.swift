@@ -175,7 +175,7 @@ struct ObjectEditor {
         guard object["kind"]?.text == "CronJob",
             let old = originals.listed.first(where: { key?.matches($0.key) == true })
         else { return added.append(object) }
-        // The user's schedule stays.
+        // Update only the containers of an existing CronJob, so that the user's schedule stays.
         var job = Object(old.node)
         let pod = ["spec", "jobTemplate"] + WorkloadPath.podSpec
         for list in ["initContainers", "containers"] { job.after[at: pod + [list]] = object[at: pod + [list]] }
@@ -220,13 +220,13 @@ struct ObjectEditor {
 
     /// Every place that sets the directive gets the value, so it does not matter which of them wins.
     private mutating func set(_ directive: DirectiveText) throws(UnsafeEdit) {
-        let isSet = directive.count(in: configuringTexts).all > 0
-        var isWritten = isSet
-        var isVariable = false
+        let isSetInObjects = directive.count(in: configuringTexts).all > 0
+        var isWritten = isSetInObjects
+        var comesFromVariable = false
         editTexts { part, key in
-            if isSet {
+            if isSetInObjects {
                 guard let changed = directive.replacing(in: part) else {
-                    isVariable = true
+                    comesFromVariable = true
                     return
                 }
                 part = changed
@@ -238,10 +238,10 @@ struct ObjectEditor {
                 isWritten = true
             }
         }
-        if isVariable { throw UnsafeEdit("its value comes from a variable") }
+        if comesFromVariable { throw UnsafeEdit("its value comes from a variable") }
         if let text = configuration {
-            let isThere = directive.count(in: .string(text)).all > 0
-            configuration = isThere ? directive.replacing(in: .string(text))?.text : directive.appended(to: text)
+            let isSetInFile = directive.count(in: .string(text)).all > 0
+            configuration = isSetInFile ? directive.replacing(in: .string(text))?.text : directive.appended(to: text)
             isWritten = isWritten || configuration != nil
         }
         guard isWritten else {

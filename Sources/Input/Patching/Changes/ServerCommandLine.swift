@@ -17,6 +17,7 @@ enum ServerCommandLine {
         let hasOtherNetwork =
             template?[at: ["spec", "hostNetwork"]]?.text == "true"
             || template?[at: ["metadata", "annotations", "k8s.v1.cni.cncf.io/networks"]] != nil
+        // Captures the first address of each `bind` or `bind-source-addr`, as a directive or an option.
         let bindings = settings.joined(separator: "\n").matches(
             of: /(?:^|\n|--|["'])[ \t]*bind(?:-source-addr)?[\s"']+([^\s"']+)/)
         let listensOnPodAddress = bindings.allSatisfy { match in
@@ -83,24 +84,26 @@ enum ServerCommandLine {
     /// Nil unless the script names the server once, in a plain command that ends its line.
     private static func appending(_ options: String, toServerIn script: String) -> String? {
         var lines = script.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) }
-        let mentions = lines.indices.filter {
+        let serverLineIndices = lines.indices.filter {
             lines[$0].contains("redis-server") || lines[$0].contains("valkey-server")
         }
-        guard mentions.count == 1, script.contains(" ") else { return nil }
-        var last = mentions[0]
-        while lines[last].hasSuffix("\\"), last + 1 < lines.count { last += 1 }
-        let words = lines[mentions[0]...last].joined(separator: " ").split(separator: " ")
-        guard let server = words.firstIndex(where: { isServer($0) }) else { return nil }
+        guard serverLineIndices.count == 1, script.contains(" ") else { return nil }
+        var lastCommandLine = serverLineIndices[0]
+        while lines[lastCommandLine].hasSuffix("\\"), lastCommandLine + 1 < lines.count { lastCommandLine += 1 }
+        let words = lines[serverLineIndices[0]...lastCommandLine].joined(separator: " ").split(separator: " ")
+        guard let serverIndex = words.firstIndex(where: { isServer($0) }) else { return nil }
         let isCommand =
-            server == 0 || words[server - 1] == "exec" || words[server - 1] == "&&" || words[server - 1].hasSuffix(";")
-        let endsLine = !words[server...].joined().contains { "|&;<>#`".contains($0) }
+            serverIndex == 0 || words[serverIndex - 1] == "exec" || words[serverIndex - 1] == "&&"
+            || words[serverIndex - 1].hasSuffix(";")
+        let endsLine = !words[serverIndex...].joined().contains { "|&;<>#`".contains($0) }
         // Within quotes or parentheses, the end of the line is not the end of the command.
-        let before = lines[..<mentions[0]].joined() + words[..<server].joined()
-        guard isCommand, endsLine, isBalanced(before), isBalanced(words[server...].joined()), !script.contains("<<")
+        let before = lines[..<serverLineIndices[0]].joined() + words[..<serverIndex].joined()
+        guard isCommand, endsLine, isBalanced(before), isBalanced(words[serverIndex...].joined()),
+            !script.contains("<<")
         else {
             return nil
         }
-        lines[last] += " \(options)"
+        lines[lastCommandLine] += " \(options)"
         return lines.joined(separator: "\n")
     }
 }

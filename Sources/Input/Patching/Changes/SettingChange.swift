@@ -11,7 +11,7 @@ struct SettingChange {
     let setting: KeyTable.Setting
     let edits: [FileChange.Edit]
 
-    /// In the order of their first edits.
+    /// Groups the edits by setting. The groups are in the order of their first edits.
     static func all(in change: FileChange) -> [SettingChange] {
         var settings: [KeyTable.Setting] = []
         for setting in change.edits.compactMap(KeyTable.Setting.init) where !settings.contains(setting) {
@@ -72,9 +72,10 @@ struct SettingChange {
         case .claims: return deployment.files.allSatisfy { $0.identity >= .volume }
         case .budget:
             let specs = changed.editable.listed.filter { $0.key.kind == "PodDisruptionBudget" }.map { $0.node["spec"] }
-            let jobs = HookJobReader.labels(ofJobsAmong: changed.editable.listed)
+            let hookJobLabels = HookJobReader.labels(ofJobsAmong: changed.editable.listed)
             let selectors = specs.compactMap { $0?["selector"] }.map { LabelSelector($0) }
-            return deployment.hasPDB && !selectors.contains { jobs.contains(where: $0.matches) }
+            // The PDB must cover the servers, select no pod of a Helm hook's Job, and allow one unavailable pod.
+            return deployment.hasPDB && !selectors.contains { hookJobLabels.contains(where: $0.matches) }
                 && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
         default:
             // The change is present if making it again changes nothing.
@@ -151,14 +152,14 @@ struct SettingChange {
 
     /// The pods afterwards, including those of workloads that an operator will create.
     private func podCount(_ editor: ObjectEditor) -> Int {
-        var counts: [String?: Fragment] = [:]
+        var replicasByWorkload: [String?: Fragment] = [:]
         for workload in editor.workloads.map(\.after) {
-            counts[workload[at: ["metadata", "name"]]?.text] = workload[at: ["spec", "replicas"]] ?? 1
+            replicasByWorkload[workload[at: ["metadata", "name"]]?.text] = workload[at: ["spec", "replicas"]] ?? 1
         }
         for case .only(let name, .workload(let entries)) in edits where setting == .replicas {
-            counts[name] = entries.first?.value
+            replicasByWorkload[name] = entries.first?.value
         }
-        return counts.values.reduce(0) { $0 + (Int($1.text ?? "") ?? 1) }
+        return replicasByWorkload.values.reduce(0) { $0 + (Int($1.text ?? "") ?? 1) }
     }
 
     /// A merge patch replaces the whole list, so the user's other items are repeated.
@@ -202,8 +203,8 @@ struct SettingChange {
                 !directives.contains { $0.count(in: item).all > 0 }
             }
             return .list(kept + directives.map { .string("\($0.name) \($0.value)") })
-        case .directiveMap(let fixed):
-            return directives.contains { fixed.contains($0.name) }
+        case .directiveMap(let operatorDirectives):
+            return directives.contains { operatorDirectives.contains($0.name) }
                 ? nil : .map(directives.map { .init($0.name, .string($0.value)) })
         default: return nil
         }

@@ -63,11 +63,11 @@ struct BuiltInScenarios {
             return defaultWorker
         }
         let situations = Situations(model)
-        let used = Set(situations.likeliest.workers.compactMap(\.self))
-        let fatal = deployment.objects.nodes.map(\.name).first { worker in
-            used.contains(worker) && situations.probability { !$0.losing(worker: worker).recovers } > 0.5
+        let occupiedWorkers = Set(situations.likeliest.workers.compactMap(\.self))
+        let fatalWorker = deployment.objects.nodes.map(\.name).first { worker in
+            occupiedWorkers.contains(worker) && situations.probability { !$0.losing(worker: worker).recovers } > 0.5
         }
-        return fatal ?? SystemNames.nodeOfMaster
+        return fatalWorker ?? SystemNames.nodeOfMaster
     }
 
     // MARK: Scenarios
@@ -227,6 +227,8 @@ struct BuiltInScenarios {
 
     // MARK: Scenario files
 
+    /// One scenario with a `node` parameter, or none if the model has no worker or host.
+    ///
     /// - Parameter hasDuration: whether the worker or host is down for a while.
     private func workerScenarioFile(
         _ name: String, _ question: String, _ step: String, hasDuration: Bool = true,

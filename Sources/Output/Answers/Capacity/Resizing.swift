@@ -10,6 +10,7 @@ import Wording
 /// The change that raises each resource that is too small to the size that `Sizing` recommends. It lowers none.
 struct Resizing {
     private let model: CapacityModel
+    /// The resources to raise, with their current and needed sizes.
     private var rows: [ResourceSize]
 
     private static let mebibyte: Double = 1024 * 1024
@@ -74,7 +75,7 @@ struct Resizing {
     /// The proposal with the larger volumes, or with the reason why the plan leaves them to the user.
     func proposal(for loaded: LoadedModel) -> (proposal: Proposal, omission: String?) {
         guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, nil) }
-        let bytes = Int((needed / Self.mebibyte).rounded(.up)) << 20
+        let bytes = Int((needed / Self.mebibyte).rounded(.up)) << 20  // Rounded up to whole MiB.
         let volumes = LargerVolumes(of: loaded, bytes: bytes)
         if let obstacle = volumes.obstacle {
             return (
@@ -82,10 +83,10 @@ struct Resizing {
                 "The plan can't enlarge the volumes: \(obstacle)."
             )
         }
-        var complete = proposal(volumeStep: nil)
-        complete.filesAfterSteps = volumes.files
-        complete.volumeBytes = bytes
-        return (complete, nil)
+        var proposalWithVolumes = proposal(volumeStep: nil)
+        proposalWithVolumes.filesAfterSteps = volumes.files
+        proposalWithVolumes.volumeBytes = bytes
+        return (proposalWithVolumes, nil)
     }
 
     private func proposal(volumeStep: String?) -> Proposal {

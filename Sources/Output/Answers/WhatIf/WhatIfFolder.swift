@@ -29,7 +29,8 @@ package enum WhatIfFolder {
         }
     }
 
-    /// Adds the cost of the plan to a result, or the reason why there is none.
+    /// Builds the folder. For changed settings, it also stores the cost in `cluster.plan`.
+    /// Returns nil if there is no safe plan, and stores the reason in `cluster.noPlan`.
     static func make(
         for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, vouched: [String: String],
         _ options: StudyOptions
@@ -71,7 +72,7 @@ package enum WhatIfFolder {
         guard try options.input.draft()?.changesObjects != true else {
             throw NoSafeWay("--set changes the cluster too")
         }
-        var shared = options.input.forReader
+        var sharedInput = options.input.forReader
         var chart = options.input.chart
         let text: String
         var renderings: FieldAccount.Renderings?
@@ -81,22 +82,23 @@ package enum WhatIfFolder {
             renderings = (try source.objects(), try source.objects(extraValues: values))
             chart?.files.edited[editedName] = values
         } else {
-            text = try manifests(for: draft, files: &shared.files)
+            text = try manifests(for: draft, files: &sharedInput.files)
         }
-        shared.files.generated[editedName] = GeneratedText(
+        sharedInput.files.generated[editedName] = GeneratedText(
             SourceFile(path: editedName, text: text), title: draft.today.model.name, editedFile: editedName,
             namespace: chart?.namespace)
         // With a chart, its current rendering is the old side. All other paths describe the running cluster.
-        let old = shared.paths.filter(ChartSource.isWord)
-        shared.paths.removeAll(where: old.contains)
-        guard let change = try PlannedChange(on: shared, old: old, new: [editedName], isPartial: chart == nil) else {
+        let old = sharedInput.paths.filter(ChartSource.isWord)
+        sharedInput.paths.removeAll(where: old.contains)
+        guard let change = try PlannedChange(on: sharedInput, old: old, new: [editedName], isPartial: chart == nil)
+        else {
             throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
         }
 
         // The alternative's settings are left out, because the edited files must have the effect by themselves. The
         // exception is `engine`, which environment.yaml may still set to the old version.
-        let merged = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)
-        let userOverrides = merged.dropLast(draft.overrides.count)
+        let mergedOverrides = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)
+        let userOverrides = mergedOverrides.dropLast(draft.overrides.count)
         let after = try change.after(overrides: userOverrides + draft.overrides.filter { $0.hasPrefix("engine=") })
         var fields = FieldAccount(from: draft.today, to: after, change: change, renderings: renderings)
         fields.vouched = vouched
