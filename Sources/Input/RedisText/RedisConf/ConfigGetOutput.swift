@@ -85,13 +85,17 @@ package enum ConfigGetOutput {
         RedisDirective.named(text.lowercased()) != nil
     }
 
-    /// The directive as a redis.conf line; empty if the value only means unset.
+    /// The output does not name its server, and some values exist in only one product or version.
+    private static func isValid(_ words: [String], for directive: RedisDirective) -> Bool {
+        EngineVersion.all.contains { (try? directive.value(of: words, for: $0.version)) != nil }
+    }
+
+    /// The directive as a redis.conf line; empty if the value means unset, or if no redis.conf may have it.
     private static func line(_ directive: RedisDirective, _ name: String, _ value: String) -> String {
-        let version = EngineVersion.all.last { $0.version.product == .redis }?.version ?? EngineVersion.all[0].version
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
-        if !words.isEmpty, (try? directive.value(of: words, for: version)) != nil { return "\(name) \(value)" }
-        let isValidAsOneWord = (try? directive.value(of: [value], for: version)) != nil
-        guard isValidAsOneWord, !value.isEmpty || name == "save" else { return "" }
+        if !words.isEmpty, isValid(words, for: directive) { return "\(name) \(value)" }
+        // An empty value means unset, except that `save ""` turns the default snapshots off.
+        guard isValid([value], for: directive), !value.isEmpty || name == "save" else { return "" }
         let quoted = value.flatMap { $0 == "\"" || $0 == "\\" ? "\\\($0)" : String($0) }
         return "\(name) \"\(String(quoted))\""
     }
