@@ -22,7 +22,7 @@ package enum MarkdownText {
     package static func code(_ text: String) -> String {
         let fence = String(repeating: "`", count: longestFence(in: text) + 1)
         let padding = text.contains("`") ? " " : ""
-        let line = text.split(whereSeparator: \.isNewline).joined(separator: " ")
+        let line = sanitized(text.split(whereSeparator: \.isNewline).joined(separator: " "))
         return "\(fence)\(padding)\(line)\(padding)\(fence)"
     }
 
