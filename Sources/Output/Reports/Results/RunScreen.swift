@@ -37,6 +37,7 @@ struct RunScreen {
     private func report(with details: [Detail]) -> Report {
         var report = page.frame
         report.opening = [page.heading]
+        report.opensWithSettings = true
         report.sections = [Report.Section("", outcome(with: details))]
         if details.contains(.mainStages) {
             let stages = page.stages(details.contains(.allStages) ? Milestone.allCases : Self.mainStages)
