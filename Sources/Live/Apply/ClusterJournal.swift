@@ -16,6 +16,7 @@ final class ClusterJournal: Journal {
     /// The record's key in the ConfigMap. A plan and its recovery share the lock, but not the record.
     private let key: String
     private let lease: Lease
+    /// As last read or written; nil if it does not exist. `lock()` replaces this version, so call `read()` first.
     private var configMap: Fragment?
     private let terminal: any ApplyTerminal
     /// The version of the ConfigMap whose lease was seen to end.
@@ -31,7 +32,7 @@ final class ClusterJournal: Journal {
 
     func read() throws(CallFailure) -> ApplyRecord? {
         configMap = try client.get(name)
-        if let holder = configMap?.text("data", "holder"), !holder.isEmpty, try isActive(holder) {
+        if let holder = configMap?.text("data", "holder"), !holder.isEmpty, try observeLease(of: holder) {
             throw CallFailure(
                 "another rehearse apply is running on this cluster (\(Lease.displayName(holder))); wait until it has "
                     + "ended", isFinal: true)
@@ -40,8 +41,9 @@ final class ClusterJournal: Journal {
         return try .parse(json, at: location)
     }
 
+    /// Returns true if the lease is still held. This can block for the length of a lease, and reads `configMap` again.
     /// The clocks of two machines may differ, so another machine's lease ends once it is seen not to be renewed.
-    private func isActive(_ holder: String) throws(CallFailure) -> Bool {
+    private func observeLease(of holder: String) throws(CallFailure) -> Bool {
         if let isValid = Lease.isValidOnThisMachine(holder, renewed: configMap?.text("data", "renewed")) {
             return isValid
         }
@@ -90,7 +92,11 @@ final class ClusterJournal: Journal {
     func unlock() {
         lease.stopRenewing()
         let hasNoRecords = ["rollout", "recovery"].allSatisfy { configMap?.text("data", $0)?.isEmpty ?? true }
-        if hasNoRecords, (try? lease.renew()) != nil, (try? client.run(["delete", name.resource])) != nil { return }
+        // A successful renewal proves that the lock is still ours, and keeps others out during the deletion.
+        if hasNoRecords, (try? lease.renew()) != nil {
+            let isDeleted = (try? client.run(["delete", name.resource])) != nil
+            if isDeleted { return }
+        }
         try? lease.renew(setting: ["holder": ""])
     }
 }

@@ -36,7 +36,7 @@ package struct OverviewEvent: Sendable {
     package let total: Int
     /// The acceptable downtime in ns: the default, or the lower limit of a gate (see `missesGate`).
     package internal(set) var limit: Double
-    /// Its downtime fails a gate, one of the user's pass-or-fail requirements.
+    /// Its downtime fails a gate, one of the user's pass-or-fail requirements. `OverviewStudy` sets it with `limit`.
     var missesGate: Bool = false
     /// The worker or zone whose loss becomes fatal after the event.
     package let drift: Drift?
@@ -77,6 +77,8 @@ package struct OverviewEvent: Sendable {
         /// The loss of a worker or zone is fatal afterwards.
         case drifts(FaultKind)
 
+        // Only the planner creates the next two, for events whose verdict is undecided.
+
         /// The size of the dataset is unknown, and the event has this problem with as much data as fits.
         indirect case ifFull(Problem)
         /// The workload is beyond a hard limit that the runs did not reach.
@@ -111,12 +113,9 @@ package struct OverviewEvent: Sendable {
     package func problem(within explicitLimit: Double? = nil) -> Problem? {
         let harms = [verdict.harm, result.runs.harm].compactMap(\.self)
         if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .stopsWrites }
-        if harms.contains(.keysLost) { return .losesKeys }
-        if harms.contains(.resyncFails) { return .neverResyncs }
-        if harms.contains(.noRecovery) { return .neverRecovers }
-        if harms.contains(.doesNotFit) { return .doesNotFit }
-        if harms.contains(.hangs) { return .hangs }
         let p99Downtime = result.downtime.p99.value
+        let worstFirst: [Harm] = [.keysLost, .resyncFails, .noRecovery, .doesNotFit, .hangs]
+        if let harm = worstFirst.first(where: { harms.contains($0) }) { return Problem(harm, downtime: p99Downtime) }
         if let explicitLimit {
             if p99Downtime > explicitLimit { return .slow(p99Downtime) }
         } else if p99Downtime > limit, !isSlowByNature {
@@ -150,6 +149,7 @@ package struct OverviewEvent: Sendable {
 
     /// The rank for sorting; higher is worse.
     fileprivate var severity: Int {
+        // Writes that stop for good in most runs are worse than the other reasons for DOWN, which may be rare.
         if result.isDown { return 3 }
         if status == .down { return 2 }
         return result.hangs || verdict.harm != nil ? 1 : 0

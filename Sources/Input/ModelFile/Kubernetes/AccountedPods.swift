@@ -32,23 +32,31 @@ struct AccountedPods: ClusterStage {
         structure = placed.structure
         deployment = placed.deployment
         notes = placed.notes
+        // The later readers use the login and the operator, so these come first.
         readReleaseAndContainers()
+        // Every set needs the hook. If the first set that fails has an ineffective one, that adds a warning.
         deployment.hasRejoinHook = placed.pods.allSatisfy { $0.hasRejoinHook(&notes) }
         readOperator()
         deployment.clientEndpoint = clientEndpoint
         readSurroundingObjects()
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
-        let rollouts = DeploymentRollouts(deployment, manifests, &notes)
-        notes.findings = notes.findings.naming(cluster.roster.sets)
-        deployment.changeRoster(rollouts.apply(to:))
-        UpdateGate.resolve(&deployment, placed.release, &notes)
+        readUpdateStrategies()
     }
 
-    /// Adds the settings that follow from the release and the containers.
+    /// Reads how the pods are replaced when their template changes.
+    private mutating func readUpdateStrategies() {
+        let rollouts = DeploymentRollouts(deployment, manifests, &notes)
+        // The readers treat a Deployment as a StatefulSet. Correct the kind in the findings that they have added.
+        notes.findings = notes.findings.naming(cluster.roster.sets)
+        deployment.changeRoster(rollouts.apply(to:))
+        UpdateGate.resolve(&deployment, release, &notes)
+    }
+
+    /// Adds the settings that follow from the Kubernetes version and the containers.
     private mutating func readReleaseAndContainers() {
         deployment.release = release
-        // Without a release the current rules apply, unless the model names 1.17.
+        // If the input states no version, the deployment keeps the kubelet timing that it has.
         if let release { deployment.rhythm = KubeletTiming(of: release) }
         deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
         deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
@@ -93,23 +101,37 @@ struct AccountedPods: ClusterStage {
         notes += SelectingObjects(objects, deployment).notes
         doubtUnrenderedReleases(among: objects)
         doubtSpotUpgrades()
+        doubtIncompletePatch()
+        readJobsAndStartup(objects)
+        readConnections(through: policies, objects)
+        readFailbackJob(policies)
+    }
+
+    private mutating func doubtIncompletePatch() {
         for change in directory.unwrittenChanges {
             notes.doubt(
                 "patch", "the patch is incomplete: \(change.text ?? "a change") must be set by hand",
                 of: pods[0].set.reference, at: change.location)
         }
+    }
+
+    /// Reads the jobs that run as hooks, and anything that could keep a server from starting.
+    private mutating func readJobsAndStartup(_ objects: [ListedObject]) {
         let jobs = HookJobReader(objects, deployment)
         deployment.hookJobs = jobs.pods
         notes += jobs.notes
         deployment.login.client.isOnOpenShift = objects.contains(where: \.isFromOpenShift)
         for set in pods { notes += ServerStartup(set, isOnOpenShift: deployment.login.client.isOnOpenShift).notes }
-        notes += policies.notes(pods[0].access, isReplicated: isReplicated)
+    }
+
+    /// Checks that servers and jobs can connect. It uses the ports and the login of the first StatefulSet for all.
+    private mutating func readConnections(through policies: NetworkPolicies, _ objects: [ListedObject]) {
+        notes += policies.notes(pods[0].access, isReplicated: cluster.shape.isReplicated)
         let creators = CreationJobs(pods: pods[0], deployment: deployment, policies: policies, objects: objects)
         notes += creators.notes(for: cluster.creation?.scripts ?? [])
         if let policy = policies.blockingDNS {
             deployment.login.unavailableCommands["getent"] = "\(policy.key.reference) keeps the servers from DNS"
         }
-        readFailbackJob(policies)
     }
 
     /// Reads an existing failback job, and finds the NetworkPolicy rules that a new one would need.

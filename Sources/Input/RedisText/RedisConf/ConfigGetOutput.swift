@@ -2,7 +2,7 @@ import RedisCluster
 package import SavedText
 
 /// The output of `redis-cli CONFIG GET '*'`: each directive on a line and its value on the next. On a terminal both are
-/// numbered and quoted.
+/// numbered and quoted. With RESP3 they share a line: `1# "name" => "value"`.
 package enum ConfigGetOutput {
     /// Converts it to a redis.conf, keeping each directive's line number; nil for any other text.
     package static func configuration(_ file: SourceFile) -> SourceFile? {
@@ -12,40 +12,44 @@ package enum ConfigGetOutput {
             return ofJSON(file)
         }
         guard !file.lines.contains(where: { $0.utf8.starts(with: "apiVersion:".utf8) }) else { return nil }
+        return ofLines(file)
+    }
+
+    private static func ofLines(_ file: SourceFile) -> SourceFile? {
         var lines = Array(repeating: "", count: file.lines.count)
         var directiveCount = 0
         var otherLineCount = 0
-        var index = 0
-        while index < file.lines.count {
-            let (text, _) = withoutNumbering(file.lines[index])
-            let words = text.split(separator: " => ", maxSplits: 1, omittingEmptySubsequences: false)
-            let name = unquoted(words[0]).lowercased()
-            let start = index
-            index += 1
-            if name.isEmpty || PastedLines.isPrompt(file.lines[start]) { continue }
-            guard isName(name) else {
-                otherLineCount += 1
-                continue
-            }
-            var value = words.count > 1 ? unquoted(words[1]) : ""
-            if words.count == 1, index < file.lines.count {
-                let next = withoutNumbering(file.lines[index])
-                // An editor may have removed blank lines, and with them the empty values.
-                if !isName(next.text) || next.isQuoted {
-                    value = unquoted(next.text)
-                    index += 1
-                }
-            }
+        // The index of the last line that was read as a value, and so is not a name.
+        var valueLine: Int?
+        for index in file.lines.indices where index != valueLine {
+            let text = withoutNumbering(file.lines[index]).text
+            let nameAndValue = text.split(separator: " => ", maxSplits: 1, omittingEmptySubsequences: false)
+            let name = unquoted(nameAndValue[0]).lowercased()
+            if name.isEmpty || PastedLines.isPrompt(file.lines[index]) { continue }
             guard let directive = RedisDirective.named(name) else {
                 otherLineCount += 1
                 continue
             }
+            var value = ""
+            if nameAndValue.count == 2 {
+                value = unquoted(nameAndValue[1])
+            } else if let next = Self.value(onLine: index + 1, of: file) {
+                value = next
+                valueLine = index + 1
+            }
             directiveCount += 1
-            lines[start] = line(directive, name, value)
+            lines[index] = line(directive, name, value)
         }
         // At least three quarters of the entries must be directives.
         guard directiveCount > 0, directiveCount >= otherLineCount * 3 else { return nil }
         return file.replacing(lines)
+    }
+
+    /// Nil if the line has the next name already: an editor may have removed blank lines, and with them empty values.
+    private static func value(onLine index: Int, of file: SourceFile) -> String? {
+        guard index < file.lines.count else { return nil }
+        let (text, isQuoted) = withoutNumbering(file.lines[index])
+        return isQuoted || !isName(text) ? unquoted(text) : nil
     }
 
     /// Parses the output of `redis-cli --json`: alternating names and values, all of them strings.

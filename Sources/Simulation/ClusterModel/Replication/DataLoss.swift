@@ -22,6 +22,7 @@ struct Losses: BitwiseCopyable {
 /// certain (`countLoss`, `countUnwritten`). `links[p]` is the replication state of server `p`. Its `dataset` identifies
 /// the shard whose keys the server holds, by the index of that shard's initial master.
 extension ClusterSimulation {
+    /// Whether the server is not empty. `holdsShard` tells whether its keys are from before the fault.
     func hasData(_ p: Int) -> Bool { !links[p].isEmpty }
 
     /// Whether the server has the keys that some shard had before the fault.
@@ -63,7 +64,7 @@ extension ClusterSimulation {
         let successorOffset = offset(of: winner, at: events.now)
         links[deposed].losses.successorOffset = successorOffset
         // WAIT 1 accepts any replica's acknowledgement: writes that another replica had but the winner lacks are still
-        // lost.
+        // lost. They are a part of the writes that `countLoss` adds, but are known only now.
         let highestReplicaOffset = replicas(of: deposed).map { offset(of: $0, at: events.now) }.max() ?? successorOffset
         outcome.confirmedWritesLost += wholeWrites(in: highestReplicaOffset - successorOffset, of: deposed)
         links[deposed].losses.unwritten = 0
@@ -98,6 +99,7 @@ extension ClusterSimulation {
         // A second crash before the master accepts writes again loses nothing more.
         let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, workerIsLost, isCleanShutdown, at: time))
         links[p].losses.hasOnlySnapshot = !nodes[p].conf.appendOnly && keepsDatasetInFiles(p)
+        // A snapshot can be older than the run, so its gap is not limited to the writes of the run.
         links[p].losses.unwritten = links[p].losses.hasOnlySnapshot ? bytes : min(bytes, bytesWrittenInRun(of: p))
         links[p].losses.history = links[p].history.id
     }
@@ -117,8 +119,11 @@ extension ClusterSimulation {
     private func bytesSinceSnapshot(of p: Int) -> Int64 {
         let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: model.environment.load) }
         guard let period = periods.min() else { return bytesWrittenInRun(of: p) }
+        // The streams below `count` belong to `wholeWrites`.
         var rng = stream(.workload, count + p)
+        // A snapshot is as old as its save once it is complete. The next one takes a period and another save.
         let snapshotAgeSeconds = shardLoad.saveSeconds + rng.uniform() * (period + shardLoad.saveSeconds)
+        // With very few writes, the period has no practical bound, so the age is limited.
         let secondsPerDay: Double = 86_400
         return Int64(min(snapshotAgeSeconds, secondsPerDay) * 1e9 * writeBytesPerNanosecond)
     }
