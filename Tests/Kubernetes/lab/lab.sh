@@ -26,7 +26,8 @@ mkdir -p "$logs"
     enter_cgroup "rehearse-lab-$$"
     # Timings must hold on a busy machine too.
     echo 65536 >"$(cgroup_of cpu)/cpu.shares"
-    exec unshare --net --mount --pid --fork --kill-child --mount-proc env -i \
+    # With one thread and fewer garbage collections, kubectl and the other Go programs need less CPU time.
+    exec unshare --net --mount --pid --fork --kill-child --mount-proc env -i GOMAXPROCS=1 GOGC=400 \
         PATH="/run/lab/bin:$tools/conda/bin:$tools/containerd/usr/bin:/usr/sbin:/usr/bin:/sbin:/bin" \
         HOME=/run/lab KUBECONFIG=/run/lab/kubeconfig LANG=C.UTF-8 LAB_TOOLS="$tools" LAB_LOGS="$logs" \
         "$here/control-plane.sh" "$@"

@@ -19,10 +19,11 @@ not() { ! "$@"; }
 
 # [patience=SECONDS] wait_until DESCRIPTION COMMAND...
 wait_until() {
-    local deadline=$((SECONDS + ${patience:-120}))
+    local deadline=$((SECONDS + ${patience:-120})) attempts=0
     until "${@:2}" >/dev/null 2>&1; do
         [ "$SECONDS" -lt "$deadline" ] || fail "waited ${patience:-120} s until $1"
-        sleep 0.5
+        # Most conditions call kubectl, which takes CPU time from the cluster.
+        if ((++attempts < 4)); then sleep 0.5; else sleep 1; fi
     done
 }
 
