@@ -1,7 +1,7 @@
 import Glibc
 import Synchronization
 
-/// The tabulated quantile function of one distribution. Immutable once made, and never freed.
+/// The tabulated quantile function of one distribution. It is immutable, and only a tilted one is ever freed.
 ///
 /// The body has 512 cells of equal probability. Its outer 16 cells on either side are tabulated again in 512 cells, and
 /// the outer 16 of those once more; the rest (2^-15 of the probability on either side) is evaluated exactly.
@@ -49,7 +49,7 @@ final class QuantileTable: @unchecked Sendable {
         let offset: Double
     }
 
-    /// The shared table for these arguments, which are validated when it is first created.
+    /// Validates the arguments, and returns their table. The first call creates it.
     static func shared(_ form: Distribution.Form, offset: Double) throws(DistributionError) -> QuantileTable {
         try form.validate()
         try Distribution.Form.checkDuration(offset, "the offset")

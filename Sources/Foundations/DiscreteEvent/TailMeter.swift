@@ -82,7 +82,7 @@ final class TailTilt: @unchecked Sendable {
         self.extreme = extreme
     }
 
-    /// The quantile in ns that is drawn for a uniform.
+    /// The quantile in ns that is drawn for a uniform. Each call counts as a draw in the meter.
     func quantile(_ uniform: Double) -> Double {
         let probability = probability(uniform)
         let interpolated = base.body.interpolated(probability)

@@ -114,7 +114,7 @@ package enum Phrase {
         return Digits.shortest(value, value.magnitude >= 1 ? 1 : 3)
     }
 
-    /// A non-negative amount with at least three digits, for cases in which small values matter.
+    /// A non-negative amount that is never rounded to 0, for cases in which small values matter.
     package static func small(_ value: Double) -> String {
         guard value.isFinite else { return "unbounded" }
         if value == 0 || value >= 1 { return amount(value) }

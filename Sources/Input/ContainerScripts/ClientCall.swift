@@ -135,7 +135,7 @@ package struct ClientCall {
     /// RESETSTAT changes only statistics.
     private static let readOnlyConfigCommands: Set<String> = ["get", "resetstat", "help"]
 
-    /// Whether the call only reads.
+    /// Whether all visible commands only read. Also true if none is visible, as with `--eval` or unknown input.
     package var isReadOnly: Bool {
         guard clusterArguments.isEmpty else { return ["check", "info", "help"].contains(clusterArguments[0]) }
         return redisCommands.allSatisfy { command in

@@ -80,6 +80,7 @@ package struct ServerStartReader {
         self.script = script
     }
 
+    /// Also adds the container's writes to `files`, so read a pod's containers in the order in which they start.
     package mutating func read(_ container: Container) -> ServerStart {
         var calls: [ClientCall] = []
         var start = trace(container, &calls)

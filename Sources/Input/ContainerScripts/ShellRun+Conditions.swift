@@ -10,6 +10,7 @@ extension ShellRun {
     ) -> ExitStatus {
         var branches = BranchMerger(process)
         for arm in arms {
+            // `runProgram` sets this while the condition runs.
             lastConditionExcludesMaster = false
             let runCondition = { (run: inout Self) in run.testing { $0.run(arm.condition) } }
             let exitStatus = branches.hasUncertainBranch ? conditionally(runCondition) : belowTopLevel(runCondition)

@@ -52,7 +52,8 @@ extension ShellRun {
         return call.variables.contains { $0.value.contains("$(") } ? .other : .success
     }
 
-    /// `NAME=VALUE`, `NAME+=VALUE`, `NAME=(WORDS)`; nil for another word.
+    /// Expands `NAME=VALUE`, `NAME+=VALUE` or `NAME=(WORDS)`, and leaves the assignment to the caller. Nil for another
+    /// word. An array is kept as one text, with spaces between its elements.
     mutating func assignment(_ text: String) -> (name: String, value: String)? {
         guard let equals = text.utf8.firstIndex(of: UInt8(ascii: "=")) else { return nil }
         let appendsToValue = text[..<equals].last == "+"
@@ -194,6 +195,7 @@ extension ShellRun {
     static let declarations = ["export", "declare", "typeset", "local", "readonly"]
 
     /// Runs a builtin that changes the shell's variables, options or directory; nil for any other command.
+    /// Also nil for `source` of an unknown file, so that the caller records it as an unknown program.
     mutating func runStateBuiltin(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
         case _ where Self.declarations.contains(name):
@@ -249,7 +251,7 @@ extension ShellRun {
         return process.directory + (process.directory.hasSuffix("/") ? "" : "/") + relativePath
     }
 
-    /// Whether a file exists: true if a ConfigMap provides it, and nil if the manifests don't show.
+    /// Whether a file exists; nil if the manifests don't show. Files that earlier commands wrote are not considered.
     func exists(_ word: String) -> Bool? {
         guard ShellText.isKnown(word) else { return nil }
         let file = ShellText.plain(path(word))

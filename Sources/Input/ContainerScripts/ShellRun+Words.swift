@@ -2,6 +2,9 @@
 ///
 /// An expansion whose value the manifests don't show stays in the word as source text, such as `$POD_IP`.
 /// `ShellText.isKnown` tells whether a text is free of such expansions.
+///
+/// Expansion has side effects, so expand each word only once: `$(...)` adds to `commands`, `${A:=B}` and `$((i++))`
+/// assign variables, and an unset variable may be recorded as a refusal.
 extension ShellRun {
     /// The most bytes that expansion may add to a word: `a=$a$a` forty times would exhaust memory.
     private static let maxGrowthBytes = 65_536
@@ -167,6 +170,7 @@ extension ShellRun {
         }
     }
 
+    /// The value from the script or the manifests. Despite the name, a script's value may contain unknown expansions.
     func knownValue(_ name: String) -> String? {
         if let value = process.variables[name] { return value }
         if let hostname, name == "HOSTNAME" || environment.isPodName(name) { return hostname }
@@ -311,7 +315,7 @@ extension ShellRun {
 
     /// Expands `${NAME-WORD}`, or the same with `=`, `+` or `?` as `kind`.
     ///
-    /// - Parameter value: nil if the variable is empty or not known.
+    /// - Parameter value: nil if the variable is unset or unknown, or if it is empty and the operator has a colon.
     private mutating func alternative(_ kind: Character, _ rest: String, _ name: String, _ value: String?) -> String? {
         let isVariableSet = value != nil ? true : isSet(name)
         let text = ShellLexer.quoted(rest.filter { $0 != "\"" && $0 != "'" })

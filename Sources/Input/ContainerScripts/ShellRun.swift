@@ -53,14 +53,14 @@ package struct ShellRun {
         package var name: String { ShellRun.name(of: words.first ?? "") }
     }
 
-    /// How a command ends.
+    /// How a command ends. `if` and `while` treat the last three cases alike, as unknown. `chain` tells them apart.
     enum ExitStatus {
         case success, failure
-        /// The command has side effects and seldom fails.
+        /// The command seldom fails, so the command after `&&` runs, and the one after `||` is skipped.
         case likelySuccess
-        /// An unknown program.
+        /// An unknown program, or one beyond a budget. The command after `&&` runs, and the one after `||` may run.
         case other
-        /// The command tests something that is known only inside the pod.
+        /// The command tests something that is known only inside the pod. A command after `&&` or `||` may run.
         case undecided
     }
 
@@ -106,6 +106,7 @@ package struct ShellRun {
     struct Context {
         var isConditional = false
         /// Whether an unknown condition was entered since the process, the function or the loop began.
+        /// `leave` uses this instead of `isConditional`: a `return` can be certain within a call that is not.
         var uncertain: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
         var loops = 0
         /// Inside a condition that is never true on a master.
@@ -155,7 +156,7 @@ package struct ShellRun {
     package var denial: Denial?
     /// Whether tracing stopped at scripts that call each other in a cycle, and which shell was then the first process.
     var cycle: (pid1Shell: String?, isFound: Bool) = (nil, false)
-    /// The last values of the variables that the scripts of Bitnami's images read.
+    /// The last values of `settingNames`, even conditional ones. Bitnami's images create the cluster from them.
     package var settings: [String: String] = [:]
     static let settingNames: Set<String> = [
         "REDIS_CLUSTER_REPLICAS", "VALKEY_CLUSTER_REPLICAS", "REDIS_NODES", "VALKEY_NODES",
@@ -171,11 +172,11 @@ package struct ShellRun {
     var exit: Exit?
     /// The output that a pipe or `$(...)` is capturing; nil outside of those.
     var output: Output?
-    /// The remaining budget of statements.
+    /// The remaining budget of statements. If a budget runs out, `commands` ends early, and no error is recorded.
     var remainingSteps = 120_000
     /// The remaining budget of bytes for words.
     var remainingBytes = 64 << 20
-    /// The nesting depth, limited to protect the stack.
+    /// The nesting of statements, calls and substitutions together, limited to protect the stack.
     var depth = 0
     private static let maxDepth = 40
     /// The depth from which no further child shell or command substitution is traced.

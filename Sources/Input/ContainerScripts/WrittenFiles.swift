@@ -203,6 +203,7 @@ package struct WrittenFiles {
         return overwritten.contains(key) ? nil : folderCopies.lazy.compactMap { $0(key) }.first
     }
 
+    /// Drops the tracked text. Later lookups treat the path as one that no script has written.
     private mutating func forget(_ path: String) {
         self[path] = nil
         overwritten.insert(identity(path))

@@ -82,7 +82,7 @@ package struct ImpliedClasses {
             && !objects.persistentVolumes.contains { $0.storageClass == name && $0.claim == nil }
     }
 
-    /// The provisioner of the class's existing volumes, or else the only disk driver on the workers.
+    /// The provisioner that the class's volumes or claims record, or else the first disk driver that a worker lists.
     private func provisioner(of name: String) -> String? {
         let volumes = manifests.sources.lazy.filter { $0.kind == "PersistentVolume" }.map(\.node)
         let volume = volumes.first { $0["spec"]?["storageClassName"]?.text == name }

@@ -46,7 +46,7 @@ package final class ManifestNotes {
         return true
     }
 
-    /// Warns once per path, however many objects have the same typo.
+    /// Warns once per path, however many objects have the same typo. Call `ignore` for the path first.
     func warnOfTypo(_ path: String, of meant: String, at location: InputLocation) {
         guard ignoredIndexByPath[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
@@ -138,6 +138,7 @@ package final class ManifestFields {
         }
     }
 
+    /// Like every accessor, this marks the key as known, so `finish` no longer reports it.
     func has(_ key: String) -> Bool { take(key) != nil }
 
     func child(_ key: String) -> ManifestFields? {

@@ -154,6 +154,7 @@ package struct ManifestSet {
         guard let fields = ManifestFields(node, kind, notes) else { return }
         fields.skip("apiVersion", "kind")
         guard let name = read(fields, kind: kind) else {
+            // `NetworkPolicies` reads that kind from the documents, so it is not reported as ignored.
             if kind != "NetworkPolicy" { notes.ignore(kind: kind, at: node.location) }
             return
         }

@@ -23,6 +23,7 @@ struct RedisClusterObjects {
             spec, kubernetesConfig, resource.release, running: running.first { $0["kind"]?.text == "StatefulSet" })
     }
 
+    /// Also logs errors and warnings. `finishResource` comes last, because it warns of every field not read by then.
     func objects() -> [YAMLNode] {
         let leader = spec.child("redisLeader")
         let follower = spec.child("redisFollower")

@@ -4,6 +4,8 @@ import SystemModel
 
 /// Builds the pod spec that redis-operator creates for a RedisCluster. Comments name the Go functions that each part
 /// mirrors, in internal/k8sutils/statefulset.go of version 0.26.
+///
+/// Building the spec also marks the resource's fields as read. A field that nothing reads or skips gets a warning.
 struct RedisClusterPod {
     let port: Int
     private let cluster: ManifestFields

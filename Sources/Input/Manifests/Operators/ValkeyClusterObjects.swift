@@ -64,6 +64,7 @@ struct ValkeyClusterObjects {
 
     private var selector: YAMLDraft { .mapping([(ManagedResource.clusterLabel, .text(resource.name))]) }
 
+    /// Also logs errors and marks the spec's fields as read, so call it before `spec.finishResource()`.
     func objects() -> [YAMLNode] {
         spec.require("shards", example: "3")
         let shards = spec.integer("shards", in: 1...1000) ?? 0

@@ -50,7 +50,8 @@ package enum MergePatch {
         return changed + removed.map { [key: $0[key] ?? .null, patchDirectiveKey: "delete"] }
     }
 
-    /// The key by which a strategic patch merges this list; nil if it replaces the list as a whole.
+    /// The key by which a strategic patch merges this list; nil if none is known. Only the functions for removals use
+    /// it. `difference` and `apply` know just the lists in `mergeKeys`, and treat any other list as one value.
     private static func mergeKey(ofList name: String, _ items: [Fragment]) -> String? {
         let others = ["imagePullSecrets": "name", "hostAliases": "ip", "volumeDevices": "devicePath"]
         guard name == "ports" else { return mergeKeys[name] ?? others[name] }

@@ -22,6 +22,7 @@ struct InputAccount {
         location = facts.directory.location
         notes = facts.notes
         notes += more
+        // Both later steps need the proofs, and `recordDefects` may add unread items.
         findProofs(in: facts.directory)
         recordDefects()
         recordUnreadItems()
@@ -56,6 +57,7 @@ struct InputAccount {
                 of: finding.object,
                 at: location, affecting: defect == .refusedReplicas ? .restarts : .everything)
         }
+        // The model has only one defect: the first in the order of the cases.
         model.defect = Defect.allCases.first { defect in
             model.defect == defect || confirmed.contains { $0.defect == defect }
         }

@@ -46,11 +46,13 @@ struct ProcessModelReader {
     }
 
     /// The output of CLUSTER NODES, unless the environment or `--set` asks for another cluster.
+    /// `directory.listing` has it even then, and supplies the default size and hosts.
     private var listing: ClusterListing? {
         let describesAnotherCluster = file.masters != nil || file.replicasPerMaster != nil || file.follows != nil
         return describesAnotherCluster ? nil : directory.listing
     }
 
+    /// `readLayout` comes first, because it also fills `conf`, `servers`, `evidence` and `structure`.
     private mutating func draft() -> ModelDraft? {
         guard let (layout, shape) = readLayout() else { return nil }
         var deployment: ProcessDeployment = layout
@@ -299,6 +301,7 @@ struct ProcessModelReader {
     /// The index of each listed server's host among the hosts of environment.yaml.
     ///
     /// A host that is named after a listed address gets the servers at that address, unless it lists other servers.
+    /// If the hosts don't fit the addresses, this warns, and may set `evidence.placement` to unknown.
     private mutating func placement(of listing: ClusterListing) -> [Int]? {
         let listed = listing.deployment
         let hostIndicesByAddress = listed.placement.compactMap { host in

@@ -132,6 +132,8 @@ package struct PlannedChange {
         try read(isOldOutdated ? [] : old, removing: [], overrides: overrides)
     }
 
+    /// The model with the new manifests. If claims are replaced, it is read a second time without the old claims and
+    /// volumes, because only a comparison of both models shows which they are.
     package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
         var loaded = try read(new, removing: removed, overrides: overrides)
         let changesClaims = changes.contains {

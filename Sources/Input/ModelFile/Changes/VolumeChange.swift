@@ -87,7 +87,8 @@ package struct VolumeChange: Sendable {
         }
     }
 
-    /// Nil if the existing claims can stay as they are.
+    /// Nil if the existing claims can stay as they are. Sets `obstacle` if a claim must grow and the input lacks its
+    /// StorageClass, which decides whether it can be expanded.
     private mutating func method(
         from old: PersistentVolumeClaim, to new: PersistentVolumeClaim, for existing: [PersistentVolumeClaim],
         _ pool: VolumePool

@@ -102,6 +102,7 @@ struct AccountedPods: ClusterStage {
         doubtUnrenderedReleases(among: objects)
         doubtSpotUpgrades()
         doubtIncompletePatch()
+        // This sets `isOnOpenShift`, which `readFailbackJob` needs.
         readJobsAndStartup(objects)
         readConnections(through: policies, objects)
         readFailbackJob(policies)

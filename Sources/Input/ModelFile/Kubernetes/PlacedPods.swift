@@ -81,6 +81,7 @@ struct PlacedPods: ClusterStage {
             structure.uncertainties.append(
                 .init(servers: unhealthy, clause: "kubernetes.placement moves pods that are not Ready"))
         }
+        // The order matters: a moved pod can be marked as down again below, but one that a patch repairs can't.
         down.forget(moved)
         // Added pods have no Pod object yet, so they count with the worker chosen for them. The others stay in place:
         // rescheduling them could make a worker look safe although its loss is fatal today.
@@ -170,6 +171,7 @@ struct PlacedPods: ClusterStage {
     private func isNode(_ name: String) -> Bool { nodeNames.contains(name) }
 
     /// Gives each added pod the scheduler's first choice, and returns the numbers of those that fit somewhere.
+    /// Also adds a finding for each StatefulSet that is scaled up or down.
     private mutating func placeAddedPods(_ nodes: inout [String?]) -> Set<Int> {
         var added: Set<Int> = []
         for (index, set) in deployment.roster.sets.enumerated() {

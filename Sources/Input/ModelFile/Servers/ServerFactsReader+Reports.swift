@@ -6,6 +6,9 @@ import SystemModel
 
 /// Matches each report (a server's replies to INFO and CONFIG GET) with a server of the model, and copies its facts
 /// into that server's record. Servers are given by number, with the masters first.
+///
+/// A report has one of three forms: a ServerReport document (`isDocument`), pasted CONFIG GET (`isForAllServers`), or
+/// pasted INFO, which may not show its server.
 extension ServerFactsReader {
     private static let recaptureAdvice = "save CLUSTER NODES and INFO at the same time, or use rehearse import"
 
@@ -35,6 +38,7 @@ extension ServerFactsReader {
         match(unnamed, into: &matched)
         for (server, serverReports) in matched.sorted(by: { $0.key < $1.key }) {
             for report in serverReports {
+                // `readState` needs the server's own directives to decide whether it refuses writes.
                 readConfiguration(report, of: server)
                 readState(report, of: server)
                 readReplicas(report, of: server, except: matched)

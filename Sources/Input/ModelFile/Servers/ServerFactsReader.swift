@@ -55,6 +55,8 @@ struct ServerFactsReader {
         listing = structure.listing
         uncertainties = structure.uncertainties
         lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
+        // The order matters. `readReports` clears `unread` for a server that reports its whole configuration, so it
+        // follows the files, and precedes the clauses that no report can settle. `recordUnknowns` must be last.
         for server in servers { recordConfiguration(draft.confOfServer(server), for: server) }
         readReports(isHypothetical: structure.isHypothetical)
         model.evidence.clients = directory.clients(ofServers: model.shape.nodes)
@@ -70,7 +72,8 @@ struct ServerFactsReader {
 
     mutating func update(_ server: Int, _ change: (inout ServerRecord) -> Void) { change(&model.servers[server]) }
 
-    /// Marks the health of these servers as unknown, and warns about it.
+    /// Warns, and has `recordUnknowns` mark the health of these servers as unknown. This is unrelated to `Notes.doubt`,
+    /// which records input that is not understood.
     mutating func doubt(_ servers: [Int], _ clause: String, at location: InputLocation, instead: String) {
         guard !servers.isEmpty else { return }
         uncertainties.append(Uncertainty(servers: servers, clause: clause))
@@ -145,6 +148,7 @@ struct ServerFactsReader {
             conf.given.contains { $0.name == coverage } || conf.origin.isKnown
             || servers.contains { model.servers[$0].configuration == .server }
         guard model.initialState.unownedSlots > 0, !isCoverageSettingKnown else { return }
+        // With the default, yes, the cluster would count as down already. The verdict must be undecided instead.
         model.conf.requireFullCoverage = false
         markUnread("some slots have no master, and the input does not show \(coverage)")
     }

@@ -8,11 +8,14 @@ import SavedText
 import Settings
 import SystemModel
 
-/// Reads the cluster's size, masters and replication from, in order of priority: environment.yaml, the StatefulSets,
-/// the commands in the manifests, and redis-cli's defaults.
+/// Reads the cluster's size, masters and replication from, in order of priority: environment.yaml with `--set`, CLUSTER
+/// NODES, labels and names, the commands in the manifests, and redis-cli's defaults.
 ///
 /// The shape is the number of masters and the pairing, which is the master of each replica. The roster numbers the
-/// pods, with the masters first.
+/// pods, with the masters first. `SetLayout` derives both from labels and names, and `CreatedCluster` from commands.
+/// CLUSTER NODES is converted to such commands.
+///
+/// Call `read` once. It also sets `creation`, `roles`, `listed` and `staleAddresses`.
 struct ShapeReader {
     private let file: EnvironmentFile
     private let directory: ModelDirectory
@@ -128,6 +131,7 @@ struct ShapeReader {
     }
 
     /// CLUSTER NODES overrides commands and labels, if it lists these pods or as many servers.
+    /// It then replaces `creation`, so this must run before `createdCluster`.
     private mutating func matchClusterNodes(_ sets: [StatefulSet]) {
         guard let listing = directory.listing else { return }
         func match(_ listing: ClusterListing) -> ListedPods {
@@ -178,8 +182,8 @@ struct ShapeReader {
         return number.flatMap { (0...1000).contains($0) ? $0 : nil }
     }
 
-    /// The cluster that the manifests' commands create. Role labels and names are newer, and environment.yaml overrides
-    /// both; nil if they disagree with the commands.
+    /// The cluster that `creation` results in. Nil if environment.yaml gives another size, or if role labels and names
+    /// disagree, since they are newer than the commands. Labels and names never override CLUSTER NODES.
     private func createdCluster(_ sets: [StatefulSet], _ layout: SetLayout) -> CreatedCluster? {
         guard let creation, let created = CreatedCluster(creation, PodNames(sets, pods: pods)) else { return nil }
         switch layout.basis {
@@ -201,7 +205,7 @@ struct ShapeReader {
         return created
     }
 
-    /// The shape according to the files alone: only the counts, without the pairing.
+    /// The shape according to the files alone, without `--set`. It has the real pairing only if `created` is given.
     private func writtenShape(_ podCount: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
         let perMaster: Int

@@ -31,6 +31,7 @@ struct ChosenFiles {
         reports = found.reports
         candidates = found.candidates
         hasManifests = found.manifests.exist
+        // A compose file adds candidates for the environment and the configuration, so it precedes those choices.
         if !hasManifests, environment == nil, listingFile == nil { resolveCompose(log) }
         reports += found.reportDocuments.compactMap { ServerReport($0, log) }
         reportChoice("environment", candidates.environments, log)

@@ -142,6 +142,7 @@ package struct ComposeCluster {
     }
 
     /// Reports a server whose options differ from the first server's, since a model has one configuration for all.
+    /// A server that only lacks an option is left to `unreadConfiguration`.
     var difference: Diagnostic? {
         let firstOptions = options(of: servers[0])
         for server in servers.dropFirst() {

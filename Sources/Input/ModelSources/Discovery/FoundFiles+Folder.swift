@@ -66,6 +66,7 @@ extension FoundFiles {
     }
 
     /// Returns the files that can't be read as they are, because a kustomization changes them.
+    /// The result includes the kustomization files themselves. They are recorded in `manifests` as plain or unrendered.
     private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
         var kustomizations: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(PathText.name(of: file).lowercased()) {

@@ -149,6 +149,7 @@ package struct PatchOutcome: Sendable {
 
     // MARK: In a model
 
+    /// The first of two steps: it runs before the model is built. `apply(to:in:_:)` then changes the finished model.
     package func apply(toEnvironment environment: inout YAMLNode) {
         // New workers don't exist until the model is finished, so their pods are placed on their templates for now.
         let placement = servers.compactMap { server in

@@ -47,8 +47,9 @@ package struct ChangedFiles: Sendable {
     /// The objects as they will be after the edits that are made through chart values, a custom resource or by hand.
     private var indirect: ObjectEditor
     private var resourceSpec: Fragment?
+    /// The edits that `direct` contains, for the instructions of `lines`.
     private var directEdits = FileChange()
-    /// The edits that were tried so far, in any form.
+    /// The edits that were tried so far, in any form. They serve only as the cache key of `ModelRereader.confirms`.
     private var triedEdits = FileChange()
     @Indirect private var loaded: LoadedModel
 
@@ -72,6 +73,7 @@ package struct ChangedFiles: Sendable {
                     Omission(what: part.displayName, why: error.reason, lines: lines, isPossible: isPossible))
             }
         }
+        // This must follow the loop, because `write` replaces `patches` for each direct edit.
         if let patch = resourcePatch(resourceSpec) { patches.append(patch) }
         recreated = (direct.changed + indirect.changed).filter {
             $0.patch[at: ["spec", "volumeClaimTemplates"]] != nil
@@ -190,6 +192,7 @@ package struct ChangedFiles: Sendable {
 
     // MARK: Objects
 
+    /// Works on a copy, so that a part that throws leaves no partial edit behind.
     private mutating func makeDirectly(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
         var next = self
         next.direct = try part.applied(to: direct)
@@ -223,6 +226,7 @@ package struct ChangedFiles: Sendable {
     }
 
     /// Turns the direct edits into edited copies of the user's files, and into patches for all other objects.
+    /// Each call rebuilds `texts`, `applicable`, `patches` and `objects` in memory. Nothing is written to disk.
     private mutating func write() throws(UnsafeEdit) {
         texts = [:]
         applicable = []
@@ -287,6 +291,7 @@ package struct ChangedFiles: Sendable {
     private var location: InputLocation { loaded.editable.workloads.first?.node.location ?? loaded.location }
 
     /// The object changes caused by the values, or by patching a resource that the input lacks.
+    /// They let the changed model be read without Helm or that resource. They also include the edits to make by hand.
     private var equivalents: (patches: [Fragment], objects: [Fragment]) {
         if case .resource(let resource) = owner, resource.node != nil { return ([], []) }
         return (indirect.changed.map(\.patch), indirect.added)

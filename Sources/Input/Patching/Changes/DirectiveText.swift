@@ -100,7 +100,7 @@ struct DirectiveText {
         return (styles.count + options, styles.count { $0 == .option } + options)
     }
 
-    /// Sets every occurrence to the value. Returns nil if one of them takes its value from a variable.
+    /// Sets every occurrence to the value. Nil if an old value has too few words, or is not plain, as with a variable.
     func replacing(in fragment: Fragment) -> Fragment? {
         if var items = fragment.items {
             for index in items.indices {
@@ -181,7 +181,7 @@ struct DirectiveText {
         return nil
     }
 
-    /// Whether a text turns on cluster mode.
+    /// Whether a text has a redis.conf line for `cluster-enabled`, with any value.
     static func configuresCluster(_ text: String) -> Bool {
         lines(of: text).contains { $0.contains(anchor.name) && anchor.occurrences(in: $0).first?.style == .line }
     }

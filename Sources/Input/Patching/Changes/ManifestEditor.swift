@@ -18,7 +18,8 @@ struct ManifestEditor {
         self.editsScalars = editsScalars
     }
 
-    /// Makes a value equal to the target. False if its text can't be edited in place.
+    /// Makes a value equal to the target. False if its text can't be edited in place. Some edits may have been recorded
+    /// by then, so use a copy of the editor if there is a fallback.
     mutating func change(_ node: YAMLNode, to target: Fragment) -> Bool {
         if Fragment(node).isSame(as: target) { return true }
         if let entries = target.entries, node.entries?.isEmpty == false { return change(node, entries) }
@@ -208,7 +209,7 @@ struct ManifestEditor {
         return true
     }
 
-    /// Replaces only the lines that differ.
+    /// Replaces the lines of a `|` block from the first one that differs to its end.
     private mutating func changeBlock(at header: TextPatch.Position, _ old: String, _ new: String) -> Bool {
         func lines(_ text: String) -> [String] {
             (text.hasSuffix("\n") ? String(text.dropLast()) : text).components(separatedBy: "\n")

@@ -106,7 +106,7 @@ package struct PodAccount {
         call.commandNames.allSatisfy { $0.hasPrefix("cluster|") } ? .restarts : .everything
     }
 
-    /// The script's most far-reaching action; nil if it only reads, waits or forms the cluster.
+    /// The script's most far-reaching action; nil if it only reads, waits, sends BGSAVE or forms the cluster.
     private static func action(of trace: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
         if let denial = trace.denial { return ("can't run \(denial.program)", .everything) }
         let actions = trace.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
