@@ -77,6 +77,7 @@ struct Rehearse: ParsableCommand {
 package enum Program {
     package static func main() {
         InvariantFailure.install()
+        // `ResultStream` handles a closed pipe itself, as EPIPE.
         signal(SIGPIPE, SIG_IGN)
         exit(run(Array(CommandLine.arguments.dropFirst())))
     }

@@ -138,6 +138,8 @@ package struct ClusterBus: ~Copyable {
     }
 
     /// The numbered pair of a node and an address, registered on first use. Gossip entries store only the number.
+    ///
+    /// Registering may reallocate `selection`, so don't call this while a result of `nextSelection` is in use.
     package mutating func contact(_ node: NodeID, at address: Address) -> Contact {
         let contact = contacts.contact(node, at: address)
         if Int(contact.number) >= selection.count {

@@ -169,7 +169,8 @@ package struct ClusterNode: ~Copyable, Sendable {
         forgetRefusedLink(peer)
     }
 
-    /// Like `forgetLink`, after a refused connect that the host predicted.
+    /// Like `forgetLink`, after a refused connect that the host predicted. It leaves `linksLost` unchanged, so that the
+    /// host keeps its prediction of the ticks.
     package mutating func forgetRefusedLink(_ peer: PeerIndex) {
         table.peers[Int(peer)].link = .none
         lacksLinks = true

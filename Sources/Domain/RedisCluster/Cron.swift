@@ -78,7 +78,8 @@ extension ClusterNode {
     }
 
     /// For a tick that is quiet except for missing links: the next peer to connect to in the pass's order, or `noPeer`
-    /// at its end.
+    /// at its end. It marks that link as connecting, so the caller must start the connect. The first call clears
+    /// `lacksLinks`, so the caller must also continue until `noPeer`.
     package mutating func nextToConnect(_ pass: inout ReconnectPass, at now: Milliseconds) -> PeerIndex {
         if pass.position == 0 {
             lacksLinks = false
@@ -192,6 +193,7 @@ extension ClusterNode {
             }
             deadlines[Int(index)] = deadline(of: Int(index))
         }
+        // `needsFullTick` was cleared above, but `wakeCron` may have set it again during the loop.
         if isFullTick || didSetPFail || needsFullTick {
             finishTick(didSetPFail: didSetPFail, now, &rng, &bus, &effects)
         }
@@ -281,6 +283,8 @@ extension ClusterNode {
         return flags.has(.failing) ? linkDropTime : min(linkDropTime, silentSince + timeout)
     }
 
+    /// The next `quietUntil`. It also sets `needsFullTick` while a peer is PFAIL or in handshake, because only
+    /// `reconnectPass` recounts the former and expires the latter.
     private mutating func nextDeadline() -> Milliseconds {
         let earliest = table.earliestDeadline
         if gossipedPfailCount > 0 || earliest == 0 { needsFullTick = true }

@@ -62,7 +62,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case reported
         /// The node `other` no longer reports `subject` as failing.
         case reportWithdrawn
-        /// The quorum was reached, and this node set FAIL.
+        /// This node set FAIL, because `value` masters agree; 0 if the cause is `EngineRules.failsLostAddresses`.
         case failed
         /// FAIL learnt from `other`'s message.
         case failLearned

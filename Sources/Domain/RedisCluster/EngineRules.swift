@@ -2,7 +2,8 @@
 ///
 /// The initial values describe Redis 7.0.15, and `EngineVersion` sets those of other versions. A flag's comment
 /// describes the behaviour if the flag is true. Parentheses give the version that introduced it, the pull request, and
-/// the C function, which is in `cluster.c` (`cluster_legacy.c` since Valkey 8) unless another file is named.
+/// the C function, which is in `cluster.c` (`cluster_legacy.c` since Valkey 8) unless another file is named. Patch
+/// releases of older versions have some of these changes too, so see `EngineVersion.all` for the exact list.
 ///
 /// A "tick" is one call of clusterCron, "before sleep" is clusterBeforeSleep, and a "header" is the part of every bus
 /// message that describes its sender.

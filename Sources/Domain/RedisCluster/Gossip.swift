@@ -167,7 +167,7 @@ extension ClusterNode {
         wakeCron()
     }
 
-    /// The number of valid reports about `index`, excluding this node's own.
+    /// The number of valid reports about `index`, excluding this node's own. It removes the expired ones.
     @inline(__always)
     package mutating func reportCount(_ index: PeerIndex, _ now: Milliseconds) -> Int {
         if table.peers[Int(index)].reports < 0 { return 0 }

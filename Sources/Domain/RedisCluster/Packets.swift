@@ -46,6 +46,8 @@ extension ClusterNode {
 
     /// The sender's entry, or `noPeer` if it is unknown (getNodeFromLinkAndMsg). Since 7.0, a link that is tied to a
     /// node identifies the sender, whatever the header says.
+    ///
+    /// It also ties a new inbound link to its sender, and appends the effects for that.
     @inline(__always)
     private mutating func senderIndex(
         of message: ClusterMessage, _ link: LinkRef, _ effects: inout Effects
@@ -118,6 +120,7 @@ extension ClusterNode {
         }
         if case .outbound(let peer) = link, message.type == .pong { pongArrived(from: peer, now, &effects) }
         guard sender != noPeer else { return }
+        // Read before `learnRole`, which clears the master of a sender that has been promoted.
         let formerMaster = table.peers[Int(sender)].isReplica ? table.peers[Int(sender)].master : noPeer
         guard learnRole(message, sender, &bus, &effects) else { return }
         learnSlots(message, sender, formerMaster, &bus, &effects)

@@ -35,6 +35,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
     package internal(set) var seconds: Double = 0
     /// Losses that a step has noticed, as clauses.
     var noticedLosses: [String] = []
+    /// The rollout has stopped once for `unexpectedEvictions`, and does not stop for them again.
     var hasStoppedForEvictions: Bool = false
     /// The server whose next promotion or restart as a master is planned, and so does not count as a loss.
     var expectedMaster: String?

@@ -9,7 +9,8 @@ package struct ServerProofs: Sendable, Equatable, Codable {
     package internal(set) var compared: [String] = []
     /// By server name, the names of the settings and users in which the server differs.
     var differing: [String: [String]] = [:]
-    /// The differing replicas that this rollout keeps from being elected.
+    /// The differing replicas that this rollout keeps from being elected. `RolloutProgress.barredReplicas` uses the
+    /// same directive for replicas that lack their shard's data.
     package internal(set) var barred: [String] = []
     /// The things that could not be compared, as noun phrases.
     package internal(set) var unchecked: [String] = []
@@ -46,7 +47,8 @@ extension RolloutController {
         progress.audit = audit
     }
 
-    /// An inspection's result without the objections that the user has accepted; nil if it has yet to be made.
+    /// An inspection's result without the objections that the user has accepted; nil if it has yet to be made. It also
+    /// records the unchecked parts in the progress.
     private mutating func result(of inspection: Inspection) -> Inspection.Result? {
         guard var result = cluster.inspections[inspection] else { return nil }
         let accepted = progress.accepted ?? []
@@ -92,6 +94,9 @@ extension RolloutController {
     }
 
     /// Compares a server with a trusted one, from its own shard if possible.
+    ///
+    /// A difference does not stop the rollout here. It is added to `differences`, and `stopForDifferences` reports it
+    /// before a handover, a slot move, a deletion or the end.
     private mutating func compare(_ name: String, _ serverStatus: ServerStatus) -> RolloutDecision? {
         let trusted = members.filter { isTrusted($0) && $0.pod?.isTerminating != true }
         let shardPartner = trusted.first {
@@ -199,6 +204,8 @@ extension RolloutController {
 
     /// A decision that must precede or prevent a pod's deletion. Evictions and differences between servers don't
     /// protect a pod that is itself broken or different.
+    ///
+    /// Evictions stop a rollout only once: this records the stop, so that the next run continues.
     mutating func objection(toDeleting server: String) -> RolloutDecision? {
         if let decision = requireOwnRevision() { return decision }
         guard !differs(server), cluster[server]?.problem == nil else { return nil }

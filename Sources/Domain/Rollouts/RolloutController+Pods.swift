@@ -56,6 +56,7 @@ extension RolloutController {
         guard let next = nextToReplace(among: outdated, newVolumes: newVolumes) else {
             return reachRoles() ?? release()
         }
+        // A deployment may have ended the hold since its own step.
         if let decision = hold() { return decision }
         // A pod that gets a new volume loses its files, which may be the last copy while some shard is down.
         let mayLoseLastCopy = newVolumes && !cluster.isWritable

@@ -48,7 +48,8 @@ extension RolloutController {
         return reachRoles()
     }
 
-    /// Waits for a healthy cluster. Servers for which no role is intended yet then keep the one they have.
+    /// Waits for a healthy cluster, and adds the servers that have no intended role yet to `progress.roles`. It also
+    /// attaches a server that has dropped out of its shard.
     mutating func adoptRoles() -> RolloutDecision? {
         if let decision = awaitHealth() { return decision }
         let actualRoles = cluster.roles
@@ -57,6 +58,7 @@ extension RolloutController {
             return .stop("slots have moved to other shards since the rollout began")
         }
         for (name, role) in actualRoles where progress.roles[name] == nil {
+            // After the first adoption each shard has an intended master, so later servers are meant to be replicas.
             progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && isFirstAdoption)
         }
         if isFirstAdoption, progress.isUndoing, !plan.movesSlots { returnSpareReplicas() }
@@ -161,6 +163,7 @@ extension RolloutController {
             let hasMoved = status.shardMasterID.text != oldMaster
             // Until its shard has given up its last slot, the cluster may look unhealthy although nothing has failed.
             if !hasMoved, progress.draining.contains(replica), awaitAnswers() == nil { continue }
+            // `reachRoles` bars a replica one pass before it moves it. Readmitting it in between would undo that.
             let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMisplacedServer(cluster.roles) == replica
             let isResyncing = hasMoved && status.master != nil && !status.isInSync
             if isAboutToMove || isResyncing { continue }
@@ -237,6 +240,7 @@ extension RolloutController {
     /// A replica runs for election at most once in four node timeouts, and masters vote once in two node timeouts for
     /// the replicas of any one server. Both waits have a margin of 1 s.
     private mutating func handOver(from master: String, to replica: String) -> RolloutDecision {
+        // A replica retries after at least 4 s, however short the node timeout is (auth_retry_time).
         let timeout = max(plan.nodeTimeout, 1)
         guard hasPassed(4 * timeout + 1, since: progress.elections[replica]),
             hasPassed(2 * timeout + 1, since: progress.demotions[master])

@@ -46,6 +46,7 @@ extension RolloutController {
         guard source.slotCount == 1 else {
             let mostSlotsPerShard = (SlotLayout.slotCount + count - 1) / count
             let freeSlots = mostSlotsPerShard - target.slotCount
+            // The last slot gets its own batch, so that the servers are barred from elections only at the end.
             return move(min(source.slotCount - 1, freeSlots), from: source, to: target)
         }
         // When the last slot moves, the source's servers become replicas of its new owner. They must not win an

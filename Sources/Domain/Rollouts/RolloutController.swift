@@ -85,6 +85,10 @@ package struct RolloutController: Sendable {
     }
 
     /// Skips the steps whose goal is already reached, and returns the decision of the first unfinished one.
+    ///
+    /// The order matters. Synced replicas are readmitted and differing ones barred first, so that no wait delays it. A
+    /// pending handover or batch of slots ends before a step acts on the roles that it changes, and cordons are set
+    /// before a step deletes a pod. Every deletion, from any step, passes `objection(toDeleting:)` here.
     private mutating func advance() -> RolloutDecision {
         if let decision = readmitToElections() ?? compareStartedServers() { return decision }
         for server in members where !progress.isUndoing && server.pod?.isReady != false {
@@ -109,6 +113,7 @@ package struct RolloutController: Sendable {
         return .done
     }
 
+    /// The runner calls this after each successful action. Without it, `once` never completes.
     package mutating func succeeded(_ action: RolloutAction) { lastSuccess = action }
 
     /// How a cluster differs from the state in which the finished rollout left it; nil if it does not.
@@ -176,7 +181,8 @@ package struct RolloutController: Sendable {
         }
     }
 
-    /// For an action whose effect an observation does not show. It is repeated until its success has been saved.
+    /// For an action whose effect an observation does not show. Its success is known only in memory, so a run that ends
+    /// before the next step is saved repeats it. Only the last success is kept, so a step can use this for one action.
     func once(_ action: RolloutAction) -> RolloutDecision? { lastSuccess == action ? nil : .perform(action) }
 
     /// The "hold" is `updateStrategy: OnDelete`, which keeps Kubernetes from replacing pods by itself.
@@ -259,6 +265,7 @@ package struct RolloutController: Sendable {
         return resetOldAddress() ?? .wait("\(unsyncedServer) is not in sync with its master")
     }
 
+    /// Nil if all members are healthy. It may return a repair (CLUSTER REPLICATE or MEET) in place of a wait.
     func awaitHealth() -> RolloutDecision? {
         guard disabledSafeguard != .health else { return awaitAnswers() }
         guard plan.unverifiable == nil else {

@@ -68,7 +68,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     var avoidedWorkers: [String] = []
     /// The workers that this rollout has cordoned.
     package internal(set) var cordoned: [String] = []
-    /// The replicas that may not run for election while they move, with the node IDs of their old masters.
+    /// The replicas that may not run for election until they have their shard's data, after a move or on a new volume,
+    /// with the node IDs of their old masters. `ServerProofs.barred` lists those whose settings or users differ.
     package internal(set) var barredReplicas: [String: String] = [:]
     /// The new `maxmemory` of each server. It is chosen once, so that a repeated step does not raise it again.
     var raisedMaxmemory: [String: Int64] = [:]
@@ -91,7 +92,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
 
     /// The masters at the last observation.
     var masters: [String] = []
-    /// When each server last ran for election.
+    /// When each server was last asked to take over, or was seen to have become a master.
     var elections: [String: Double] = [:]
     /// When each server last lost its slots.
     var demotions: [String: Double] = [:]

@@ -131,12 +131,14 @@ package struct RolloutRunner {
         var updatedController = controller
         var decision = updatedController.next(after: observed, at: driver.now)
         while case .inspect(let inspection) = decision {
+            // Each attempt starts from the unchanged controller, so that only the final decision affects the progress.
             observed.inspections[inspection] = try driver.inspect(inspection)
             updatedController = controller
             decision = updatedController.next(after: observed, at: driver.now)
         }
         let isNewStep = updatedController.progress.step != controller.progress.step
         if isNewStep { attempts = [:] }
+        // The copy is dropped if the action is held back, because its progress records that action as begun.
         if case .perform(let action) = decision, let replacement = try decisionReplacing(action) { return replacement }
         // The audit changes with each observation, and a later run can catch up on it. While waiting, treat it as
         // saved, so that the audit alone causes no write.

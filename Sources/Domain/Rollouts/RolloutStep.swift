@@ -133,6 +133,8 @@ extension RolloutStep {
         }
     }
 
+    /// Whether the rollout must record the original roles for an undo, and read the directives that a change of roles
+    /// needs. It includes `assumesRoles` and `movesSlots`.
     package var mayChangeRoles: Bool {
         switch self {
         case .replacePods, .separateReplicas, .secureLayout, .assignRoles, .scale, .shrink, .spreadServers: true
@@ -156,7 +158,8 @@ extension RolloutStep {
         }
     }
 
-    /// Whether the step deletes pods so that they are created again. `shrink` only lowers the replica count.
+    /// Whether the step is meant to delete pods so that they are created again. `shrink` only lowers the replica count.
+    /// `expandClaims`, and `awaitRollout` during an undo, are not included, although they delete a pod that is stuck.
     package var deletesPods: Bool {
         switch self {
         case .replacePods, .move: true

@@ -39,7 +39,8 @@ package final class ClusterState: Sendable {
     package let usableWorkers: [String]
     /// All zones, including those that `domains` omits.
     package let zones: [FaultDomain]
-    /// The zones and racks. A level is omitted if it has only one domain, or only one worker in each.
+    /// The zones and racks. A level is omitted if it has only one domain, has only one worker in each, or repeats
+    /// another level.
     package let domains: [FaultDomain]
     /// The placements and roles that the simulation begins with, and their probabilities.
     package let situations: Situations
@@ -109,6 +110,7 @@ package final class ClusterState: Sendable {
     /// Whether it is known which servers are masters. Without replicas, all of them are.
     package var knowsRoles: Bool { model.evidence.roles.origin.isKnown || !model.shape.isReplicated }
 
+    /// Whether the evidence covers the placement. `situations.isKnown` only says that the model has a fixed one.
     package var knowsPlacement: Bool { placementRules == nil }
 
     /// The workers with a server on them; all of them if the scheduler places the pods.

@@ -32,6 +32,11 @@ extension ClusterState {
         }
     }
 
+    /// The order matters. A takeover is considered before the rules, which would report the lost quorum as certain. A
+    /// harm that holds whatever the unknown facts are fails before any evidence is asked for.
+    ///
+    /// If the rules find a harm that `isCertain` does not confirm, `missingStructure` must name a missing fact.
+    /// Otherwise the verdict could be `survives`, and `checkInvariants` would trap. So change the two together.
     private func decide(_ fault: Fault, simulated: SimulatedResult?) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
         if model.defect == .noStart || model.defect == .noCreation { return .fails(.noRecovery) }
@@ -108,8 +113,9 @@ extension ClusterState {
 
     // MARK: With the roles and placement that the simulation uses
 
-    /// The harm of a fault by the protocol's rules. Faults after which the servers come back have none: their result
-    /// depends on timing, and the simulation finds it.
+    /// The harm of a fault by the protocol's rules. Most faults after which the servers come back have none: their
+    /// result depends on timing, and the simulation finds it. The exception is a full restart that an operator answers
+    /// with a flush.
     package func harm(of fault: Fault, in situation: Situation) -> Harm? {
         switch fault {
         case .loseWorker(let worker), .loseUnknownZone(let worker):
@@ -217,6 +223,10 @@ extension ClusterState {
     }
 
     /// The unknown facts that could make the fault worse than the simulation shows.
+    ///
+    /// Besides roles and placement, these include settings, health and input that is not understood.
+    ///
+    /// - Parameter isHarmExpected: the rules find a harm, so unknown roles and placement count in any case.
     private func missingStructure(for fault: Fault, isHarmExpected: Bool) -> [MissingEvidence] {
         var needs: [MissingEvidence] = []
         let structureMatters = isHarmExpected || dependsOnStructure(fault)

@@ -59,7 +59,7 @@ extension KubernetesNode {
 }
 
 extension KubernetesDeployment {
-    /// The fault domains with several workers, zones first, for each topology that divides the workers.
+    /// The domains of each topology that `FaultDomain.significant` keeps, zones first. Some may have only one worker.
     package var faultDomains: [FaultDomain] { FaultDomain.significant(topologies) }
 
     fileprivate var topologies: [[FaultDomain]] {

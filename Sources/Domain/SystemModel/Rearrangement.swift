@@ -1,4 +1,4 @@
-/// New roles and master-replica pairs without moving any server: what CLUSTER REPLICATE and CLUSTER FAILOVER can do.
+/// New masters for replicas (CLUSTER REPLICATE), without moving any server. `Promotions` changes roles within shards.
 package struct Rearrangement: Sendable, Equatable {
     /// A replica and its new master.
     package struct Move: Sendable, Equatable {

@@ -149,6 +149,8 @@ struct RareCommand: ParsableCommand {
     }
 
     /// The options that affect the result, for the command that reproduces it.
+    ///
+    /// They are hashed into `digest`, so changing their order or spelling keeps saved parts from being merged.
     private func arguments(_ scenario: Scenario) -> [String] {
         [
             "--scenario", scenario.name, "--event", event, "--within", "\(within)", "--round", "\(round)",

@@ -127,7 +127,8 @@ struct SweepCommand: ParsableCommand {
         try ExpectationStatus.check(report.suites.flatMap(\.verdicts))
     }
 
-    /// Combines the command line with the experiment file, if there is one. The command line takes precedence.
+    /// Combines the command line with the experiment file, if there is one. --set and --expect are added to the file's
+    /// lists, and the other options replace the file's values.
     private func request() throws -> SweepRequest {
         let files = InputFiles()
         // The experiment file is given with -f, or in place of the model.

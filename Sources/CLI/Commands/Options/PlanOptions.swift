@@ -98,6 +98,7 @@ struct PlanOptions: ParsableArguments {
         if let reason = try Gate().accepting(accepted).acceptedRollout { request.accepted[.rollingRestart] = reason }
         request.goal.events.subtract(request.accepted.keys)
         if let conditions { request.replaceGoal(by: try Gate(conditions, file: nil, option: "--goal")) }
+        // This comes after `replaceGoal`, which would clear the gate's events.
         request.require(gate, isExact: false)
         request.goal.availability = [request.goal.availability, objective].compactMap(\.self).max()
         return request

@@ -151,8 +151,8 @@ package struct StatefulSetController: Sendable {
         }
     }
 
-    /// Updates one pod at a time from the highest ordinal down, under either policy. An unhealthy pod blocks the
-    /// update, even if it already has the new template.
+    /// Updates one pod at a time from the highest ordinal down, under either policy, unless `maxUnavailable` allows
+    /// more. An unhealthy pod blocks the update, even if it already has the new template.
     private func update(_ pods: [Replica], _ pass: inout Pass) {
         guard case .rollingUpdate(let partition) = strategy, replicas > 0 else { return }
         if maxUnavailable > 1 { return updateSeveral(pods, from: max(partition, 0), &pass) }

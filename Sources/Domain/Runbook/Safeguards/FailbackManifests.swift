@@ -107,6 +107,7 @@ package struct FailbackManifests {
         let spec: Fragment = [
             "schedule": .string("*/\(intervalMinutes) * * * *"),
             "suspend": .plain("false"), "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
+            // The deadline ends a job a minute before the next is due. Under Forbid, a hung job would block later ones.
             "jobTemplate": ["spec": ["backoffLimit": 0, "activeDeadlineSeconds": 540, "template": template]],
         ]
         // CronJobs left beta in the same release as PodDisruptionBudgets.

@@ -56,7 +56,7 @@ package enum WriteRefusal: Sendable, CaseIterable {
     case uncoveredSlots
 }
 
-/// The records of all servers, by number. Nothing is known about a server that has no record.
+/// The records of all servers, by number. A server without a record is assumed to be healthy.
 package struct ServerRecords: Sendable, Equatable {
     private var records: [ServerRecord] = []
 
