@@ -3,7 +3,7 @@
 /// In an `AllowList`, a string names fields that are kept whole, a dictionary filters nested fields, and `+` joins two
 /// lists. The key `*` matches every other field that is a mapping.
 ///
-/// Commands, variables and ConfigMap values are the only free text in these lists. `ServerTexts` cleans them.
+/// `ServerTexts` cleans the free text that these lists keep: commands, variables, paths, mount options and ConfigMaps.
 enum KeptFields {
     /// Nil for a kind that the model doesn't read.
     ///

@@ -25,7 +25,8 @@ package struct ImportOptions: Sendable {
 
 /// A live cluster as the files of a model. Reading it does not change the cluster.
 ///
-/// `read` collects the `ServerReplies`, and `buildFiles` turns them into texts. `ModelFolder` writes those to disk.
+/// `read` collects the `ServerReplies`, and `buildFiles` turns them into texts. `ModelFolder` writes those to disk. The
+/// helpers `engine`, `hosts` and `demand` also append to `remarks`.
 package struct LiveModel: Sendable {
     package struct File: Sendable, Equatable {
         package var name: String

@@ -43,7 +43,7 @@ struct ObjectFilter {
         items.contains { ["StatefulSet", "Deployment"].contains($0.kind) && serverObjects.contains($0.reference) }
     }
 
-    /// - Parameter password: the password that the servers accept. It is removed wherever it appears.
+    /// - Parameter password: the password that the servers accept. `Redactor.remember` decides where it is removed.
     ///
     /// - Returns: the filtered objects, without PersistentVolumes that are claimed from other namespaces.
     func objects(without password: String?) -> [JSONObject] {

@@ -46,7 +46,7 @@ final class ByteStream {
         setsockopt(socket, CInt(IPPROTO_TCP), TCP_NODELAY, &yes, socklen_t(MemoryLayout<CInt>.size))
     }
 
-    /// Starts receiving.
+    /// Starts receiving. Call it before `close`, which relies on the cancel handler of a source to close the socket.
     func open() {
         let source = queue.whenReadable(socket)
         reader = source

@@ -45,7 +45,7 @@ package struct TLS: Sendable {
     }
 }
 
-/// The context shared by all sessions. It is immutable after setup, and OpenSSL counts its references.
+/// The context shared by all sessions. After setup only an atomic counter changes, and OpenSSL counts its references.
 final class TLSContext: @unchecked Sendable {
     let pointer: OpaquePointer
     private let handshakes = Atomic<Int>(0)

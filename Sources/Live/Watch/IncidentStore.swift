@@ -40,7 +40,7 @@ package final class IncidentStore: Sendable {
         var hasLoggedError = false
     }
 
-    /// The most bytes that are kept in memory while the disk is full.
+    /// The most bytes of one incident that are kept in memory while the disk is full.
     private static let maxPendingBytes = 16 << 20
 
     init(
@@ -76,7 +76,7 @@ package final class IncidentStore: Sendable {
         kept(in: folder).filter { !FileManager.default.fileExists(atPath: "\(folder)/\($0.name).txt") }
     }
 
-    /// The next recording continues this one.
+    /// Appends the next recording to this one's file, under a new header.
     func resume(_ name: String) { queue.async { [self] in writer.interrupted = name } }
 
     /// Returns when all requested writes are done.

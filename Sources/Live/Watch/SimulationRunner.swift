@@ -99,6 +99,7 @@ final class SimulationRunner: Sendable {
         if schedule.withLock({ $0.needsForecast(at: now) }) { _ = perform(.forecast, cluster, addresses) }
     }
 
+    /// Runs a job to its end. Errors are logged, and a job that `stop` has cancelled does not count as failed.
     private func perform(
         _ simulation: SimulationSchedule.SimulationJob, _ cluster: String, _ addresses: [String]
     ) -> (cost: Int64, hasFailed: Bool) {
@@ -174,8 +175,8 @@ final class SimulationRunner: Sendable {
         listener.forecast(newForecast)
     }
 
-    /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
-    /// reached.
+    /// Adds the imported key count to the history, and writes the growth rate into demand.yaml, so that the model can
+    /// predict when a limit is reached. Call it between the import, which rewrites that file, and the overview.
     private func updateKeyGrowth() {
         let demandFile = modelFolder + "/demand.yaml"
         let historyFile = forecastFolder.folder + "/keys.txt"

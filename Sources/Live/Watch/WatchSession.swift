@@ -156,6 +156,9 @@ package struct WatchSession: Sendable {
     }
 
     /// Observes the cluster once, and returns the text for node_exporter.
+    ///
+    /// Survival is judged twice: before the forecast, because that sets `importableCluster`, and after it, because its
+    /// import supplies the workers' zones.
     package func once() async throws -> String {
         listPods(isOnce: true)
         defer { pods?.stop() }

@@ -8,7 +8,7 @@ import SavedText
 import StatusServer
 import Synchronization
 
-/// Shared state between the recorder, the clock and HTTP requests. No call waits for I/O.
+/// Shared state between the recorder, the clock and HTTP requests. Only `finish` waits for the disk.
 final class WatchState: Sendable {
     private struct State {
         var flightRecorder: FlightRecorder
@@ -132,7 +132,7 @@ final class WatchState: Sendable {
         return true
     }
 
-    /// The cluster's `modelText`, if it is in a state that can be imported.
+    /// The cluster's `modelText` as of the last `judgeSurvival`, if the cluster is in a state that can be imported.
     var importableCluster: String? {
         state.withLock { state in
             let liveState = state.flightRecorder.history.liveState

@@ -49,7 +49,7 @@ package struct DesignWriter {
         package let loaded: LoadedModel
         package let policy: Gate
         package let notes: [String]
-        /// The temporary folder from which `loaded` was read.
+        /// The temporary folder from which `loaded` was read. It no longer exists, but paths in `loaded` name it.
         package let folder: String
     }
 
@@ -123,6 +123,7 @@ package struct DesignWriter {
             sections: [
                 .init("Check the workers", [site.workerCheck]),
                 .init("Create the objects", [.applyChange] + deployment.manualSteps.flatMap(\.planned)),
+                // The plan creates the cluster only if the deployed objects don't.
                 .init("Form the cluster", site.formation(createsCluster: !form.createsCluster)),
                 .init("Verify the result", [.verify]),
             ])

@@ -43,6 +43,7 @@ package struct FixRollout {
     }
 
     /// Whether the fix repairs the cluster with commands alone, without changing a file or replacing a pod.
+    /// Every repair has the kind `.connection`.
     private static func isRepairByCommands(_ fix: Proposal) -> Bool {
         fix.kind == .connection && fix.files.isEmpty && !fix.finishesRollout
     }
@@ -152,6 +153,7 @@ package struct FixRollout {
         if finishesRollout { plan.setStrategies(of: after.kubernetes?.roster.sets ?? []) }
         plan.curesResyncs = fixes.first?.kind == .moreMemory
         switch method {
+        // These pods have claims already. `RolloutBuilder` limits their undo with `oneWay`.
         case .replacingServers where volumes != nil: break
         case .replacingServers, .byHand:
             plan.irreversible = "the old pods have no claims, so they would come back without their data"
@@ -161,6 +163,8 @@ package struct FixRollout {
         return plan
     }
 
+    /// A plan that repairs the cluster can't require it to be healthy. `.writable` makes `apply` ask for `--recover`
+    /// first while the cluster is down.
     private var precondition: RolloutPlan.Precondition {
         guard recovery.isEmpty else { return .writable }
         let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true

@@ -123,6 +123,8 @@ package struct PatchLayout {
     // MARK: Patches
 
     /// Patches go in a subfolder, so that `kubectl apply -f FOLDER` does not treat them as whole objects.
+    ///
+    /// If a chart owns the objects, the files become a post-renderer, and `patches` ends up empty.
     private mutating func addPatches(_ changed: ChangedFiles) {
         let isOwnedByChart = if case .chart = changed.owner { true } else { false }
         let folder = isOwnedByChart ? PostRenderer.folder : PatchIndex.patchesName

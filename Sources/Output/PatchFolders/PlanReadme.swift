@@ -31,6 +31,8 @@ package struct PlanReadme {
         for set in model.kubernetes?.roster.sets ?? [] { originalStrategies[set.resource] = set.strategyJSON }
     }
 
+    /// Replaces the generic description from the plan's sections with that of the fixes. Call it before reading `file`.
+    ///
     /// - Parameter benefits: the reason for each fix; it may be empty.
     package mutating func describe(_ rollout: PatchRollout, benefits: [String]) {
         let fixes = rollout.steps.recovery + rollout.steps.fixes

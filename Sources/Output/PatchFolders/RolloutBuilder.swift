@@ -118,7 +118,7 @@ package struct RolloutBuilder {
 
 extension RolloutPlan {
     /// Records the simulated cost. If the simulated rollout fails or loses keys, this also sets `refusal`, so that the
-    /// plan is never applied.
+    /// plan is never applied. A plan without a simulated cost is not refused.
     package mutating func setCost(_ simulated: RolloutCost?) {
         cost = simulated
         guard let simulated, refusal == nil else { return }

@@ -12,7 +12,8 @@ import Wording
 /// Compares the two remedies for a cluster whose servers run out of memory: more memory, and more shards.
 struct CapacityCures {
     private let capacity: CapacityModel
-    /// Nil if the servers are not full by the requested time, so that the sizing changes nothing.
+    /// Nil if the servers are not full by the requested time, or if the sizing changes the shard count. Its sizes then
+    /// don't describe more memory for today's shards.
     private let sizing: Sizing?
     private let shardsToday: Int
     /// The smallest number of shards that holds the workload on servers of today's size.
@@ -23,7 +24,8 @@ struct CapacityCures {
     /// Memory sizes are rounded up to a multiple of 64 MiB.
     private static let memoryStep: Double = 64 * 1024 * 1024
 
-    /// Nil unless the servers' memory is full by the requested time, or within a year.
+    /// Nil unless the servers' memory is full by the requested time, or within a year. Also nil if even `maxShards`
+    /// shards would not hold the workload.
     init?(_ report: CapacityReport) {
         let memoryLimits = report.plan.limits.filter { Self.limitNames.contains($0.limit.name) }
         // A cache whose keys never expire fills any memory that it gets.

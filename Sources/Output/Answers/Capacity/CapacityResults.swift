@@ -11,7 +11,7 @@ extension CapacityReport {
         let storage = CapacityResult.Storage(
             nfs: plan.model.site.onNFS, commitsPerSecond: rounded(plan.commitsPerSecond, decimals: 3),
             writtenPerSecond: rounded(plan.bytesToStorage))
-        // A CPU limit is reported only if it is below two cores.
+        // Below two cores, a forked child competes with its server. A higher limit is not reported.
         let lowCoreLimit: Double? = plan.model.site.coreLimit.flatMap { cores in
             cores < 2 ? rounded(cores, decimals: 3) : nil
         }

@@ -64,6 +64,7 @@ struct GoalGate {
         let allowedDowntime: Double = (1 - target) * YearForecast.secondsPerYear
         switch study?.verdict(for: target) {
         case .tooClose?: return nil
+        // With so few years the interval is wide, so only the mean at the high rates must meet the target.
         case .dependsOnRates? where (study?.high.downtime.value ?? 0) <= allowedDowntime: return nil
         default: return Self.shortfall(in: report.conditions([], targets: [target], year: study))
         }

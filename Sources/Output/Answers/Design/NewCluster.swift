@@ -70,6 +70,7 @@ struct NewCluster {
         if let best = evaluator.proofs.first {
             describe(best, safer: evaluator.proofs.dropFirst().first, in: &answer)
             let claim = search.skipped > 0 ? "found" : "that meets the goal"
+            // `cost` begins with the workers, cores and GiB of the whole cluster.
             let cores = best.design.cost[1]
             let gibibytes = best.design.cost[2]
             answer.result.answer =

@@ -124,6 +124,9 @@ struct ClusterDiff {
 
     /// Adds the changed fields, and the simulated rollout that follows if the change is merged without a plan.
     ///
+    /// It also removes improvements that the rollout never reaches, and all changes if it leaves the cluster down. So
+    /// add any other `changes` first.
+    ///
     /// - Parameter study: nil if there is nothing to roll out.
     mutating func addMerge(_ study: MergeStudy?, _ account: FieldAccount, _ effort: Effort) throws(Interrupted) {
         add(account)

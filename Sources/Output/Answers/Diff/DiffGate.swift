@@ -99,7 +99,7 @@ package struct DiffGate {
         return rollout
     }
 
-    /// Nil if there is no gate.
+    /// Nil if there is no gate. Regressions come from `DiffResult.conditions`, and the time limits are judged here.
     func judge(_ result: DiffResult) -> OverviewResult.Gate? {
         guard downtimeLimit != nil || clientLimit != nil else { return failsOnWorse ? .init(result.conditions) : nil }
         // A cluster that the change deletes ("gone") counts even without --fail-on worse.
@@ -142,6 +142,8 @@ package struct DiffGate {
         return rolloutJudgement.verdict == .passed ? (.passed, "no client waits longer") : rolloutJudgement
     }
 
+    /// Judges `rollout:LIMIT`, with the limit in seconds. A rollout that loses keys but stays within the limit passes
+    /// this condition, and fails only `worse`.
     private static func judgeRollout(of cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
         if let harm = cluster.fields?.first(where: { $0.class == .harmful }) {
             return (.failed, "\(harm.object): \(harm.reason)")

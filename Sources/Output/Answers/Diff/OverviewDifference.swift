@@ -8,6 +8,9 @@ import Wording
 /// An event that both sides simulated is compared by `isWorse`, and then by `newDrift`. Other events are compared by
 /// their verdicts, or count as possible on one side only. Times are in ms, and `ends == .alone` means that the cluster
 /// recovers without help.
+///
+/// An event is classified in three ways. Its `verdict` says whether it is survived, and `ends` how the downtime usually
+/// ends. Its `status` is the label of its line, which also reflects the downtime limit and role drift.
 package struct OverviewDifference {
     private typealias Event = ClusterOverview.Event
     private typealias Change = DiffResult.Change

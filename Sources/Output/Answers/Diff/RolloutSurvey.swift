@@ -56,6 +56,7 @@ struct RolloutSurvey {
                 study = MergeStudy(from: today, to: versions.new, fields: fields, clients: survey.gate.clients)
             }
             var (cluster, before, after) = try compare(versions, study, fields, sets: statefulSetNames)
+            // `ChangeFolder` refuses for the same obstacle. This line covers a change without a study.
             if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
                 guard comparison.folder == nil else {

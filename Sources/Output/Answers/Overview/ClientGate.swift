@@ -13,7 +13,7 @@ import Wording
 /// Planned events are drains and the like: see `ClientEvent.plannedKinds`. A preset is the model of one client library
 /// with certain settings.
 struct ClientGate {
-    /// The most workers whose drain is simulated.
+    /// The most targets, such as drained workers, that are simulated for each kind of planned event.
     private static let maxTargets: Int = 6
 
     /// The longest allowed wait, in ns.

@@ -16,6 +16,9 @@ import Wording
 /// One cluster as `rehearse CLUSTER` shows it.
 ///
 /// `OverviewSurvey` fills in the stored properties as its simulations finish. `overview` converts them to the result.
+///
+/// A `Verdict` says whether an event is survived. A status (DOWN, WARN and so on) labels the event's line, and also
+/// reflects its downtime limit and role drift. A condition is the outcome of one part of `--fail-on`.
 struct OverviewReport {
     @Indirect private(set) var loaded: LoadedModel
     let envelope: ResultEnvelope
@@ -116,6 +119,7 @@ struct OverviewReport {
         overview.connections = ClientForecasts(study.assessment).inUse
         overview.cache = cacheNote
         overview.acceptedLostKeys = acceptedLostKeys
+        // This must follow the assignments above, because it reads `slo` and `plan`.
         if hasNothingToFix(overview) {
             let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
             let clientsNeedFixes = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty

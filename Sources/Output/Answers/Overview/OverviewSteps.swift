@@ -110,6 +110,7 @@ extension OverviewSurvey {
             report.pending.removeAll { simulated[$0] != nil }
         }
         try report.study.simulate(report.pending) { progress.begin($0.phrase(in: state)) }
+        // An event that is too slow for the gate becomes WARN. The events must have been simulated for that.
         report.study.apply(report.requirements)
         // The line of an event that fails with a full dataset names the size at which it does.
         let failingIfFull = report.study.events.filter { $0.result.failureIfFull != nil }.map(\.kind)

@@ -117,6 +117,9 @@ final class FilePatchReader: PatchReader {
 
     /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. It is cached, so
     /// that the report and the patch folder show the same figures.
+    ///
+    /// The cache ignores `after`, so the first call decides the seed, and even a nil from an interruption is kept. If
+    /// there is a `PlanReport`, it must therefore be made before the patch folder.
     func cost(of fixes: [Proposal], after: Assessment? = nil) -> RolloutCost? {
         costCache.value(for: fixes.map(FixActions.init)) {
             guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }

@@ -108,6 +108,7 @@ struct PlanReport {
         if step.fix.kind == .announceAddress {
             return "Without it, a restarted master gives clients its old address in CLUSTER SLOTS."
         }
+        // Every repair of an unhealthy cluster has the kind `.connection`.
         if step.fix.kind != .connection { return "A step that you asked for needs it." }
         return state.isDownAlready ? "It ends the current outage." : "Every other step needs a healthy cluster."
     }

@@ -51,7 +51,8 @@ package struct PlannedPatch {
         return patch.summary
     }
 
-    /// The files of the folder, and the lines that describe them.
+    /// The files of the folder, and the lines that describe them. This simulates the rollout, unless its cost is
+    /// cached.
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
         // A restart would undo settings that only the running servers have, so they are written to the files too.
         let keptFiles = FixRollout(fixes, of: reader.loaded).keptFiles

@@ -26,7 +26,8 @@ struct AdviceReport {
     private var rescue: AdviseResult.Rescue?
     /// Nil if the study was interrupted.
     @Indirect private(set) var plan: PlanReport?
-    /// The effect of each step by itself, and after the earlier steps.
+    /// The effect of each step by itself, and of the whole plan with and without it. Despite its name, the result's
+    /// `afterEarlierSteps` holds the latter.
     private var steps: [(alone: JudgedProposal, inPlan: JudgedProposal)] = []
     /// Optional changes that the plan does not need.
     private var offers: [JudgedProposal] = []

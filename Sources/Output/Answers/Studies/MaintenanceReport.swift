@@ -29,7 +29,8 @@ struct MaintenanceReport {
 
     private var drains: [Fault] { StandardFaults(loaded.model).occupied.map(Fault.drain) }
 
-    /// Each operation with each combination of the safeguards. After an interruption, only those that were finished.
+    /// Simulates each operation with each combination of the safeguards. After an interruption, only the finished ones
+    /// are returned.
     var operations: [MaintenanceResult.Operation] {
         let state = planner.today.state
         var faults: [Fault] = [.rollingRestart]

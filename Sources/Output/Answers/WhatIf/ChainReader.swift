@@ -35,6 +35,7 @@ struct ChainReader {
     /// The choices that were made for the user, as clauses.
     var assumptions: [String] = []
 
+    /// Prepares the chain without running it, and adds its choices to `assumptions`.
     mutating func simulation(of chain: [AskedEvent]) throws(QuestionError) -> Simulation {
         if chain.count == 1, let overviewSimulation = simulationOfOverview(chain[0]) { return overviewSimulation }
         var combined = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
@@ -112,7 +113,7 @@ struct ChainReader {
 
     /// One scenario, or with `count` one for each worker or zone.
     ///
-    /// - Parameter used: the workers and zones that earlier events have hit.
+    /// - Parameter used: the workers and zones that the chain names or has hit. This event's are added.
     private mutating func scenarios(of event: AskedEvent, avoiding used: inout [String]) throws(QuestionError)
         -> [Scenario]
     {

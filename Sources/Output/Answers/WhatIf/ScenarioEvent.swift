@@ -40,7 +40,7 @@ struct ScenarioEvent {
         blockedRuns = runs.count(where: \.isBlocked)
     }
 
-    /// The most shards that refuse writes at once in the median run.
+    /// The most shards that refuse writes at once in the median run. Each access simulates that run again.
     var shardsDown: Int {
         let median = outcomes.sorted { $0.anySlotOutage < $1.anySlotOutage }[outcomes.count / 2]
         return ClusterSimulation(model: model, scenario: scenario, seed: assessment.effort.seed).mostShardsDown(

@@ -194,6 +194,7 @@ package struct WhatIfSurvey {
         _ tradeOffs: TradeOffs
     ) throws(Interrupted) -> DiffResult.Cluster {
         var diff = ClusterDiff(from: tradeOffs.today.diffSide, to: results.diffSide, gate: gate)
+        // Only the end states are compared, so it is unknown whether pods restart.
         diff.affectsServers = nil
         diff.unknown += alternative.unknown
         diff.notes += alternative.notes

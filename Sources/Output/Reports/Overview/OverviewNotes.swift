@@ -21,7 +21,7 @@ extension ClusterOverview {
 
     var workerNoun: String { platform == .processes ? "host" : "worker" }
 
-    /// The events in their order, except that accepted, undecided and harmless ones come last.
+    /// The events in their order, except that accepted, UNKNOWN and OK ones come last.
     var eventsByStatus: [Event] {
         func rank(_ event: Event) -> Int {
             if event.accepted != nil { return 1 }

@@ -28,7 +28,7 @@ struct AdvicePage {
 
     // MARK: Pictures
 
-    /// The cluster as it is, after the worst loss, and after the same loss with the first recommended change.
+    /// The cluster as it is, after the worst loss, and after the same loss with the whole plan applied, if that helps.
     private var pictures: [ScenePicture] {
         guard let today = PlacedCluster(placement, servers: placement.servers, zones: zoneLosses),
             let (name, lostWorkers) = worstLoss
