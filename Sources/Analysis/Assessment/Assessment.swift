@@ -14,8 +14,8 @@ package import SystemModel
 /// `sample` gets enough runs of the class from a `RunStore`. `separate` combines the runs with "the rules", the checks
 /// of `ClusterState` that need no simulation, into results with a verdict.
 ///
-/// The class is thread-safe. The order of calls matters in one way only: after a gate has judged a kind of fault, later
-/// results of that kind include at least the gate's runs.
+/// The class is thread-safe. The order of calls matters in two ways. After a gate has judged a kind of fault,
+/// `results(of:)` includes at least the gate's runs. And `knownResults(of:)` has only the runs made so far.
 package final class Assessment: Sendable {
     package let state: ClusterState
     package let effort: Effort

@@ -22,7 +22,8 @@ package struct BreakingPoint: Sendable {
     package let factor: Double
     /// The `used_memory` of the busiest master at that point, in bytes.
     package let usedMemory: Double
-    /// The time until the stated growth gets there; nil if that takes more than ten years.
+    /// The time until the stated growth gets there; 0 if `factor` is at most 1. Nil if that takes more than ten years,
+    /// or if the dataset's size is unknown.
     package let months: Double?
     package let cause: Cause
 }

@@ -27,7 +27,8 @@ extension Assessment {
     ///
     /// - Parameters:
     ///   - limit: ns; nil for the usual one.
-    ///   - maxRuns: a fault that is not decided after this many runs is left undecided.
+    ///   - maxRuns: a fault that is not decided after this many runs is left undecided. A value below
+    ///     `runsForDecision` counts as that number.
     package func judge(_ kind: FaultKind, within limit: Double?, maxRuns: Int = .max) throws(Interrupted)
         -> RequirementResult
     {
@@ -70,7 +71,8 @@ extension Assessment {
     /// Adds runs in growing steps, until they show on which side of the limit the 99th percentile is. A run is "late"
     /// if its downtime exceeds the limit.
     ///
-    /// - Parameter isThorough: false if the gate can't pass anyway, and the runs can only show that it fails.
+    /// - Parameter isThorough: false if the gate can't pass anyway, and the runs can only show that it fails. The
+    ///   result `.passed` then means only that they showed no failure.
     private func sample(
         _ faults: FaultClass, limit: Double, isThorough: Bool, maxRuns: Int
     ) throws(Interrupted) -> ([FaultRun], SimulatedResult) {

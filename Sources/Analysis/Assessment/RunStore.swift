@@ -44,7 +44,7 @@ final class RunStore: Sendable {
         }
     }
 
-    /// One run of a fault, without those before it.
+    /// One run of a fault, without those before it. It is not cached, and it always waits for Kubernetes.
     func faultRun(of fault: Fault, run: Int) throws(Interrupted) -> FaultRun {
         try simulate([fault], runs: run..<run + 1, waits: true)[0]
     }
@@ -96,6 +96,7 @@ final class RunStore: Sendable {
             simulation.skipsIdleUpgradeTime = true
             simulation.recorder.keepsServing = goals[faultIndex] != nil
             if var observer = maintenanceObservers[faultIndex], let goal = goals[faultIndex] {
+                // The observer's first poll records the pods before the maintenance, which begins at time 0.
                 let outcome = simulation.replicate(run, observedBy: &observer, from: -1)
                 var result = FaultRun(faults[faultIndex], outcome, simulation, model, length: observer.lastPoll)
                 result.isDone = goal.replacesNoPod || goal.isReached(outcome, simulation)

@@ -60,6 +60,7 @@ final class PodPlacer {
         return sample
     }
 
+    /// Starts a year: undoes the last year's `close` calls, and selects the volumes that `place` uses.
     func begin(year: Int) -> Layout {
         current = year % starts.count
         isClosed = isCordonedToday
@@ -71,6 +72,8 @@ final class PodPlacer {
     /// A worker that is cordoned today stays so.
     func open(_ worker: Int) { isClosed[worker] = isCordonedToday[worker] }
 
+    /// Recreates a pod, which gets worker -1 if it stays Pending, and relinks its shard. Does nothing without
+    /// Kubernetes.
     func place(_ pod: Int, in layout: inout Layout, random: inout RandomStream) {
         guard let volumes = starts[current].volumes else { return }
         placements += 1

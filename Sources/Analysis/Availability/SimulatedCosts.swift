@@ -38,6 +38,8 @@ package final class SimulatedCosts: EventCosts {
         return Inheritance(drains: drains, assessment: workerLossAssessment)
     }
 
+    /// Simulates an event on first use. A kind of drain keeps the cost of the first `example` that it was asked with,
+    /// so the order of the forecasts that share these costs affects their results.
     package func cost(of event: CostedEvent, example: () -> (Situation, String?)) throws(Interrupted) -> EventCost {
         if let cost = cachedCosts[event] { return cost }
         let cost: EventCost

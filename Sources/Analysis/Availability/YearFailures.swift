@@ -38,6 +38,7 @@ extension YearSimulation {
         layoutChanged(blaming: .lasting(.nfsFailure))
     }
 
+    /// Only marks the worker as away and schedules its return. It holds no election and starts no outage.
     func takeOffline(_ worker: Int, for seconds: Double) {
         layout.isAway[worker] = true
         placer.close(worker)

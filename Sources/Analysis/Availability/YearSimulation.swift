@@ -163,6 +163,10 @@ final class YearSimulation {
     var isDown: Bool { outage != nil }
 
     /// Call after every change of the layout: starts or ends an outage, and restarts the failback job's quiet time.
+    /// Once the operator has responded to an outage, each call also runs `rescue()`, which changes roles and moves
+    /// pods.
+    ///
+    /// - Parameter cause: used only if this call starts an outage.
     func layoutChanged(blaming cause: DowntimeCause) {
         steps += 1
         if let outage, now >= outage.operatorActsAt {
@@ -173,6 +177,7 @@ final class YearSimulation {
         if !isStuck, !waitsForNFS, !layout.isDown(topology) {
             endOutage()
         } else if outage == nil {
+            // `run(until:)` only stops for an operator whose time is after `now`.
             outage = (now, cause, now + max(responseTime(), 1e-3))
         }
         guard let job = topology.operations.failback else { return }
@@ -193,7 +198,10 @@ final class YearSimulation {
         if length >= 1 { story?.outages.append(YearHistory.Outage(time: start, length: length, cause: cause)) }
     }
 
-    /// Draws and records the downtime of an event from which the cluster should recover by itself.
+    /// Draws and records the downtime of an event from which the cluster should recover by itself. The draw may also
+    /// stop a shard's replicas, or start an outage that lasts until the operator acts.
+    ///
+    /// Call it after the event's `layoutChanged`, so that an outage which the event has started is not counted twice.
     ///
     /// - Parameter counted: the seconds of this cost that are accounted for elsewhere. If it is nil and the cluster is
     ///   down already, nothing is added.

@@ -112,7 +112,8 @@ package struct DesignSearch {
         rejections.append(rejection)
     }
 
-    /// Tries the node timeouts, the longest first. Returns nil if one passes.
+    /// Tries the node timeouts, the longest first. If one passes, sets `cheapest`, which ends the search, and returns
+    /// nil.
     private mutating func simulate(_ design: ClusterDesign, _ judge: inout some DesignEvaluator) throws -> Rejection? {
         var design = design
         var lastFailure: (timeout: Int64, shortfall: Shortfall)?

@@ -67,6 +67,7 @@ package struct RecordingReplay: Sendable {
 
     /// - Parameters:
     ///   - base: the model whose environment applies; see `Reconstruction`.
+    ///   - held: the directives, or `engine`, that keep the value of `base` whatever the recording says.
     ///   - number: the recording's index among several, which gives it its own random numbers.
     package init(
         _ recording: Recording, base: SystemModel, held: Set<String> = [], options: ReplayOptions, number: Int = 0

@@ -6,7 +6,7 @@ import RedisCluster
 package struct Polling: Sendable, Equatable {
     /// For CLUSTER NODES.
     package var views: Int64
-    /// For CLUSTER INFO; nil if cluster_state was never seen to change, and is not looked for.
+    /// For CLUSTER INFO; nil if changes of cluster_state are not looked for, as in a recording without that field.
     package var states: Int64?
 
     package init(views: Int64, states: Int64?) {

@@ -48,7 +48,8 @@ package struct Intervention: Sendable {
         + "outage, and those of the first seconds after the repair."
 }
 
-/// Finds a remedy for lasting downtime: force-deleting pods, uncordoning a worker, or CLUSTER FAILOVER TAKEOVER.
+/// Finds a remedy for lasting downtime: force-deleting pods, uncordoning a worker, CLUSTER FAILOVER TAKEOVER or CLUSTER
+/// MEET.
 package struct InterventionSearch {
     private let model: SystemModel
     private let scenario: Scenario
@@ -66,7 +67,7 @@ package struct InterventionSearch {
         shell = ServerShell(model)
     }
 
-    /// The remedy that helps most; nil if none helps, or if nothing is wrong.
+    /// The remedy that helps most; nil if none helps, if nothing is wrong, or if interrupted.
     ///
     /// - Parameters:
     ///   - recovered: the fraction of runs that recover by themselves.

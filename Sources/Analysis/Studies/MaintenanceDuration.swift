@@ -71,7 +71,8 @@ package struct MaintenanceDuration: Sendable {
         }
     }
 
-    /// The scenario with its horizon extended until the maintenance ends or stalls, unless it sets a horizon itself.
+    /// The scenario with its horizon extended until the maintenance ends or stalls, which takes a few runs to find out.
+    /// It also extends a horizon that the user has set, so callers check `setsHorizon(ofScenario:)` first.
     package static func withFullHorizon(_ scenario: Scenario, _ model: SystemModel, _ effort: Effort) -> Scenario {
         guard let (goal, start) = goal(model, scenario) else { return scenario }
         var scenario = scenario

@@ -120,6 +120,8 @@ package struct InputDraft: Sendable {
         objects.patches.append(MergePatch.between(Fragment(node), resized))
     }
 
+    /// The order matters: `finishLayout` reads `layout.isResized`, and the patches are made from `workloads` only after
+    /// the claim templates and the resources have been added to it.
     private mutating func finish(at location: InputLocation) throws {
         if let shape = newShape {
             overrides += ["cluster.masters=\(shape.masters)", "cluster.replicas-per-master=\(shape.replicasPerMaster)"]

@@ -48,6 +48,7 @@ struct LayoutChange: Sendable {
             }
         }
         var mover = PodMover(deployment)
+        // Workers come first, so that the zones divide the final set of workers.
         if let workers { mover.setWorkers(workers) }
         if let zones { mover.setZones(zones) }
         mover.place(

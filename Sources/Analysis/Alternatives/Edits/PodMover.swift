@@ -80,6 +80,8 @@ struct PodMover {
         func fits(_ pod: Int, on worker: String) -> Bool {
             decision(pod).nodes.contains { $0.node == worker && $0.feasible }
         }
+        // Of two pods that may no longer share a worker, the one checked first leaves. Replicas have the highest
+        // numbers, so they leave before masters.
         for pod in placement.indices.reversed() where checksRules {
             if let worker = placement[pod], !unschedulableWorkers.contains(worker), !fits(pod, on: worker) {
                 placement[pod] = nil

@@ -50,7 +50,9 @@ package struct Word: Sendable {
         if case .choice(let choices, _, _, _) = values { choices } else { [] }
     }
 
-    /// In the order in which the edits are made.
+    /// In the order in which the edits are made, whatever the order on the command line. Some edits read earlier ones:
+    /// `zones` follows `workers`, `network-latency` follows both, `volume` follows `storage`, and each request follows
+    /// its limit.
     package static let all: [Word] = layoutWords + serverWords + environmentWords + resourceWords
 
     private static let byteRange: ClosedRange<Double> = 1e6...1e15

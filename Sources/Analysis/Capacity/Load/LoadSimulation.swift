@@ -109,7 +109,8 @@ struct LoadSimulation {
         return outcome
     }
 
-    /// Under `everysec` only the first server's loop is simulated; the others' flushes can be computed directly.
+    /// The other servers' loops are simulated only under `always`. Under `everysec` their flushes are computed
+    /// directly.
     private mutating func start(_ index: Int, _ events: inout EventList<Event>) {
         if index == 0 || syncsEveryWrite {
             servers[index].nextTick = Int64(servers[index].work.uniform() * 1e9 / setup.hz)

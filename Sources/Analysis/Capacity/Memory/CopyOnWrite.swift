@@ -59,6 +59,7 @@ package struct CopyOnWrite: Sendable {
             }
         }
         if demand.expiring > 0 { addExpiries(ofFraction: demand.expiring, layout, allocator) }
+        // This comes last, because it sums and scales all the pools above.
         addMeasurements(of: demand)
     }
 

@@ -73,6 +73,7 @@ package struct CapacityModel: Sendable {
     }
 
     private mutating func updateKeysOfFullCache() {
+        // `use` caps the keys at this value, so the search must run without it.
         keysOfFullCache = nil
         guard directives.maxMemory > 0, evictableFraction > 0,
             let full = filled(demand, until: { $0.memory.used > directives.maxMemory }), full.keys.value > 1

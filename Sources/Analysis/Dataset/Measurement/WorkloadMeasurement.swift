@@ -60,6 +60,7 @@ package struct WorkloadMeasurement {
         CommandTimes(masters: servers.filter(\.isMaster)).add(to: &draft)
         readServers(&draft)
         readValues(&draft)
+        // The speeds depend on the snapshot size and the values that `readKeys` and `readValues` have put in the draft.
         readSpeeds(&draft)
         return draft.finished
     }

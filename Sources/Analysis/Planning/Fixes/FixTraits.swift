@@ -4,7 +4,8 @@ package import Survival
 package struct FixTraits: Sendable {
     /// The part of the search that tries a fix.
     enum Stage {
-        /// Every candidate has it, if it applies.
+        /// Every layout starts with it, unless the user skips it. Only `.connection` is in the baseline by default, so
+        /// pruning may remove the others.
         case repair
         /// `LayoutSearch` combines these, the cheapest first.
         case layout
@@ -12,7 +13,8 @@ package struct FixTraits: Sendable {
         case roles
         /// Added to every layout, and removed again if it is not needed.
         case setting
-        /// Tried only if a candidate plan misses its goal in a way that this fix may cure.
+        /// Tried only if a candidate plan misses its goal in a way that this fix may cure. The hook is an exception:
+        /// `PlanSearch.withSettings` adds it from the start, unless the pods have one or shutdown-failover applies.
         case variant
         /// It helps only clients, and is added if the plan restarts the pods anyway.
         case alongRestart

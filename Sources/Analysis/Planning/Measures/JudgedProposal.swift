@@ -54,7 +54,7 @@ extension Planner {
         let wholePlan = pool[plan.recipe]
         let unchanged = pool[Recipe()]
         // All other steps depend on the repairs, so a repair is always compared with today's cluster.
-        // Every repair has the kind `.connection`.
+        // Here that means the kind `.connection`. `.ownClaims`, also in the stage `.repair`, is judged like any step.
         let isRepair = fix.kind == .connection
         let withoutFix = isRepair ? unchanged : pool[plan.recipe.removing(fix.kind)]
         let alone = try judge(fix, from: unchanged, to: pool[plan.recipe.filter { $0 == fix.kind }])

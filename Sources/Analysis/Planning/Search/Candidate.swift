@@ -28,7 +28,8 @@ final class Candidate: Sendable {
     var patched: PatchedModel? { cachedPatch.value { pool.read(sequence) } }
 
     /// `assessment` and `year` reuse the runs of candidates on which they were used earlier. For reproducible results,
-    /// the first use on each candidate must happen in a fixed order.
+    /// the first use on each candidate must happen in a fixed order. If `patched` is nil, they describe today's
+    /// cluster, so check that first.
     var assessment: Assessment { cachedAssessment.value { pool.assessment(of: self) } }
 
     var year: YearOutlook? { cachedYear.value { pool.outlook(of: self) } }

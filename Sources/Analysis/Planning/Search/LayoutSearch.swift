@@ -126,7 +126,9 @@ struct LayoutSearch {
     }
 }
 
-/// How badly a cluster misses one condition of a goal.
+/// How badly a cluster misses one condition of a goal. It ranks candidates, and is finer than `OverviewEvent.Status`:
+/// `drifts` and `warn` both show as WARN, and the last two cases as DOWN. The weights in `LayoutSearch.risk` rely on
+/// raw values below 6.
 enum Severity: Int, Comparable {
     case none
     /// Only with more data than the input shows.
@@ -149,6 +151,7 @@ extension ClusterState {
         let losses = kind == .loseZone ? domains.map(Fault.loseDomain) : faults(of: kind)
         guard losses.contains(where: { likeliestHarm(of: $0) != nil }) else {
             let isUnproven = kind == .loseWorker && !situations.isKnown && verdict(of: kind).needs.contains(.placement)
+            // A known epoch shows that the cluster exists already.
             return isUnproven && model.initialState.currentEpoch == nil ? .warn : .none
         }
         // The roles of a cluster that has no pods yet can be corrected later, but its disks can't leave their zones.

@@ -101,7 +101,9 @@ struct PlanSearch {
         }
     }
 
-    /// Adds the fixes that cost no worker and no pod, and that have no trade-off.
+    /// Adds the fixes that cost no worker and no pod, and that have no trade-off. Of the two ways to hand over a
+    /// master's role, shutdown-failover comes first, because it needs no restart. `variant` may replace it with the
+    /// hook.
     private func withSettings(_ layout: Recipe) -> Recipe {
         let usual = Set(Proposal.Kind.all(in: .setting))
         let recipe = layout.adding(usual.subtracting(goal.skipped))

@@ -97,7 +97,8 @@ final class FixBuilder: Sendable {
 
     func isPlainEdit(_ fix: Proposal) -> Bool { reader.isPlainEdit(fix.files) }
 
-    /// Builds the sequence without the recipe's last kind, and appends that kind's fix.
+    /// Builds the sequence without the recipe's last kind, and appends that kind's fix. A fix that is withheld is left
+    /// out, and its reason is stored for `obstacle(to:)`, which keeps the latest one of any recipe.
     func sequence(_ recipe: Recipe) -> FixSequence {
         if let sequence = cachedSequences.withLock({ $0[recipe] }) { return sequence }
         guard let lastKind = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else {

@@ -77,6 +77,7 @@ struct CheckCommand: ParsableCommand {
 
     /// One line each for the namespace, redis-cli's options, the login command, the fields of INFO and the directives.
     /// Then a line with the pod and container of each running server. Empty for bare processes.
+    /// packaging/kubectl-rehearse parses this output.
     private static func serversToAsk(in model: SystemModel) -> [String] {
         guard case .kubernetes(let deployment) = model.deployment else { return [] }
         let roster = deployment.roster
