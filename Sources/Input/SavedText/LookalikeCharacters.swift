@@ -23,7 +23,7 @@ package struct LookalikeCharacters {
 
     package init() {}
 
-    /// A line of a configuration file with plain characters.
+    /// A line of a configuration file with plain characters. New kinds of lookalike are added to `replacements`.
     package mutating func plain(_ line: String) -> String {
         guard Self.mayBe(in: line) else { return line }
         return edit(line[...], 1, isText: true)?.text ?? line

@@ -10,6 +10,7 @@ package struct PastedLines {
     init(_ lines: [Substring]) {
         self.lines = lines
         unindented = TextBytes.unindentedIndices(of: lines)
+        // Fences come first, because that pass takes every replaced line for a fence.
         removeFences()
         for index in unindented where replacements[index] == nil {
             let line = lines[index]

@@ -34,6 +34,7 @@ package struct ApplySession {
 
     private func show(_ lines: [String]) { for line in lines { prompts.terminal.show(line) } }
 
+    /// The preflight and the prompt run without the lock. `Journal.lock` fails if another run has written since.
     package func run() -> Ending {
         do {
             if let refusal = plan.refusal { throw CallFailure(refusal) }
@@ -124,6 +125,7 @@ package struct ApplySession {
 
     // MARK: The rollout, and afterwards
 
+    /// Runs the steps and prints the outcome. The caller has taken the lock, and this releases it.
     private func carryOut(_ record: ApplyRecord, _ driver: LiveDriver) -> Ending {
         var record = record
         record.progress.accepted = Set((record.progress.accepted ?? []) + request.accepted).sorted()

@@ -30,6 +30,7 @@ final class ClusterJournal: Journal {
         lease = Lease(client: client, name: name)
     }
 
+    /// Throws if another run holds the lock. Finding that out can take the length of a lease.
     func read() throws(CallFailure) -> ApplyRecord? {
         configMap = try client.get(name)
         if let holder = configMap?.text("data", "holder"), !holder.isEmpty, try observeLease(of: holder) {
@@ -89,6 +90,7 @@ final class ClusterJournal: Journal {
         try lease.renew(setting: [key: json])
     }
 
+    /// Releases the lock, and deletes the ConfigMap if it has no record. If both fail, the lease expires by itself.
     func unlock() {
         lease.stopRenewing()
         let hasNoRecords = ["rollout", "recovery"].allSatisfy { configMap?.text("data", $0)?.isEmpty ?? true }

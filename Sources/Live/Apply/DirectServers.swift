@@ -110,6 +110,7 @@ final class DirectServers: ServerConnection {
     /// - Returns: false if the servers refuse CLIENT SETNAME or CLIENT LIST.
     @discardableResult
     func lock() throws(CallFailure) -> Bool {
+        // Only servers with an open connection are checked, so the cluster must have been observed first.
         holdsLock = true
         var seesOwnName = false
         for server in connections.keys.sorted() {

@@ -75,7 +75,9 @@ final class HelmRelease {
 
     // MARK: Reading
 
-    /// Nil if there is no such release. An upgrade that an earlier run has started gets time to end.
+    /// Nil if there is no such release. Waits up to `patience` for a pending operation to end, and then throws.
+    ///
+    /// - Parameter skippingFailed: returns the last revision that did not fail, if there is one.
     func latest(skippingFailed: Bool = false) throws(CallFailure) -> Revision? {
         let deadline = ContinuousClock.now + .seconds(patience)
         while true {
@@ -103,6 +105,7 @@ final class HelmRelease {
         }
     }
 
+    /// Whether the deployed revision is this plan's, held or not. It does not look at the live objects.
     func hasChange() throws(CallFailure) -> Bool {
         guard let revision = try latest(skippingFailed: true) else { return false }
         return revision.status == "deployed" && revision.description.hasPrefix(revisionMark)
@@ -119,7 +122,8 @@ final class HelmRelease {
         }
     }
 
-    /// Argo CD and `helm template` deploy a chart without a release.
+    /// Argo CD and `helm template` deploy a chart without a release. So this asks the user for a file with the rendered
+    /// chart, unless the variable RENDERED names one.
     func renderedByUser() throws(CallFailure) -> [Fragment] {
         let prompt =
             "a file with the chart as you would now render it, with this folder's values and patches (helm template); "
@@ -212,6 +216,8 @@ final class HelmRelease {
         }.map(\.objectName.resource)
     }
 
+    /// The manifest from a dry run of the upgrade. It overwrites `hooks`, and may ask the user for the chart and for an
+    /// earlier post-renderer.
     private func rendering(_ variant: PostRenderers.Variant = .planned) throws(CallFailure) -> String {
         let answer = try runUpgrade(["--dry-run=server", "-o", "json"], variant)
         // Helm prints its progress first if it pulls the chart from a registry.
@@ -228,7 +234,11 @@ final class HelmRelease {
 
     // MARK: Upgrading
 
-    /// A chart that states its updateStrategy would end the hold, so a post-renderer sets OnDelete there too.
+    /// Deploys the plan's revision. It first deletes each StatefulSet whose immutable fields change, leaving its pods.
+    /// The caller must then call `SetRecreation.finish`, even if this throws.
+    ///
+    /// A chart that states its updateStrategy would end the hold, and so would a recreated StatefulSet. In those cases
+    /// a post-renderer sets OnDelete.
     func upgrade() throws(CallFailure) {
         let rendered = try objects(in: checkedRendering()).filter { plan.workloads.contains($0.objectName.resource) }
         let recreated = plan.change?.recreated ?? []
@@ -271,6 +281,7 @@ final class HelmRelease {
         let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
         let known = spec.chart.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
         let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
+        // Later values win: the release's own (on standard input), HELM_VALUES, and then the plan's files.
         var arguments = ["upgrade", name, chart, isInstallation ? "--install" : "--reset-values", "-f", "-"]
         let values = try deployedValues()
         if let file = request.variables["HELM_VALUES"] { arguments += ["-f", file] }
@@ -319,6 +330,7 @@ final class HelmRelease {
         return all.filter { $0.old != nil }
     }
 
+    /// Call this only after the `reversals` are written and the pods are replaced, so that it restarts none.
     func rollBack(to revision: Int) throws(CallFailure) {
         if try !isRolledBack(to: revision) { try helm(["rollback", name, "\(revision)", "--no-hooks"], isSlow: true) }
     }

@@ -147,6 +147,7 @@ struct KubernetesClient: Sendable {
         .first
     }
 
+    /// Creates or patches the object. A StatefulSet whose immutable fields change is deleted and created again.
     func write(_ edit: ObjectEdit) throws(CallFailure) {
         guard let old = edit.old else {
             try run(["apply", "-f", "-"], in: edit.name.namespace, input: edit.new.json)

@@ -5,6 +5,8 @@ import Rollouts
 import SystemModel
 
 /// The workloads, pods and workers of a plan. Commands run in the servers' containers, which have the password.
+///
+/// Call `read` first. Commands, addresses, `deletePod` and `claimWarnings` use the objects of the last reading.
 final class KubernetesCluster: ServerConnection {
     let client: KubernetesClient
     private let plan: RolloutPlan
@@ -28,7 +30,8 @@ final class KubernetesCluster: ServerConnection {
         self.patience = patience
     }
 
-    /// Checks the permissions for the steps. Those for the changed objects are checked by a dry run.
+    /// Checks the permissions for the steps. Those for the changed objects are checked by a dry run. It also detects
+    /// support for in-place resizing, so `read` reports `canResize` only after this call.
     func checkAccess() throws(CallFailure) {
         let steps = plan.steps
         for verb in ["create", "update", "patch"] { try client.require(verb, "configmaps") }
@@ -191,6 +194,8 @@ final class KubernetesCluster: ServerConnection {
         return ["exec", "--stdin", "pod/\(name)", "--container=\(container)", "--"]
     }
 
+    /// Sends to `parallelCalls` servers before it waits for their replies. A session leaves the cache while it is in
+    /// use and returns only after a success, so a late reply can't be taken for that of the next command.
     func send(_ commands: [[String]], to servers: [String]) -> [Result<[String], CallFailure>] {
         stride(from: 0, to: servers.count, by: Self.parallelCalls).flatMap { first in
             let calls = servers[first...].prefix(Self.parallelCalls).map { server in
@@ -292,6 +297,7 @@ final class KubernetesCluster: ServerConnection {
 
     // MARK: Changes
 
+    /// Deletes the pod of the last `read` by its UID, so a retry can't delete its successor.
     func deletePod(of server: String) throws(CallFailure) {
         guard let pod = pods[server] else { throw CallFailure("the pod of \(server) does not exist") }
         try client.delete(pod, in: "pods")

@@ -78,6 +78,10 @@ final class LiveDriver: RolloutDriver {
         try observe(names, withWorkers: withWorkers, volumes: record?.objects.volumes)
     }
 
+    /// Reads the cluster, and refreshes the cached pods and claims on which `perform` acts. It also sets
+    /// `lastObservation`, unless the plan can't query the servers.
+    ///
+    /// - Parameter volumes: for `Preflight`, which runs before `record` is set.
     func observe(_ names: [String], withWorkers: Bool = false, volumes: VolumeRecord?) throws(CallFailure)
         -> ObservedCluster
     {
@@ -160,6 +164,8 @@ final class LiveDriver: RolloutDriver {
         try adoptRevision(isChanged: false)
     }
 
+    /// Deletes the pod, and first its outdated claims, which Kubernetes removes only once the pod is gone.
+    /// `leftAsReplicas` is saved before either, so that an undo knows of the volume even after a crash.
     private func deletePod(of server: String, if condition: RolloutAction.DeletionCondition, _ backup: ObjectBackup)
         throws(CallFailure)
     {
@@ -218,9 +224,11 @@ final class LiveDriver: RolloutDriver {
 
     func perform(_ action: RolloutAction) throws(CallFailure) {
         try journal.confirmLock()
+        // A copy from before the action: `remember` and `adoptRevision` change `record`, but not this value.
         let backup = record?.objects ?? ObjectBackup()
         func hostAndPort(_ address: ServerAddress) -> String { "\(address.host):\(address.port)" }
         switch action {
+        // `report` prints the note.
         case .tell: break
         case .ask(let text, let details):
             try prompts.manualStep(text, details: details)

@@ -17,7 +17,7 @@ struct ObjectBackup: Codable {
     var helmRevision: Int?
     /// An undo has begun to restore objects, so the release's latest revision no longer shows their state.
     var isReverting: Bool = false
-    /// Nil if the plan deletes no pod.
+    /// The expected pod templates and ConfigMaps, unrelated to `helmRevision`. Nil if the plan deletes no pod.
     var revision: OwnRevision?
     /// The new ConfigMaps have only what the servers run already, so the pods get no copies of the old ones.
     var skipsCopies: Bool?

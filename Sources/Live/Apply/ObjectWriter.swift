@@ -5,6 +5,9 @@ import Runbook
 import SystemModel
 
 /// Makes a plan's change of objects, checks it, and takes it back. Each function may be called again after a failure.
+///
+/// A rollout calls `apply`, replaces the pods, and calls `finish`. An undo does the same with `revert` and
+/// `finishRevert`. `release` writes the objects of a Helm chart, and `pending` finds the edits of all others.
 final class ObjectWriter {
     /// Changes the backup, and returns once that is saved.
     typealias Remember = ((inout ObjectBackup) -> Void) throws(CallFailure) -> Void
@@ -55,7 +58,8 @@ final class ObjectWriter {
         }
     }
 
-    /// Has the API server validate each change, and describes those that are left.
+    /// Has the API server validate each change, and describes those that are left. It also sets `neededPrograms`.
+    /// Throws if the files would change images or restart pods against the plan's intent, or miss a planned restart.
     ///
     /// - Parameter wasWritten: an earlier run has made the change, so another image is somebody else's doing.
     func preview(isResumed: Bool, hasOutdatedPods: Bool = false, wasWritten: Bool = false) throws(CallFailure)
@@ -126,6 +130,9 @@ final class ObjectWriter {
 
     // MARK: Applying
 
+    /// Writes the change. It first creates any StatefulSet that an interrupted run left deleted, because `unpin` needs
+    /// it to point the templates back at the original ConfigMaps. Each backup is saved before its write.
+    ///
     /// - Parameter isOverwritten: something other than Helm has changed the ConfigMaps since an earlier call.
     func apply(_ backup: ObjectBackup, isOverwritten: Bool, remember: Remember) throws(CallFailure) {
         guard !isInstalled else { return }
@@ -134,6 +141,7 @@ final class ObjectWriter {
         try copies.unpin()
         if let release {
             let revision = try release.latest(skippingFailed: true)?.number
+            // On a repeated call the latest revision may be this plan's, so the first number is kept for the undo.
             try remember { $0.helmRevision = $0.helmRevision ?? revision }
             do {
                 if try !release.hasChange() || backup.isReverting || isOverwritten { try release.upgrade() }
@@ -199,6 +207,8 @@ final class ObjectWriter {
         return nil
     }
 
+    /// Gives the objects back to the tool that deploys them, and checks that they have the change. It deletes the
+    /// copies of the ConfigMaps, so the pods must have been replaced.
     func finish(_ backup: ObjectBackup) throws(CallFailure) {
         try release?.endHold()
         try disown(backup.entries.map(\.name))
@@ -209,6 +219,7 @@ final class ObjectWriter {
         try copies.delete()
     }
 
+    /// Gives up the field ownership of these objects, and always that of the plan's workloads.
     private func disown(_ names: [ObjectName]) throws(CallFailure) {
         let others = names.filter { !plan.workloads.contains($0.resource) }
         for name in plan.workloads.map({ ObjectName(resource: $0) }) + others { try client.disown(name) }
@@ -257,8 +268,8 @@ final class ObjectWriter {
         }
     }
 
-    /// Deletes the objects that the rollout created. This comes last,
-    /// because the new pods use them until they are replaced.
+    /// Rolls the Helm release back, and deletes the objects that the rollout created, except volumes, claims and
+    /// namespaces. This comes last, because the new pods use those objects until they are replaced.
     func finishRevert(_ backup: ObjectBackup) throws(CallFailure) {
         if let edit = try reversals(backup).first {
             throw CallFailure(

@@ -27,6 +27,9 @@ struct Preflight {
     private var plan: RolloutPlan { folder.plan }
 
     /// Nil if there is nothing to do.
+    ///
+    /// It also prepares the driver for the rollout: it sets `driver.objects`, reads the journal for the later `lock`,
+    /// and observes the cluster. It may ask the user for missing values, such as a chart or an address.
     func start() throws(CallFailure) -> Start? {
         if driver.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
         if !request.isUndo {
@@ -123,6 +126,7 @@ struct Preflight {
         if plan.change != nil { checks.append("objects") }
         if plan.kubernetes != nil { checks.append("permissions") }
         var start = Start(record: record, isResumed: false, checks: checks)
+        // `newRecord` has just observed the cluster.
         let cluster = driver.lastObservation
         let hasOutdatedPods = cluster.servers.contains { $0.pod?.isOutdated == true }
         start.objects = try driver.objects?.preview(isResumed: false, hasOutdatedPods: hasOutdatedPods) ?? []
@@ -132,6 +136,7 @@ struct Preflight {
         if plan.startsServers, asksServers { try checkRestarts(of: running, &start) }
         for server in running { try driver.claims?.expand(of: server, isDryRun: true) }
         try checkKeySizes(in: cluster, &start)
+        // `preview`, above, has set `neededPrograms`.
         if let programs = driver.objects?.neededPrograms, let server = running.first {
             let missing = try driver.kubernetes?.missingPrograms(programs, in: server) ?? []
             try refuse(missing.map { Objection("program:\($0)", "the image of \(server) has no \($0)") }) {
@@ -141,7 +146,8 @@ struct Preflight {
         return start
     }
 
-    /// Throws if restarts would lose settings or users that exist only at run time.
+    /// Throws if restarts would lose settings or users that exist only at run time. Otherwise it sets `skipsCopies` and
+    /// `runtimeOnly` in the record, which `repeated` must carry over.
     private func checkRestarts(of servers: [String], _ start: inout Start) throws(CallFailure) {
         let effects = try driver.inspector.restartEffects(on: servers)
         try refuse(effects?.losses ?? []) {
@@ -174,7 +180,9 @@ struct Preflight {
         if unchecked.isEmpty { start.checks.append("key sizes") }
     }
 
-    /// Goes back to the steps that somebody else has undone since the last run.
+    /// Goes back to the steps that somebody else has undone since the last run. It changes only `start`. Before the
+    /// plan's first write, the live objects become the expected ones. After it, any foreign change takes the progress
+    /// back to the last step that wrote objects.
     private func repeatUndoneSteps(_ start: inout Start, on cluster: ObservedCluster) throws(CallFailure) {
         let progress = start.record.progress
         guard !progress.isFinished else { return }
@@ -225,6 +233,7 @@ struct Preflight {
         } else {
             try prepareContinuation(&start)
         }
+        // This comes last, because the steps depend on `isUndoing`, which the calls above may have changed.
         try repeatUndoneSteps(&start, on: cluster)
         return start
     }

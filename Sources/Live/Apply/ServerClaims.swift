@@ -22,6 +22,8 @@ struct VolumeRecord: Codable {
 }
 
 /// Expands and replaces the claims of a plan's servers. It never deletes a volume, or lets Kubernetes do so.
+///
+/// `expand`, `deleteOutdated` and `claimInTransit` use the claims of the last reading, so call `observe` first.
 final class ServerClaims {
     private typealias Change = (server: String, claim: String, method: RolloutPlan.ClaimChange.Method)
 
@@ -124,7 +126,9 @@ final class ServerClaims {
         return record
     }
 
-    /// Kubernetes removes the claims once the pod is gone, and the StatefulSet then creates new ones.
+    /// Kubernetes removes the claims once the pod is gone, and the StatefulSet then creates new ones. Each volume gets
+    /// the policy Retain first, or Kubernetes could delete it with its claim. In an undo, this also frees the original
+    /// volume for the new claim.
     func deleteOutdated(of server: String, _ record: VolumeRecord) throws(CallFailure) {
         for change in changes where change.server == server {
             if let claim = claims[change.claim], isOutdated(change.claim, record) {

@@ -39,6 +39,9 @@ final class ServerInspector {
             .map(\.name)
     }
 
+    /// Compares two servers' profiles, and their key counts if the first replicates the second. For any other pair, a
+    /// comparison that has passed is reused for 30 s.
+    ///
     /// - Parameter kept: the names that must stay as they are, although the plan changes their lines in the files.
     func compare(_ name: String, with other: String, keeping kept: [String]) throws(CallFailure) -> Inspection.Result {
         let ownInfo = try servers.info(of: name)

@@ -61,6 +61,7 @@ struct SetRecreation {
         try client.run(["delete", resource, "--cascade=orphan"])
     }
 
+    /// Fails if a copy exists, so `finish` must have ended any earlier recreation.
     private func saveCopy(of object: Fragment) throws(CallFailure) {
         try client.run(["create", "secret", "generic", secret, "--from-file=object=/dev/stdin"], input: object.json)
     }

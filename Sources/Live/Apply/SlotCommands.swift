@@ -22,6 +22,7 @@ struct SlotCommands {
         let ranges = slots.flatMap { ["\($0.lowerBound)", "\($0.upperBound)"] }
         switch method {
         case .keyByKey:
+            // redis-cli takes only a count, and moves the source's lowest slots. The controller chooses the same ones.
             let count = slots.reduce(0) { $0 + $1.count }
             try manage(
                 "reshard", ["--cluster-from", source.id, "--cluster-to", target.id, "--cluster-slots", "\(count)"])

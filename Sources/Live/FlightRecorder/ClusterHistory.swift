@@ -29,7 +29,7 @@ package struct ClusterHistory: Sendable {
         package var shard: Int
         package var from: NodeName
         package var to: NodeName
-        /// A manual failover: the old master was not considered lost.
+        /// Inferred to be a manual failover, because the old master still answered and was not flagged as failing.
         package var isOrdered: Bool
     }
 

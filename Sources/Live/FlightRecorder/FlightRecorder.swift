@@ -91,6 +91,7 @@ package struct FlightRecorder: Sendable {
         var trigger: (description: String, time: Int64)?
         for entry in entries {
             // Until every node has been seen once, all entries look new.
+            // The trigger and the activity are judged against the state before this entry, so `history.add` comes last.
             if hasSnapshot, trigger == nil, incident == nil { trigger = self.trigger(entry) }
             let previousView = entry.observer.flatMap { history.liveState.servers[$0]?.view }
             if entry.isUnusualActivity(since: previousView) { incident?.lastChange = entry.time }
@@ -103,7 +104,7 @@ package struct FlightRecorder: Sendable {
     }
 
     /// The first sign of an incident, if this entry is or confirms one. A closed connection counts only if the server
-    /// does not answer again at once.
+    /// does not answer again at once. Until that is known, this keeps it in `closedConnection`.
     private mutating func trigger(_ entry: Recording.Entry) -> (description: String, time: Int64)? {
         if let closedConnection {
             if case .silence(let silence) = entry, silence.observer == closedConnection.server,

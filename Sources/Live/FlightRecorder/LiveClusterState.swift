@@ -12,7 +12,8 @@ package struct LiveClusterState: Sendable {
         package internal(set) var fields: [String: String] = [:]
         /// Why the server does not respond; nil if it does, or was never polled.
         package internal(set) var silence: ObservedSilence.Kind?
-        /// The server is up but rejects the recorder, so its state is unknown.
+        /// The server is up but rejects the recorder, so its state is unknown. `silence` is then `.timeout`; `.refused`
+        /// means a closed port or connection.
         var rejectsRecorder = false
         /// When the server last resumed responding, in µs; the distant past if it was never silent.
         var returned = Int64.min / 2
@@ -61,7 +62,7 @@ package struct LiveClusterState: Sendable {
     package private(set) var shards: [Shard] = []
     /// The number of distinct views of slot ownership; 1 is healthy, 0 unknown.
     package private(set) var views = 0
-    /// Incremented on every change that affects shards or survival.
+    /// Incremented for every entry that may affect shards or survival, even if it changes neither.
     package private(set) var revision = 0
     /// Up to two servers that hold the majority's view. The second one provides a peer's view of the first.
     private var majorityObservers: [NodeName] = []

@@ -24,7 +24,7 @@ package struct RecorderStatus: Sendable {
     package var startSeconds: Double?
     /// The pods' namespace, if pods are queried.
     package var namespace: String?
-    /// Export per-server series even for more than a hundred servers.
+    /// Export per-server series even for 100 or more servers.
     package var wantsServers = false
 
     package init() {}

@@ -155,7 +155,7 @@ struct ClusterFollower {
         updatePolledAddresses(&output)
     }
 
-    /// Records that node `id` answers at this address. Returns false if it is already polled at another one.
+    /// Records that node `id` answers here. If the same process answers elsewhere, stops this poll and returns false.
     private mutating func assign(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
         if let otherAddressID = nodes[id]?.addressID, otherAddressID != addressID,
             let otherAddress = addresses[otherAddressID], otherAddress.answers, otherAddress.id == id

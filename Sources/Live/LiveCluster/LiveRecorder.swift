@@ -175,7 +175,7 @@ package final class LiveRecorder: Sendable {
         core.queue.execute { core.value.sendSnapshot() }
     }
 
-    /// Sets the options for new connections, for example after a password change.
+    /// Sets the TLS options and the credentials for new connections, for example after a password change.
     package func connect(with options: ConnectionOptions) {
         let core = core
         core.queue.execute { core.value.connect(with: options) }

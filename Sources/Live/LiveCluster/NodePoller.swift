@@ -32,7 +32,8 @@ final class NodePoller {
     private var writeCheck = WriteCheck()
     /// CONFIG GET has been answered or refused on this connection.
     private var hasSettings = false
-    /// When the wait for a reply began, in the core's running time. It is kept across reconnections.
+    /// When the wait for a reply began, in the core's running time. It lasts through connecting, and ends with a reply
+    /// to CLUSTER NODES or with a failure that is reported to the core.
     private var awaitedSince: Duration?
     /// Before Redis 7.0, CONFIG GET takes only one directive.
     private var asksDirectivesSingly = false

@@ -38,7 +38,7 @@ final class RecorderCore {
     private var addressesWithTLSFailure: Set<ClusterFollower.AddressID> = []
     /// Succeeds with the first view, and fails if no seed gives one. It is nil once it has been settled.
     private var contact: Promise?
-    /// Fails when the file can't be written.
+    /// Succeeds on `close`, and fails when the file can't be written.
     private let end: Promise
     private var isClosed = false
     /// Writing the file has failed.
@@ -77,12 +77,12 @@ final class RecorderCore {
         if pollingRate.noteActivity(at: .now, isCertain: isCertain) { applyInterval() }
     }
 
-    /// The time for which the recorder has actually been running.
+    /// The time for which the recorder has actually been running. Reading it advances `clock`.
     var runningTime: Duration { clock.read(at: .now) }
 
     private func applyInterval() { for addressID in pollers.keys.sorted() { pollers[addressID]?.applyInterval() } }
 
-    /// Sets the options for new connections.
+    /// Sets the TLS options and the credentials for new connections. The recorder's timeouts stay.
     func connect(with options: ConnectionOptions) {
         connectionOptions.tls = options.tls
         connectionOptions.credentials = options.credentials

@@ -85,15 +85,19 @@ package struct PodConfigurationReader {
 
     /// Fills `conf`. Later sources win: the image's defaults, the file, the image's variables, the command's options,
     /// the replies of running servers, and `--set`.
+    ///
+    /// Call it once: it also adds findings to `notes`, and logs an error if the servers are not in cluster mode.
     package mutating func read(_ overrides: [Override]) {
         // If the server's own command is visible, no image script reads these variables.
         let isCommandKnown = unknownCommand == nil
         if !isCommandKnown { apply(ImageConventions.defaults(variables)) }
+        // This counts only if the readers below mark nothing as unread.
         conf.markComplete(.manifest)
         let isConfigKnown = readConfiguration()
         if !isCommandKnown { apply(ImageConventions.overrides(variables)) }
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
+        // These two describe the files, so they come before the servers' replies, which can clear the unread marks.
         showsAllSettings = !conf.hasUnreadDirectives
         writtenConfiguration = WrittenConfiguration(
             conf, access: access, aclFile: aclLines, isComplete: showsAllSettings && isCommandKnown)
@@ -143,7 +147,9 @@ package struct PodConfigurationReader {
 
     // MARK: The file
 
-    /// True if the servers' actual configuration was read completely.
+    /// Reads the configuration file into `conf`. Here and below, the result is `isConfigKnown`: the text is certainly
+    /// the servers' whole file, so a missing directive can justify a finding. False is not an error, and does not make
+    /// the configuration unknown for the gates. Only `conf.markUnread` does that.
     private mutating func readConfiguration() -> Bool {
         if let file = finder.directory.redisConf, file.isNamed { return readUserFile(file) }
         return readOwnConfiguration()
@@ -249,7 +255,7 @@ package struct PodConfigurationReader {
             unknown, "\(likely.key) of ConfigMap \(likely.map)\(likely.isMounted ? ", which the pods mount" : "")")
     }
 
-    /// Reports an unknown value and the assumption that replaces it.
+    /// Marks the configuration as unread, and reports the assumption that replaces the unknown part.
     private mutating func reportAssumption(_ unknown: String, _ assumption: String) {
         let unknown = PrintableText.line(of: unknown)
         conf.markUnread("the manifests don't show \(unknown)")
@@ -341,8 +347,9 @@ package struct PodConfigurationReader {
         }.first
     }
 
-    /// Skips a setting whose value is known only inside the pod, and reports this if the model uses the directive. For
-    /// a path, it is enough to know that each pod has its own.
+    /// Handles a setting whose value has an unresolved variable. An unsimulated one goes into `conf.settings` as
+    /// written, for the access checks. For a path, it is enough to know that each pod has its own. Any other value is
+    /// read from a Secret in the input, or else reported as ignored.
     private mutating func skipRuntimeSetting(_ setting: String) {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }

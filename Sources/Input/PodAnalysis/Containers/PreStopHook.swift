@@ -87,6 +87,8 @@ struct PreStopHook {
         unmodelled = unmodelled ?? RedactedCommand.text(command.words.prefix(20).map(ShellText.plain))
     }
 
+    /// Adds a failover step, or records why the server refuses it. Calls must come in the script's order, because
+    /// earlier queries and failovers change the meaning of later commands.
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
         let cacheKey = command.words + [command.input, command.password]
         let (connection, reply) = cachedAnswers[cacheKey] ?? pods.answer(to: call, password: command.password)
@@ -125,6 +127,7 @@ struct PreStopHook {
         switch call.redisCommands[0].map({ $0.lowercased() }) {
         case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
         case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
+        // Rehearse's own hook marks a stopping server with slave-priority 0, which has no effect on a cluster.
         case ["bgsave"], ["cluster", "saveconfig"], ["config", "set", "slave-priority", "0"]: break
         // SAVE blocks the server, which no longer matters after a handover.
         case ["save"] where actions.contains(.awaitTakeover): break

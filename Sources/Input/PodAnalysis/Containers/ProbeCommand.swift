@@ -44,6 +44,7 @@ struct ProbeCommand {
             return mountedScript
         }
         run.run(container: command.map(variables.substituted))
+        // This must follow the trace, which adds each script that it opens to `texts`.
         text = texts.map(Self.withoutComments).joined(separator: "\n")
         commands = run.commands
         denial = run.denial

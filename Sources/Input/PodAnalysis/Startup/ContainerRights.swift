@@ -81,7 +81,7 @@ struct ContainerRights {
         return Self.imageDirectories.contains(directory) || createdByRuntime.contains { $0.isPath(within: directory) }
     }
 
-    /// Why a write would fail in this container; nil if it succeeds or if that can't be determined.
+    /// Why a write would or may fail in this container; nil if no obstacle is known, or the path is relative.
     func obstacle(to write: FileWrite) -> WriteObstacle? {
         guard write.path.hasPrefix("/") else { return nil }
         let path = PathText.joined("/", write.path)

@@ -31,6 +31,7 @@ package struct ServerStartup {
         let initContainers = rights(spec.initContainers, "initContainers")
         let mainContainers = rights(spec.containers, "containers")
         if !isOnOpenShift { checkAdmission(of: initContainers + mainContainers) }
+        // Init containers come first: the server's checks search their `commands` for mkdir, chown and the like.
         for container in initContainers { checkScript(container) }
         for containerRights in mainContainers {
             if containerRights.container.name == pods.container.name {
@@ -72,6 +73,7 @@ package struct ServerStartup {
         report(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.location)
     }
 
+    /// Reports whether the container is created and its script succeeds, and adds the script's commands to `commands`.
     @discardableResult
     private mutating func checkScript(_ rights: ContainerRights) -> ScriptOutcome {
         let container = rights.container

@@ -89,7 +89,7 @@ package struct RedisSetFinder {
         return sets
     }
 
-    /// Finds a StatefulSet by name, or by NAMESPACE/NAME if several have that name.
+    /// Finds a StatefulSet by NAME or NAMESPACE/NAME. Nil, with an error logged, unless exactly one matches.
     private func statefulSet(named name: String, at location: InputLocation) -> StatefulSet? {
         let sets = manifests.objects.statefulSets
         let matches = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
@@ -114,7 +114,8 @@ package struct RedisSetFinder {
         return hasUniqueName ? set.name : "\(set.namespace)/\(set.name)"
     }
 
-    /// Whether a container's command, image or port is that of a server. A custom image may hide one.
+    /// Whether a container's command, image or port is that of a server. A custom image may hide one. `matchScore`
+    /// ranks the candidates, and also counts the bus port and a mounted `.conf` file.
     package static func runsRedis(_ set: StatefulSet) -> Bool {
         set.template.spec.containers.contains { container in
             let image = container.image.split(separator: "/").last ?? ""

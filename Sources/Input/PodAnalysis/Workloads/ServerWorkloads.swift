@@ -25,7 +25,7 @@ struct ServerWorkloads {
             ? [] : workloads.filter { isServerOfCluster($0.node["spec"]?["template"], $0.namespace) }
     }
 
-    /// Whether any existing StatefulSet could run the servers.
+    /// Whether a StatefulSet runs Redis and shows signs of cluster mode.
     private var hasClusterStatefulSet: Bool {
         let family = StatefulSetGroup(manifests: manifests)
         return manifests.objects.statefulSets.contains {

@@ -65,7 +65,8 @@ extension RedisSetFinder {
 }
 
 extension PodConfigurationReader {
-    /// Refuses servers that are not in cluster mode. If their configuration is not visible, they may be a cluster.
+    /// Logs an error for servers that are not in cluster mode. If the input leaves that open, it enables cluster mode
+    /// in `conf` and marks the configuration as unread. Call it after all sources have been applied.
     mutating func resolveClusterMode(isConfigKnown: Bool) {
         guard !conf.conf.clusterEnabled else { return rejectReplicaOf() }
         guard let source = finder.source(of: set) else { return }

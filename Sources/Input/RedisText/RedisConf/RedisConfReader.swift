@@ -9,7 +9,7 @@ package import SystemModel
 ///
 /// Simulated directives go into `conf` and `given`; the rest go into `others` and `settings`.
 package struct RedisConfReader {
-    /// The kind of input that is being read.
+    /// The precedence of the next directives. Set it first: it keeps its value, also after reports and `--set`.
     package var source = Origin.manifest
     /// The source that describes the whole configuration, with defaults for the directives that it omits.
     private var completeSource = Origin.assumed
@@ -65,14 +65,14 @@ package struct RedisConfReader {
     /// For servers whose cluster mode is enabled outside redis.conf.
     package mutating func enableCluster() { conf.clusterEnabled = true }
 
-    /// How reliably the configuration as a whole is known.
+    /// How reliably the whole configuration is known. The `origin` strings below are only names for messages.
     package var origin: Origin { unread.isEmpty ? completeSource : .unknown }
     package var hasUnreadDirectives: Bool { unread.contains { $0.directive == nil } }
 
     package var unreadDirectives: [String] { unread.compactMap(\.directive) }
     package var unreadClauses: [String] { unread.map(\.clause) }
 
-    /// Records that a source describes the whole configuration. A server's answer leaves nothing unread.
+    /// Records that a source describes the whole configuration. `.server` also clears the earlier unread marks.
     package mutating func markComplete(_ source: Origin) {
         completeSource = max(completeSource, source)
         if source == .server { unread = [] }
@@ -127,7 +127,7 @@ package struct RedisConfReader {
         isHidden ? "(in a Secret, not shown)" : YAMLNode.shortened(value)
     }
 
-    /// Marks a directive's value as known only inside the pods, which discards its earlier values.
+    /// Marks a value as known only inside the pods, and drops it from `others`. `conf` and `given` keep theirs.
     package mutating func forget(_ name: String) {
         guard let directive = RedisDirective.named(name) else { return }
         others.removeAll { RedisDirective.named($0.name)?.name == directive.name }
@@ -266,7 +266,7 @@ package struct RedisConfReader {
         return directive.names(knownTo: version).contains(name) ? directive : nil
     }
 
-    /// A directive that is not simulated.
+    /// A directive that is not simulated. The last call wins, whatever its `source`.
     private mutating func recordUnsimulated(
         _ directive: RedisDirective, _ name: String, _ arguments: [String], directiveLocation: InputLocation,
         valueLocation: InputLocation

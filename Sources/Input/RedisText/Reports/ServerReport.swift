@@ -102,7 +102,7 @@ package struct ServerReport: Sendable {
         name.hasPrefix(prefix) && UInt(name.dropFirst(prefix.count)) != nil
     }
 
-    /// `config` has the server's whole configuration.
+    /// `config` is assumed to be the server's whole configuration, because it has all `essentialDirectives`.
     package var hasWholeConfig: Bool { !listsDifferences && Self.essentialDirectives.allSatisfy { config?[$0] != nil } }
 
     /// Pasted output of CONFIG GET does not identify its server, so it applies to all servers.
@@ -184,7 +184,7 @@ extension ServerReport {
         return entries.map { ($0.key, $0.value.text ?? "") }
     }
 
-    /// The report as a YAML document, beginning with `---`.
+    /// The report as a YAML document, beginning with `---`. It omits `earlierInfo`, `tunables` and `users`.
     package var text: String {
         func quoted(_ text: String) -> String { Scalars.quoted(PrintableText.line(of: text)) }
         func mapping(_ key: String, _ values: [String: String]) -> [String] {

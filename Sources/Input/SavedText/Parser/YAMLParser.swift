@@ -149,7 +149,8 @@ package struct YAMLParser {
 
     // MARK: Values
 
-    /// Parses the value that begins at the current event. `parent` is the nearest key above it; nil at the root.
+    /// Parses the value that begins at the current event. `parent` is the nearest key above it; nil at the root. It
+    /// deletes each event that it consumes, so the caller continues with `next()`.
     private mutating func value(depth: Int, within parent: String?) throws(YAMLProblem) -> YAMLNode {
         let type = event.pointee.type
         let location = location

@@ -142,7 +142,8 @@ struct ScenarioParameters {
         }
     }
 
-    /// The tree with every `$name` replaced by the parameter's value.
+    /// The tree with every value `$name` replaced by the parameter's value. It marks those parameters as used, and logs
+    /// unknown names. A `$name` inside a longer text is not replaced.
     mutating func substitute(in node: YAMLNode) -> YAMLNode {
         switch node.content {
         case .scalar(let text, _):

@@ -103,7 +103,7 @@ struct StepReader {
         }
     }
 
-    /// A verb whose value is a mapping; nil after any error in it.
+    /// A verb whose value is a mapping. Nil if `read` logs an error, even if it returns an action.
     private func readMapping(_ entry: YAMLNode.Entry, _ read: (Fields) -> Action?) -> Action? {
         guard let fields = Fields(entry.value, entry.key, log) else { return nil }
         let errorsBefore = log.errors.count
@@ -240,6 +240,7 @@ struct StepReader {
         return nil
     }
 
+    /// Only logs an error. The caller continues, and `readMapping` or `ScenarioReader` then rejects the step.
     private func requireKubernetes(_ location: InputLocation, _ verb: String, _ why: String) {
         guard !names.isKubernetes else { return }
         log.error(

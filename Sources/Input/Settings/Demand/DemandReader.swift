@@ -150,6 +150,7 @@ package enum DemandReader {
         spec.finish()
     }
 
+    /// Reads the top-level settings. Their provenance must be added to `demand` before `source(of:)` can find it.
     private static func readTraffic(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog, needsKeys: Bool) {
         var reader = QuantityReader(spec, prefix: "", log: log)
         let canDeriveKeys = spec.keys.contains("lifetime") && spec.keys.contains { $0 == "newKeys" || $0 == "writes" }

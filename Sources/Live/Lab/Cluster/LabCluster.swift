@@ -99,7 +99,7 @@ package actor LabCluster {
         }
     }
 
-    /// The supported directive names, read from a briefly started standalone server.
+    /// The supported directive names. To read them, this starts server 0, kills it, and deletes its nodes.conf.
     private func knownDirectives() async throws -> Set<String> {
         var minimalDirectives = ServerDirectives(conf) { _ in false }
         minimalDirectives.place(

@@ -154,6 +154,7 @@ package actor Trial {
         }
         pastTargets[index] = targets
         pastTargetSlots[index] = targets.flatMap { candidates.roles[$0].slots }
+        // `begin` replaces `progress`, so it must come before `markVictims`.
         if fault == 0 { begin() }
         switch step.action {
         case .kill(_, let restartDelay, let newAddress):
@@ -257,7 +258,8 @@ package actor Trial {
         progress = TrialProgress(fault: fault, nodeTimeout: cluster.conf.nodeTimeout)
     }
 
-    /// The time of the first step is the time of the fault.
+    /// Moves the clock's start from `begin` to the moment of the first action. Call it before `noteAction`, after which
+    /// it does nothing.
     private func setFaultTimeIfFirst(_ time: Moment) {
         guard actions.isEmpty else { return }
         start += .microseconds(time.wall - fault)
