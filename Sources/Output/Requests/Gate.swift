@@ -5,11 +5,11 @@ package import Survival
 package import SystemModel
 import Wording
 
-/// The pass-or-fail conditions of `--fail-on` and of policy files: the faults that must be survived, and their downtime
-/// limits.
+/// The pass-or-fail conditions of `--fail-on` and of policy files. A policy file can also accept risks, and vouch for
+/// parts of the input.
 ///
-/// The initializer parses them, and `judge` simulates them. A policy file can also accept risks, and vouch for parts of
-/// the input.
+/// There are three kinds of condition, and `texts` lists them all. `judge` decides only `conditions`, the faults that
+/// must be survived. A command must judge or refuse the other two itself: `availabilityTargets` and `clientLimit`.
 package struct Gate: Sendable {
     package struct Condition: Sendable {
         package let kind: FaultKind
@@ -105,6 +105,7 @@ package struct Gate: Sendable {
     }
 
     /// The model with the user's declarations that change verdicts.
+    /// Build the `Assessment` for `judge` from it, because `judge` does not apply them.
     package func declared(for model: SystemModel) -> SystemModel {
         model.vouching(for: vouched, acceptingLostKeys: acceptedLostKeys != nil)
     }
@@ -193,6 +194,8 @@ package struct Gate: Sendable {
         return FaultKind.allCases.filter((required + forClients).contains)
     }
 
+    /// One result for each of `conditions`. Availability targets and the limit for clients are not judged here.
+    ///
     /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.
     package func judge(_ assessment: Assessment, maxRuns: Int = .max) throws(Interrupted) -> [RequirementResult] {
         try assessment.effort.concurrently(conditions) {

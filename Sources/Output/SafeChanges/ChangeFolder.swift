@@ -56,6 +56,7 @@ package struct ChangeFolder {
         change.recreated = study.recreated.keys.sorted().map { "statefulset/\($0)" }
         change.newTemplates = study.change.sets.filter { study.templates.contains($0.name) }.map(\.resource)
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
+        // This comes after the manifests and the values, because the annotation's digest covers `files`.
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
         var plan = safeChange.plan.aimed(
             at: study.today, chart: options.input.chart, overrides: options.input.absoluteOverrides)
@@ -147,6 +148,7 @@ package struct ChangeFolder {
             throw NoSafeWay("the values set a password, so a restarted server may be unable to log in to the others")
         }
         files.append(.init(path: PatchIndex.valuesName, text: Fragment.file(of: [changed])))
+        // "release-name" is the placeholder of `helm template`, not a real release.
         if case .chart(let owner) = after.owner, owner.release != "release-name" {
             chart.release = chart.release ?? owner.release
         }

@@ -22,6 +22,7 @@ struct ChangeSteps {
 
     func plan(with builder: RolloutBuilder) -> RolloutPlan {
         let layoutSteps = [layout].compactMap(\.self)
+        // `SafeChange` refuses a change that scales both down and up, so at most one of the two has steps.
         var sections = scaleDownSections
         sections.append(.init("Apply the changed objects", objectSteps(builder.volumes)))
         sections += scaleUpSections(layoutSteps)

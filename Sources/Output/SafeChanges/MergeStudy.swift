@@ -18,6 +18,9 @@ import Wording
 ///
 /// `today` is the running cluster, and `after` is the one that the new manifests describe. `result(_:)` simulates the
 /// rollout, and `doubts` lists the risks that it can't decide. A set is a workload of servers, such as a StatefulSet.
+///
+/// `change.replacedPods` has every pod that needs a restart to get the change, and all of those restarts are simulated.
+/// `restartedPods` counts those that the merge itself causes. An edited ConfigMap alone normally causes none.
 package struct MergeStudy {
     @Indirect private(set) var today: LoadedModel
     @Indirect private(set) var after: LoadedModel
@@ -47,6 +50,7 @@ package struct MergeStudy {
             || after.model.defect != nil
             || old.stops.first != new.stops.first
         let allSets = Set(new.roster.sets.map(\.name))
+        // `hasFixedShards` identifies valkey-operator, under which new settings count as new templates.
         let templates = changesSettings && after.model.hasFixedShards ? allSets : after.changedTemplates(since: today)
         self.fields = fields
         namedClients = clients
@@ -120,6 +124,7 @@ package struct MergeStudy {
     }
 
     /// Harms that the input can't rule out, as sentences.
+    /// `diff` reports them as unknown. They don't include `fields.doubts`.
     package var doubts: [String] {
         let fit = DataFit(change)
         var clauses: [String] = []
@@ -140,15 +145,21 @@ package struct MergeStudy {
     // MARK: The cost
 
     /// Simulates the merge, and returns its downtime, its harms and a summary.
+    ///
+    /// Harms are compared with those of a restart without the change. If both have the same kind of harm, of whatever
+    /// extent, it is marked `ofAnyRestart`, which `DiffGate` uses for `--accept rolling-restart`. It is accepted here
+    /// only if the extent is the same too, and the merge itself restarts, adds and deletes no pod.
     package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
         var merge = try simulate(change, effort)
         // A restart without the change is simulated only if there is a harm to compare with it.
         var restart: MergeRuns?
         // A stray is a replica that is left at its master's old address, which any restart can cause.
         if merge.hasManyStrays { restart = try plainRestart(effort) }
+        // This may clear failures in `merge`, so it must come before `effects(of:)`.
         let strayRemark = merge.excuseStrays(usual: restart)
         let effects = try effects(of: merge)
         var result = summary(of: effects)
+        // The mover appends harms that no run shows. Those must not be accepted below.
         let simulatedHarms = result.harms.indices
         result.atNextRestart = restartedPods == 0 && !change.changesSize
         // The runs leave out the moves of slots, and the pods that come or go with them.

@@ -27,7 +27,7 @@ package struct SafeChange {
     /// The cluster at the end of one simulated run; nil if that run did not finish.
     package let end: LoadedModel?
 
-    /// Simulates a plan.
+    /// Simulates a given plan. Unlike the other initializer, it refuses nothing: the caller must check `cost.harms`.
     package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort)
         throws(Interrupted)
     {
@@ -64,7 +64,8 @@ package struct SafeChange {
         end = isComplete ? study.after.resharded(as: situation).withDataset : nil
     }
 
-    /// Finds the plan, and proves in the simulator that it does no harm.
+    /// Builds the plan, and refuses it if there is a known obstacle, or if one of its few simulated runs shows a harm.
+    /// The study's `doubtsAboutAnyOrder` don't prevent a plan.
     ///
     /// - Parameter requestedShards: the final number of shards; nil for the number that the manifests imply.
     /// - Throws: `NoSafeWay` or `Interrupted`.
@@ -197,7 +198,7 @@ package struct SafeChange {
 }
 
 extension RolloutForecast {
-    /// Simulates the plan; nil if interrupted.
+    /// Simulates the plan, and returns the median durations and the worst harms of its runs; nil if interrupted.
     package func effects(_ effort: Effort) -> RolloutEffects? {
         // Each run has a handover for every shard, so one run of a large cluster is a sufficient sample.
         let runCount = model.shape.nodes > 12 ? 1 : 3

@@ -17,6 +17,7 @@ extension ClientBehaviour {
         plain.lostConnection = .awaited(
             .doubling(first: millisecond, longest: 30 * second, tick: 100 * millisecond))
         plain.isShared = true
+        // In each variant, a refresh waits for an answer for the connect timeout plus the command timeout.
         plain.refresh = Refresh(connectTimeout: 10 * second, answerTimeout: 70 * second)
         plain.refresh.listed = .allNodes
         plain.refresh.endsWaitsAfter = 0

@@ -92,7 +92,10 @@ final class ClientTopology {
     /// The end of the current wait of a refresh; nil if none is running.
     var busyUntil: Int64? { pendingRefresh?.until }
 
-    /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
+    /// Requests a refresh. An urgent one ignores the minimum interval, and does not ask failed servers last.
+    ///
+    /// The request is dropped while a background refresh is running, and within the minimum interval unless the policy
+    /// `remembers` it.
     func want(at time: Int64, isUrgent: Bool = false) {
         if pendingRefresh != nil, !policy.isInline { return }
         if isUrgent {
@@ -106,7 +109,7 @@ final class ClientTopology {
         if !isPeriodic, time >= nextPeriodicRefresh { want(at: time) }
     }
 
-    /// Returns whether this MOVED calls for a refresh.
+    /// Counts a MOVED reply, and returns whether it calls for a refresh. The caller must then start one.
     func noteRedirection(to address: Address) -> Bool {
         if policy.asksRedirectionTargets, !redirectionTargets.contains(address) { redirectionTargets.append(address) }
         redirections += 1

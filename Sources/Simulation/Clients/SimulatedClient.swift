@@ -116,6 +116,7 @@ final class SimulatedClient {
         if links.next <= time { reconnect(world, at: time) }
         if topology.next <= time { refresh(world, at: time, byCommand: false) }
         for part in lanes.indices where lanes[part].at <= time { step(part, world, at: time) }
+        // Reconnects and steps can both trigger a refresh in `links`, so this comes after them.
         if links.takeAlarm() { topology.want(at: time) }
         return max(time + 1, lanes.reduce(min(topology.next, links.next)) { min($0, $1.at) })
     }
@@ -209,6 +210,7 @@ final class SimulatedClient {
         }
     }
 
+    /// The address for the next attempt. It may be drawn at random, so call this once for each attempt.
     private func target(of part: Int, at time: Int64) -> Address {
         if let redirect = lanes[part].redirect { return redirect }
         let owner = topology.owners[part]
@@ -294,6 +296,7 @@ final class SimulatedClient {
             retry(part, at: time, pausing: behaviour.refusalPause, isConnected: true)
         case .silence:
             noteWritePause(part, on: link, world, at: time)
+            // If the server hangs, the lane need not poll it: `noticeChange` is called when it resumes.
             let isWatched = hungServers.watch(link, world, at: time)
             listen(part, at: time, nextPoll: isWatched ? links.deadline(of: link, at: time) : nil)
         }

@@ -17,6 +17,10 @@ let noProcess: Int = -1
 /// Throughout this module, times are simulated ns, and `p`, `q` and `r` are indices of processes (servers). A tick is
 /// one run of a server's serverCron. A process's generation changes when it stops or starts, which cancels the events
 /// that were scheduled for it.
+///
+/// Servers are brought up to date lazily. Code that changes one from outside its event loop must first call
+/// `noteChange`, which wakes a sleeping bus, and `passQuietTicks`; `act` does both. After a change that can affect
+/// reads or writes, it must call `servingChanged`, or the downtime is wrong.
 package final class ClusterSimulation {
     package let model: SystemModel
     package let scenario: Scenario?

@@ -8,9 +8,11 @@ package struct Outcome: Sendable, Equatable {
     package var milestones = [Int64](repeating: -1, count: Milestone.allCases.count)
     /// The value of each `Figure`, indexed by its raw value. Durations are in ns.
     package var figures = [Double](repeating: 0, count: Figure.allCases.count)
-    /// At the horizon every slot is writable and every running node's cluster_state is ok.
+    /// At the horizon every slot is writable, every running member has cluster_state:ok and a node ID that the others
+    /// expect, and no server's last full resync has exceeded a buffer or memory limit. Keys may still have been lost:
+    /// see `missing`.
     package var recovered = false
-    /// Some slot still has no master that accepts writes at the horizon.
+    /// Some slot still has no master that accepts writes at the horizon, or resyncs keep getting a master OOM-killed.
     package var unservedAtHorizon = false
     /// The total time in which at least one slot had no master that accepts writes, in ns.
     package var anySlotUnserved: Int64 = 0
@@ -62,7 +64,8 @@ package struct Outcome: Sendable, Equatable {
         package static let successor = Missing(rawValue: 16)
     }
 
-    /// The reasons why the cluster has not recovered at the horizon, most fundamental first.
+    /// The reasons why the cluster has not recovered at the horizon. If several apply, `ClusterSimulation.obstacle()`
+    /// has its own order of precedence. The order here breaks ties in a `Forecast`.
     package enum Obstacle: String, Sendable, CaseIterable {
         case none
         case neverFormed = "the servers never form a cluster"

@@ -9,6 +9,9 @@ import SystemModel
 /// `p` sees it. `beginning` is set only when a recording is replayed, and then replaces random draws.
 extension ClusterSimulation {
     /// Resets the simulation for the run with this number, builds the running cluster, and schedules the faults.
+    ///
+    /// The order matters. `stream` takes the run's number from `outcome`, and `reset` needs the clock and the fault's
+    /// time. Addresses need the placement, node tables need all addresses, and links need the tables at both ends.
     package func prepare(_ index: Int) {
         outcome = Outcome(runNumber: index)
         nextStopCheck = eventCount + stepsBetweenStopChecks
@@ -32,6 +35,7 @@ extension ClusterSimulation {
         for p in 0..<count {
             if isMember(p) { startRunning(p) } else { setUpNeverStarted(p) }
         }
+        // Servers that the input shows as down die now, so that the others notice it during the warm-up.
         for p in 0..<count where traits[p].isDown { die(p, closesSockets: true) }
         servingChanged(at: 0)
         scheduleTimeline()

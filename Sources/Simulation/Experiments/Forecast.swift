@@ -10,7 +10,7 @@ package struct Forecast: Sendable {
     package let runCount: Int
     /// The runs in which some replica was promoted.
     package let promoted: Share
-    /// At the horizon every slot accepts writes and every running node's cluster_state is ok.
+    /// The runs that meet the conditions of `Outcome.recovered`.
     package let recovered: Share
     /// The cluster recovered, but at the horizon (the end of the run) some master has no replica.
     package let withoutReplica: Share

@@ -141,6 +141,8 @@ package final class SimulatedDriver: RolloutDriver {
         return pod
     }
 
+    /// The first call after a server's start also resets its `liveSettings` and records its node ID. Before a server
+    /// has been observed, `perform` ignores CONFIG SET on it, and CLUSTER FORGET of its ID.
     package func status(of name: String) throws(CallFailure) -> ServerStatus {
         guard let p = serverNumbers[name], let server = control.server(p) else {
             let isPending = serverNumbers[name].flatMap(control.pod).map { $0.worker == nil } == true

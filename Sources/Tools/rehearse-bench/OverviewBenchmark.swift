@@ -145,7 +145,6 @@ struct OverviewBenchmark {
         print(
             String(format: "  first verdicts: %.1f s ", cost.firstMessage)
                 + targets.judge("\(benchmark.name), verdicts", cost.firstMessage <= 2, "2 s"))
-        // The peak is that of all children so far, and the largest cluster comes last.
         print(
             "  memory: \(Int(cost.peakMegabytes)) MB "
                 + targets.judge("\(benchmark.name), memory", cost.peakMegabytes <= 1000, "1 GB"))

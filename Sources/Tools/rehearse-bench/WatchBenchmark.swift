@@ -19,6 +19,7 @@ struct WatchBenchmark {
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         var children: [ChildProcess] = []
         defer {
+            // `wait` kills a child that outlasts the timeout.
             for child in children.reversed() { child.wait(timeout: .zero) }
             try? FileManager.default.removeItem(atPath: folder)
         }

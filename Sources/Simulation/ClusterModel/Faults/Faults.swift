@@ -206,6 +206,7 @@ extension ClusterSimulation {
         fault()
     }
 
+    /// Call it after `die`, which would cancel the start. With a nil delay, no start is scheduled.
     private func restartLater(_ p: Int, _ delay: Int64?, newAddress: Bool) {
         if let delay { scheduleStart(p, after: delay, newAddress: newAddress) }
     }
@@ -226,6 +227,7 @@ extension ClusterSimulation {
 
     /// - Parameter delay: the extra latency between the two groups, ns; nil drops their packets.
     private func addNetworkFault(_ a: [Int], _ b: [Int], delay: Int64?, _ duration: Int64?, isHostWide: Bool = false) {
+        // This must precede `network.add`: behind a cut, a replica has only the offset that was last stored.
         for p in 0..<count { updateReplicaOffsets(of: p, at: events.now) }
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         var fault = Reachability.Fault(

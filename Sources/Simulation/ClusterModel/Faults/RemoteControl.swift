@@ -43,7 +43,8 @@ package final class RemoteControl {
     package var observer: (any WorldObserver)?
     /// The observer's next sample, ns after the start.
     private var nextSample: Int64? = 0
-    /// The time so far in which some shard had no replica in sync.
+    /// The time so far in which some shard had no replica in sync. It is sampled at the end of each `advance`, and so
+    /// is only as precise as those steps are short.
     package private(set) var exposedSeconds: Double = 0
 
     /// - Parameter absent: the last pods of their sets, which exist only after `scale`. They must have no worker.

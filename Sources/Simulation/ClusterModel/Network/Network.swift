@@ -87,13 +87,14 @@ struct Network: ~Copyable {
     /// Exempts the process from partitions of its old host, because it restarts on another one.
     mutating func leaveCutsOfHost(_ p: Int) { reachability.leaveCutsOfHost(p) }
 
-    /// No packet is lost or late.
+    /// No partition or delay has been added in this run. It stays false after they have ended.
     var isFaultFree: Bool { @inline(__always) get { reachability.faults.isEmpty } }
 
     /// Until when packets that `p` sends to `q` at `time` are dropped; nil if they get through.
     @inline(__always)
     func cutUntil(_ p: Int, _ q: Int, at time: Int64) -> Int64? { reachability.cutUntil(p, q, at: time) }
 
+    /// Nil while no host at all is cut off.
     func isHostCutOff(_ p: Int, at time: Int64) -> Bool? { reachability.isHostCutOff(p, at: time) }
 
     // MARK: Packets
@@ -104,6 +105,7 @@ struct Network: ~Copyable {
         (areOnOneHost(from, to) ? withinHost : betweenHosts).sample(&rng)
     }
 
+    /// Draws from the sender's random stream, as `latency` does. So an extra call changes the rest of the run.
     @inline(__always)
     func delay(_ from: Int, _ to: Int) -> Int64 { delay(from, to, &rng[from]) }
 

@@ -24,6 +24,7 @@ extension ClusterSimulation {
 
     /// The process that accepts a SYN to an address, or `noAcceptor` if the connect fails, and when `p` learns of that.
     /// Nil if there is no answer.
+    /// It draws the delays from random streams, so an extra call changes the rest of the run.
     func connectAnswer(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         let target = network.addresses.resident(at: address)
         guard target >= 0 else { return answerOfUnusedAddress(p, address, at: time) }

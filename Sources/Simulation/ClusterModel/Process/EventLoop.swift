@@ -269,7 +269,7 @@ extension ClusterSimulation {
         finishSideIteration(p, time)
     }
 
-    /// When a server is free to do something else; nil if never.
+    /// Catches up on the server's quiet ticks, and returns when it is free to do something else; nil if never.
     func nextTurn(_ p: Int) -> Int64? {
         passQuietTicks(p, until: events.now)
         let time = max(events.now, processes[p].busyUntil)
@@ -307,6 +307,7 @@ extension ClusterSimulation {
     private func performEffects(_ p: Int, _ time: inout Int64) {
         var position = 0
         var mayBeginServing = false
+        // The count is read each time, because `beginConnect` may deliver an input that appends effects.
         while position < queues.effects.count {
             let effect = queues.effects[position]
             position += 1

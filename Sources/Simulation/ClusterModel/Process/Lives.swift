@@ -15,6 +15,7 @@ extension ClusterSimulation {
         noteChange()
         passQuietTicks(p, until: events.now)
         let time = events.now
+        // Offsets and unsaved writes depend on the state and the generation, so record them before those change.
         updateReplicaOffsets(of: p, at: time)
         updateOffset(p, at: time)
         leaveUnwritten(p, workerIsLost: !closesSockets, isCleanShutdown: isCleanShutdown, at: time)
@@ -83,7 +84,8 @@ extension ClusterSimulation {
         events.schedule(.start(Int16(p), generation: processes[p].generation), at: events.now + delay)
     }
 
-    /// exec: nodes.conf is locked and read, the ports open, the dataset loads.
+    /// exec: nodes.conf is locked and read, the ports open, the dataset loads. The process stays absent if it may not
+    /// run, or if `adoptRevision` or `openVolume` fails.
     func startProcess(_ p: Int) {
         guard processes[p].state == .absent else { return }
         let mayStart = pods?.mayRun(p) ?? !traits[p].isDown
@@ -104,6 +106,7 @@ extension ClusterSimulation {
         storage.resetAOF(p)
         note(p, "process starts at \(bus.addresses[Int(network.addresses[p])].ip)")
         watch.note(.loading, p, events.now - faultTime)
+        // This must precede `loadConfig`, which clears the record of lost files.
         let datasetLoading =
             storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&rng[p].dataset)
         loadConfig(p)
@@ -150,6 +153,7 @@ extension ClusterSimulation {
 
     /// "Ready to accept connections": the first tick follows within a millisecond.
     func beginLoop(_ p: Int) {
+        // `isKilledByLoading` and `exitsOnFullDisk` end the process if they return true.
         guard processes[p].state == .loading, !isKilledByLoading(p), !exitsOnFullDisk(p) else { return }
         processes[p].state = .running
         watch.note(.answers, p, events.now - faultTime)

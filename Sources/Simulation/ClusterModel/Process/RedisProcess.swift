@@ -59,7 +59,8 @@ struct RedisProcess: BitwiseCopyable {
     var isRenamed = false
     /// Writes are blocked by a manual failover or a shutdown until this instant.
     var writesPausedUntil: Int64 = 0
-    /// Its main thread waits for storage until then, and its clients with it.
+    /// Its main thread waits for storage until then, and its clients with it. Unlike `busyUntil`, it is set only for
+    /// waits above `longWait`, and counts as downtime.
     var stalledUntil: Int64 = 0
     /// When that wait began, and whether there has been one since the fault.
     var stalledSince: Int64 = 0

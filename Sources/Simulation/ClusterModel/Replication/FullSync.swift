@@ -161,6 +161,7 @@ extension ClusterSimulation {
     func beginLoading(_ r: Int, from q: Int) {
         guard traits[r].format.canSync(from: traits[q].format) else { return failSync(r) }
         let time = events.now
+        // This must precede `keepDataset`, which marks the replica as not empty.
         let freeingTime = timeToFree(r)
         adoptHistory(r, of: q)
         keepDataset(r, of: q)
@@ -192,6 +193,7 @@ extension ClusterSimulation {
         guard processes[r].state == .running, processes[r].stalledUntil <= events.now else {
             return scheduleStep(r, at: events.now + Self.stalledPeerPoll)
         }
+        // Either check OOM-kills the replica if it fails. The second may also disconnect it from its source.
         guard !isKilledByLoading(r), survivesLoading(r) else { return }
         connected(r, partial: false)
         servingChanged(at: events.now)

@@ -93,6 +93,7 @@ extension ClusterSimulation {
     }
 
     /// A connected replica sends REPLCONF ACK, and checks its source for repl-timeout.
+    /// `network.passes` sends data: in a partition, it blocks that direction until TCP retransmits.
     private func acknowledge(_ p: Int, at time: Int64) {
         let source = Int(links[p].source)
         if !hasSource(p) {
@@ -278,6 +279,7 @@ extension ClusterSimulation {
         switch links[r].state {
         case .saving: return noticeChild(r, of: q)
         case .transfer:
+            // If a limit is exceeded, `survivesLimits` aborts the resync itself.
             if survivesLimits(r, from: q, at: events.now) { beginLoading(r, from: q) }
             return shareBandwidth(at: events.now)
         default: answerPSYNC(of: r, by: q)

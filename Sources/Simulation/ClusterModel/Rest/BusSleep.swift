@@ -73,7 +73,7 @@ extension ClusterSimulation {
         if skipsIdleGossip { fallAsleep(asOf: now) } else { pretendToSleep() }
     }
 
-    /// No server has anything to learn or to decide.
+    /// No server has anything to learn or to decide. Reading it catches up on the servers' quiet ticks.
     var isBusAtRest: Bool {
         guard network.isFaultFree else { return false }
         var runningCount = 0

@@ -86,6 +86,7 @@ extension ClusterSimulation {
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
             note(p, "its server keeps running behind the partition")
+            // This must precede `die`, which would record the lock's holder as dead. Only the first call counts.
             storage.abandonVolume(p, stillRuns: true, at: events.now)
             die(p, closesSockets: false)
         }

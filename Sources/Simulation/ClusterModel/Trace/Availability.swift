@@ -120,13 +120,16 @@ struct Availability {
 }
 
 extension ClusterSimulation {
-    /// Re-evaluates which servers serve which slots; called whenever a state or role changes, or a process starts or
-    /// stops.
+    /// Re-evaluates which servers serve which slots. Downtime begins and ends only here, so call it whenever a state or
+    /// role changes, a process starts or stops, or a pause or stall ends.
+    ///
+    /// It also starts and stops the growth of masters' offsets, and counts the writes that a restarted master has lost.
     func servingChanged(at time: Int64) {
         availability.beginScan()
         for p in 0..<count {
             let isWritable = acceptsWrites(p, at: time)
             if isWritable != availability.acceptsWrites(p) {
+                // The offset so far must be stored while the old value of `availability.acceptsWrites` still applies.
                 updateOffset(p, at: time)
                 availability.setGrows(p, isWritable)
                 if isWritable { countUnwritten(p) }
@@ -160,7 +163,7 @@ extension ClusterSimulation {
         return reachableCount * 2 > count
     }
 
-    /// A running master whose cluster_state is ok, whose writes are not paused and which has enough good replicas.
+    /// Whether the server would accept a write at `time`. `availability.acceptsWrites` has the last scan's answer.
     private func acceptsWrites(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].isMaster, nodes[p].stateIsOk else { return false }
         let isBlocked = processes[p].writesPausedUntil > time || processes[p].stalledUntil > time

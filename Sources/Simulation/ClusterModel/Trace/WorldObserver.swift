@@ -122,7 +122,7 @@ extension ClusterSimulation {
         isResponsive(p, at: faultTime + time) && processes[p].state == .running
     }
 
-    /// The servers behind the Service: the Ready pods, or without Kubernetes the running servers.
+    /// The servers behind the Service: the Ready pods, or without Kubernetes all live servers, even frozen ones.
     package var endpoints: [Int] { (0..<count).filter(isEndpoint) }
 
     package func isEndpoint(_ p: Int) -> Bool { pods?.isReady(p) ?? processes[p].isAlive }
@@ -138,12 +138,12 @@ extension ClusterSimulation {
     /// How many pod objects of that name have been removed; 0 without Kubernetes.
     package func removals(of p: Int) -> Int32 { pods?.pods[p].incarnation ?? 0 }
 
-    /// Whether the pod is unschedulable.
+    /// Whether the pod waits for the scheduler. Every new pod briefly does, so it need not be unschedulable.
     package func isPending(_ p: Int) -> Bool { pods?.pods[p].phase == .pending }
 
     /// The pod that must be Ready before this one is created again; nil if there is none.
     package func predecessor(of p: Int) -> Int? { pods?.predecessor(of: p) }
 
-    /// The worker of a process, by index; -1 if it has none.
+    /// The index of a process's worker, or of its last one while its pod is gone or Pending; -1 if it never had one.
     package func worker(of p: Int) -> Int { network.host(of: p) }
 }
