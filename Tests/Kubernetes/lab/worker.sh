@@ -132,7 +132,9 @@ boot() {
     hide_kernel_settings
     mount --make-rshared /
     containerd --config "$state/containerd.toml" --log-level warn &
-    for image in "$LAB_TOOLS"/images/*.tar; do ctr --connect-timeout 60s -n k8s.io images import "$image"; done
+    # ctr waits for the socket to exist, but gives up if containerd does not listen on it yet.
+    until ctr version >/dev/null 2>&1; do sleep 0.5; done
+    for image in "$LAB_TOOLS"/images/*.tar; do ctr -n k8s.io images import "$image"; done
     PATH=$state:$PATH kubelet --config "$state/kubelet.yaml" --kubeconfig "$KUBECONFIG" \
         --node-ip "10.99.$(cat "$state/number").2" ${zone:+--node-labels "topology.kubernetes.io/zone=$zone"} &
     wait
