@@ -26,12 +26,14 @@ package struct ClientCall {
     package private(set) var redisCommands: [[String]] = []
     /// Whether some options are known only inside the pod.
     package private(set) var hasUnknownOptions = false
+    /// It sends commands that the script does not show: a Lua file, or unknown standard input.
+    package private(set) var hasUnknownCommands: Bool = false
 
     package static let names = ["redis-cli", "valkey-cli", "redis-trib.rb", "redis-trib"]
 
     /// Options that take a value which does not matter here.
     private static let optionsWithValue: Set<String> = [
-        "-t", "-r", "-i", "-n", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
+        "-t", "-r", "-i", "-n", "-d", "-D", "--pattern", "--count", "--sni",
         "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
         "--cluster-from", "--cluster-to", "--cluster-slots", "--cluster-timeout", "--cluster-pipeline",
         "--cluster-threshold", "--cluster-weight", "--cluster-from-user", "--cluster-from-pass", "--timeout",
@@ -40,7 +42,8 @@ package struct ClientCall {
     /// - Parameters:
     ///   - words: the command line, including the program name, in `ShellText` representation.
     ///   - input: standard input, with one command per line. Used if the command line has no command.
-    package init(_ words: ArraySlice<String>, input: String?) {
+    ///   - readsInput: standard input is a pipe or a file, even if `input` is nil because its text is unknown.
+    package init(_ words: ArraySlice<String>, input: String?, readsInput: Bool = false) {
         let isRedisTrib = ShellRun.name(of: words.first ?? "").hasPrefix("redis-trib")
         var rest = words.dropFirst()
         var operands: [String] = []
@@ -63,10 +66,15 @@ package struct ClientCall {
         }
         if isRedisTrib || !clusterArguments.isEmpty {
             clusterArguments += operands
+        } else if hasUnknownCommands {
+            // With --eval, the operands are the script's keys and arguments.
+            return
         } else if !operands.isEmpty {
             redisCommands = [operands]
         } else if let input {
             redisCommands = input.split(separator: "\n").map { ShellText.split(String($0)) }
+        } else {
+            hasUnknownCommands = readsInput
         }
     }
 
@@ -79,6 +87,7 @@ package struct ClientCall {
         case "-s": usesSocket = rest.popFirst() != nil
         case "--cert": hasCertificate = rest.popFirst() != nil
         case "--cacert", "--cacertdir": trustsServer = rest.popFirst() != nil
+        case "--eval": hasUnknownCommands = rest.popFirst() != nil
         case "--insecure": trustsServer = true
         case "--askpass": asksForPassword = true
         case "--tls": usesTLS = true
@@ -135,8 +144,9 @@ package struct ClientCall {
     /// RESETSTAT changes only statistics.
     private static let readOnlyConfigCommands: Set<String> = ["get", "resetstat", "help"]
 
-    /// Whether all visible commands only read. Also true if none is visible, as with `--eval` or unknown input.
+    /// Whether all its commands are known, and only read.
     package var isReadOnly: Bool {
+        if hasUnknownCommands { return false }
         guard clusterArguments.isEmpty else { return ["check", "info", "help"].contains(clusterArguments[0]) }
         return redisCommands.allSatisfy { command in
             let words = command.prefix(2).map { $0.lowercased() }
@@ -152,5 +162,9 @@ package struct ClientCall {
 
 extension ShellRun.Command {
     /// Nil unless the command is redis-cli or a program like it.
-    package var clientCall: ClientCall? { ClientCall.names.contains(name) ? ClientCall(words[...], input: input) : nil }
+    package var clientCall: ClientCall? {
+        guard ClientCall.names.contains(name) else { return nil }
+        let readsFile = redirections.contains { if case .input(let file) = $0 { file != "/dev/null" } else { false } }
+        return ClientCall(words[...], input: input, readsInput: readsPipe || readsFile)
+    }
 }

@@ -117,6 +117,8 @@ enum ShellPrograms {
             // The line count is written as `-5`, `-n5` or `-n 5`.
             let option = arguments.last?.drop { $0 == "-" || $0 == "n" }
             guard let count = arguments.isEmpty ? 10 : option.flatMap({ Int($0) }), count >= 0 else { return nil }
+            // `tail -n +2` begins at the second line.
+            if name == "tail", option?.first == "+" { return text(rows.dropFirst(max(0, count - 1))) }
             return text(name == "head" ? rows.prefix(count) : rows.suffix(count))
         case "paste":
             guard let option = arguments.first(where: { $0.hasPrefix("-") && $0.contains("d") }) else { return nil }

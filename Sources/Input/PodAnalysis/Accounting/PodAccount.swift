@@ -22,10 +22,10 @@ package struct PodAccount {
         (["kube-rbac-proxy"], "it only serves metrics"), (["pause"], "it does nothing"),
     ]
 
-    /// The labels and annotations with which a webhook adds a proxy to each pod.
-    private static let meshInjectionKeys = [
-        "sidecar.istio.io/inject", "istio-injection", "istio.io/rev", "istio.io/dataplane-mode", "linkerd.io/inject",
-        "consul.hashicorp.com/connect-inject", "kuma.io/sidecar-injection",
+    /// The labels and annotations with which a webhook adds a proxy to each pod, in one list for each mesh.
+    private static let meshInjectionKeys: [[String]] = [
+        ["sidecar.istio.io/inject", "istio-injection", "istio.io/rev"], ["istio.io/dataplane-mode"],
+        ["linkerd.io/inject"], ["consul.hashicorp.com/connect-inject"], ["kuma.io/sidecar-injection"],
     ]
 
     /// Commands that form a cluster, and do nothing to one that exists.
@@ -88,6 +88,7 @@ package struct PodAccount {
     // MARK: Commands
 
     private static func isHarmless(_ call: ClientCall) -> Bool {
+        if call.hasUnknownCommands { return false }
         if call.isReadOnly || call.commandNames == ["bgsave"] { return true }
         guard let action = call.clusterArguments.first else {
             return call.commandNames.allSatisfy(formingCommands.contains)
@@ -103,7 +104,8 @@ package struct PodAccount {
     /// The forecasts that a call makes uncertain. A CLUSTER command at startup matters only if a server restarts,
     /// whereas any other command may have a lasting effect.
     private static func scope(of call: ClientCall) -> UnreadItem.Scope {
-        call.commandNames.allSatisfy { $0.hasPrefix("cluster|") } ? .restarts : .everything
+        if call.hasUnknownCommands { return .everything }
+        return call.commandNames.allSatisfy { $0.hasPrefix("cluster|") } ? .restarts : .everything
     }
 
     /// The script's most far-reaching action; nil if it only reads, waits, sends BGSAVE or forms the cluster.
@@ -180,8 +182,8 @@ package struct PodAccount {
         let entries = [template, resource, namespace?.node].flatMap { node in
             ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
         }
-        guard let entry = entries.first(where: { Self.meshInjectionKeys.contains($0.key) }),
-            !["false", "disabled", "none"].contains(entry.value.text)
+        let choices = Self.meshInjectionKeys.compactMap { keys in entries.first { keys.contains($0.key) } }
+        guard let entry = choices.first(where: { !["false", "disabled", "none"].contains($0.value.text) })
         else { return }
         notes.doubt(
             "mesh", "\(entry.key) puts a proxy between the servers, which is not modelled", of: object,

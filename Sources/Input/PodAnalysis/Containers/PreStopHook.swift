@@ -67,8 +67,8 @@ struct PreStopHook {
 
     private mutating func read(_ command: ShellRun.Command) {
         let name = command.name
-        if ClientCall.names.contains(name) {
-            read(ClientCall(command.words[...], input: command.input), command)
+        if let call = command.clientCall {
+            read(call, command)
         } else if Self.netcatPrograms.contains(name), let input = command.input {
             // Treat `nc HOST PORT` like a redis-cli with the same input.
             let host = command.words.dropFirst().first { !$0.hasPrefix("-") }
