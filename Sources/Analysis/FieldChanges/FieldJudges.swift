@@ -20,13 +20,17 @@ extension VersionPair {
     func judgeLabel(_ field: FieldDifference) -> FieldClass {
         let name = field.path.parts.last?.lowercased() ?? ""
         let isOffInBothVersions = [field.old, field.new].allSatisfy { ["false", "disabled", nil].contains($0?.text) }
-        return Self.activeLabels.contains(where: name.contains) && !isOffInBothVersions
+        // Without its opt-out, a pod gets any proxy that its namespace asks for.
+        let removesOptOut = name.contains("inject") && field.new == nil
+        return Self.activeLabels.contains(where: name.contains) && (!isOffInBothVersions || removesOptOut)
             ? .notUnderstood("a controller or a webhook acts on it")
             : .harmless("it matters only to selectors, which are checked")
     }
 
     func judgeRetention(_ field: FieldDifference) -> FieldClass {
-        ["Delete", "Recycle", "false"].contains(field.new?.text)
+        // redis-operator's keepAfterDelete is false by default, whereas the policies default to Retain.
+        let stopsKeeping = field.old?.text == "true" && field.new?.text != "true"
+        return stopsKeeping || ["Delete", "Recycle", "false"].contains(field.new?.text)
             ? .notUnderstood("it lets Kubernetes delete the servers' data") : .harmless("it deletes no data")
     }
 
@@ -138,7 +142,8 @@ extension VersionPair {
         let words: [Substring] = added.joined(separator: " ").lowercased().split {
             $0.isWhitespace || ";&|()".contains($0)
         }
-        if let command = ["rm", "mv", "dd", "truncate", "-delete", "flushall", "flushdb"].first(where: words.contains) {
+        func isUsed(_ command: String) -> Bool { words.contains { $0 == command || $0.hasSuffix("/bin/\(command)") } }
+        if let command = ["rm", "mv", "dd", "truncate", "-delete", "flushall", "flushdb"].first(where: isUsed) {
             return .notUnderstood("a new line has \(command), which may remove the servers' data")
         }
         // Look for a part of this script that is untraced in both versions. A new one is reported separately.
