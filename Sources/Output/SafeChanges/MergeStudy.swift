@@ -146,9 +146,9 @@ package struct MergeStudy {
 
     /// Simulates the merge, and returns its downtime, its harms and a summary.
     ///
-    /// Harms are compared with those of a restart without the change. If both have the same kind of harm, of whatever
-    /// extent, it is marked `ofAnyRestart`, which `DiffGate` uses for `--accept rolling-restart`. It is accepted here
-    /// only if the extent is the same too, and the merge itself restarts, adds and deletes no pod.
+    /// Harms are compared with those of a restart without the change. If both have the same kind of harm, and the change
+    /// loses no more data, it is marked `ofAnyRestart`, which `DiffGate` uses for `--accept rolling-restart`. It is
+    /// accepted here only if the extent is the same, and the merge itself restarts, adds and deletes no pod.
     package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
         var merge = try simulate(change, effort)
         // A restart without the change is simulated only if there is a harm to compare with it.
@@ -171,6 +171,7 @@ package struct MergeStudy {
             let baseline = try self.effects(of: restart)
             let baselineHarms = summary(of: baseline).harms.map(\.id)
             for (index, damage) in result.harms.enumerated() where baselineHarms.contains(damage.id) {
+                if losesMoreData(damage.id, effects, than: baseline) { continue }
                 result.harms[index].ofAnyRestart = true
                 // If the change does not cause the restart, only the harm that it adds counts.
                 guard result.atNextRestart, simulatedHarms.contains(index), hasSameExtent(damage.id, effects, baseline)
@@ -212,6 +213,16 @@ package struct MergeStudy {
         guard let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
         else { return nil }
         return try simulate(restart, effort)
+    }
+
+    private func losesMoreData(_ harm: RolloutResult.Damage.Name, _ one: RolloutEffects, than other: RolloutEffects)
+        -> Bool
+    {
+        switch harm {
+        case .lostKeys: min(one.lostShards, change.shards) > other.lostShards
+        case .emptiedReplicas: one.emptiedReplicas > other.emptiedReplicas
+        case .unownedSlots, .neverFinishes, .doesNotFit: false
+        }
     }
 
     /// Whether a harm that two simulations both have is equally large in them.

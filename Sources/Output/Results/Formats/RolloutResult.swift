@@ -12,7 +12,7 @@ package struct RolloutResult: Codable, Sendable {
         package var id: Name
         /// A predicate, such as "loses all keys of 3 shards".
         package var words: String
-        /// A rolling restart without the change does this kind of harm too.
+        /// A rolling restart without the change does this kind of harm too, and loses at least as much data.
         package var ofAnyRestart: Bool
         /// The fraction of the keys that a smaller `maxmemory` evicts, if that is the whole harm.
         @OmittedIfNil package var evictedFraction: Double?
