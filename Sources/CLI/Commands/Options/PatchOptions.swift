@@ -22,6 +22,8 @@ struct PatchOptions: ParsableArguments {
     /// Writes the whole patch or nothing, and lists its contents on standard error.
     func write(_ patch: PlannedPatch?) throws {
         guard let folder, let patch else { return }
+        // The simulation that refuses a harmful rollout may have been cut short.
+        guard !Interruption.isRequested else { return Console.error("--patch: interrupted, so nothing was written") }
         guard !patch.isEmpty else { return Console.error("--patch: the plan has no steps, so nothing was written") }
         ExitDeadline.lift()
         for line in try patch.write(to: folder) { Console.error(line) }
