@@ -53,6 +53,7 @@ package struct PlanReadme {
         func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
         let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""
         var blocks: [[String]] = [["# Plan for \(text(name + namespace))"]]
+        if let refusal = plan.refusal { blocks.append(["**rehearse apply refuses this plan:** \(text(refusal))."]) }
         blocks.append(changes.enumerated().map { "\($0.offset + 1). \(text($0.element))" })
         if !paths.isEmpty { blocks.append(["Files to review: \(text(paths.joined(separator: ", ")))."]) }
         if !additions.isEmpty { blocks.append(["New objects: \(text(additions.joined(separator: ", ")))."]) }
@@ -61,7 +62,7 @@ package struct PlanReadme {
         blocks += [["## Apply and undo"], code(usage), [text(undoText)]]
         if let reminder = plan.reminder { blocks += [["## Afterwards"], [text(reminder)]] }
         blocks += [["## By hand"], [text(caution)]]
-        if !plan.replacesClaims { blocks.append(code(commands + stepsByHand)) }
+        if plan.refusal == nil, !plan.replacesClaims { blocks.append(code(commands + stepsByHand)) }
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
     }
@@ -89,6 +90,7 @@ package struct PlanReadme {
     }
 
     private var caution: String {
+        if plan.refusal != nil { return "There are no steps to run by hand, for the reason at the top of this page." }
         if plan.replacesClaims { return "Use rehearse apply for this plan, because a wrong step can delete a volume." }
         let context = plan.kubernetes?.context.map { " in context \($0)" } ?? ""
         return "Run one command at a time\(context), and wait each time until all replicas are in sync."
