@@ -81,7 +81,7 @@ package final class LabDirectory: Sendable {
         guard let start = process.startTime else { return }
         // The start time is the 20th field after the parenthesized command name in /proc/PID/stat.
         let readStartTime = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
-        runOnCleanup("[ \"$(\(readStartTime))\" = \(start) ] && kill -9 -- -\(process.pid)")
+        runOnCleanup("[ \"$(\(readStartTime))\" = \(start) ] && kill -s KILL -- -\(process.pid)")
     }
 
     /// A shell command to run at the end, after the servers are gone.
