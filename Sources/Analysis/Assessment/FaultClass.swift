@@ -121,8 +121,8 @@ extension ClusterState {
             let scored = faults.map { (fault: $0, score: score($0)) }
             return scored.max { $0.score + tolerance < $1.score } ?? (first, 0)
         }
-        guard !first.kind.isPlanned else {
-            // Maintenance is simulated on the worker that most likely has a master.
+        guard first.kind.isLasting else {
+            // A fault that ends, such as maintenance, is simulated on the worker that most likely has a master.
             let likeliest = best { fault in
                 situations.probability { situation in
                     situation.masters.contains { situation.workers[$0] == fault.workers?.first }
