@@ -76,6 +76,11 @@ struct IncompletePatchTests {
         plan.strategies = ["statefulset/stock": #"{"type":"OnDelete"}"#]
         let text = try PlanReadme(plan: plan, model: loadModel(Self.servers())).file.text
         #expect(text.contains("OnDelete") && !text.contains("RollingUpdate"))
+
+        var refused = plan
+        refused.refusal = "it loses keys"
+        let warning = try PlanReadme(plan: refused, model: loadModel(Self.servers())).file.text
+        #expect(warning.contains("it loses keys") && !warning.contains("kubectl"))
     }
 
     @Test(arguments: ["", "---\n", "kind: ConfigMap\nmetadata: {name: other}\n---\n"])

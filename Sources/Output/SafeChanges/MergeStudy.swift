@@ -146,9 +146,9 @@ package struct MergeStudy {
 
     /// Simulates the merge, and returns its downtime, its harms and a summary.
     ///
-    /// Harms are compared with those of a restart without the change. If both have the same kind of harm, and the change
-    /// loses no more data, it is marked `ofAnyRestart`, which `DiffGate` uses for `--accept rolling-restart`. It is
-    /// accepted here only if the extent is the same, and the merge itself restarts, adds and deletes no pod.
+    /// Harms are compared with those of a restart without the change. If both have the same kind of harm, and the
+    /// change loses no more data, it is marked `ofAnyRestart`, which `DiffGate` uses for `--accept rolling-restart`.
+    /// It is accepted here only if the extent is the same, and the merge itself restarts, adds and deletes no pod.
     package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
         var merge = try simulate(change, effort)
         // A restart without the change is simulated only if there is a harm to compare with it.
