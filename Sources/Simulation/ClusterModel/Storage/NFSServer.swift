@@ -47,9 +47,9 @@ struct NFSServer {
             let sentAt = arrival - outward
             let repliedAt = arrival + service + commitTime + inward
             guard outage.from < repliedAt, sentAt < outage.until else { continue }
-            guard outage.until < ClusterSimulation.never else { return ClusterSimulation.never }
             switch outage.kind {
             case .slow(let delay): slowdown += delay
+            case _ where outage.until >= ClusterSimulation.never: return ClusterSimulation.never
             case .stall, .restart: arrival = max(arrival, request.opens ? outage.opensResume : outage.resumes)
             case .drop:
                 arrival = outages[index].retransmission(of: p, sent: sentAt) + outward
