@@ -79,7 +79,11 @@ struct ShellScript {
 
     /// Whether it traps SIGTERM or EXIT. Such a trap is assumed to stop the server.
     var handlesTermination: Bool {
-        traps.contains { $0.contains(where: ["TERM", "SIGTERM", "15", "EXIT", "0"].contains) }
+        traps.contains { words in
+            // `trap '' TERM` ignores the signal, and `trap - TERM` removes its handler.
+            guard let action = words.dropFirst().first, !action.isEmpty, action != "-" else { return false }
+            return words.contains(where: ["TERM", "SIGTERM", "15", "EXIT", "0"].contains)
+        }
     }
 
     /// The command at the end of a script, with the facts that decide whether the shell execs it instead of forking.
