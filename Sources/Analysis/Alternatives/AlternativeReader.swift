@@ -50,13 +50,17 @@ package enum AlternativeReader {
     }
 
     /// Translates the input's options; nil if none needs translation.
+    ///
+    /// Words are evaluated on the cluster that all keys describe, wherever these are on the command line. If a word and
+    /// a key set the same value, the word wins, unless the key comes after the last word.
     package static func draft(for input: ModelInput) throws(ModelError) -> InputDraft? {
         let translatable = input.overrides.compactMap(Option.init)
-        // Words apply on top of all keys. If there are words, the recursive call below translates the keys first.
+        // If there are words, this call translates only those, and the recursive call below translates the keys.
         let options = translatable.contains(where: \.isWord) ? translatable.filter(\.isWord) : translatable
         guard let lastOption = options.last else { return nil }
         var baseInput = input
         baseInput.overrides.removeAll(where: options.map(\.text).contains)
+        // The same draft is used with each patch that the planner tries, so it must not depend on one.
         baseInput.patch = nil
         let keysDraft = try draft(for: baseInput)
         // A directive may exist only in the version that a word chooses.
@@ -64,7 +68,7 @@ package enum AlternativeReader {
             baseInput.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
         }
         let today = try read(baseInput, with: keysDraft).withDataset
-        // A key that comes after these options wins, so that commands can add their own.
+        // Commands append keys of their own, which must win over the user's words.
         let laterOptions = input.overrides.reversed().prefix { $0 != lastOption.text }
         let laterKeys = Set(laterOptions.map { Option($0)?.name.text ?? key(of: $0) })
         var settings: [Setting] = []
@@ -76,8 +80,9 @@ package enum AlternativeReader {
         }
         do {
             var draft = try InputDraft(settings, for: today)
-            draft.overrides = merging(
-                keysDraft?.overrides ?? [], with: draft.overrides.filter { !laterKeys.contains(key(of: $0)) })
+            // The edit of a word can also set keys other than its own.
+            let keysOfEdits = draft.overrides.filter { !laterKeys.contains(key(of: $0)) }
+            draft.overrides = merging(keysDraft?.overrides ?? [], with: keysOfEdits)
             return draft
         } catch {
             let problem = error as? SettingError ?? SettingError("\(error)")

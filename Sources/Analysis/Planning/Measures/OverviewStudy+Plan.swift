@@ -20,19 +20,25 @@ extension OverviewStudy {
         guard let after = candidates.first(where: { $0.problem() != nil }) ?? candidates.first,
             let step = plan.step(curing: event.kind)
         else { return nil }
-        let problemBefore = plan.goal.problem(of: event)
-        let problemAfter = plan.goal.problem(of: after)
-        let meetsGoal = problemBefore != nil && problemAfter == nil
-        let endsProblem = event.problem() != nil && after.problem() == nil
-        let endsDown = problemBefore?.isDown == true && problemAfter?.isDown == false
-        guard meetsGoal || endsProblem || endsDown || after.isQuicker(than: event) else { return nil }
+        guard after.isBetter(than: event, for: plan.goal) else { return nil }
         return OverviewEvent.Fix(step: step, after: after)
     }
 }
 
 extension OverviewEvent {
+    /// There are two standards, and a gain by either counts: the goal has the user's limits and gates, whereas
+    /// `problem()` decides the label that the overview shows.
+    fileprivate func isBetter(than other: OverviewEvent, for goal: PlanGoal) -> Bool {
+        if let missed = goal.problem(of: other) {
+            guard let stillMissed = goal.problem(of: self) else { return true }
+            if missed.isDown, !stillMissed.isDown { return true }
+        }
+        if other.problem() != nil, problem() == nil { return true }
+        return isQuicker(than: other)
+    }
+
     /// The other event is too slow, and this one has clearly less downtime, even if it has a problem too.
-    fileprivate func isQuicker(than other: OverviewEvent) -> Bool {
+    private func isQuicker(than other: OverviewEvent) -> Bool {
         guard case .slow? = other.problem(), status != .down, problem() != .hangs else { return false }
         let before = SampledFigure(other.result.downtime.p50, scale: 1e-9)
         let after = SampledFigure(result.downtime.p50, scale: 1e-9)

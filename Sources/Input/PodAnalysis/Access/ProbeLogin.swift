@@ -20,16 +20,18 @@ struct ProbeLogin {
         let name = call?.user ?? auth?.dropLast().first
         user = name == "default" ? nil : name
         password = command.password ?? auth?.last ?? Self.passwordOption(in: command.words, isRedisCLI: call != nil)
-        if let password {
-            guard Self.mayBeSet(password, variables) else { return nil }
-        } else {
-            guard let call else { return nil }
-            // For example, `redis-cli $AUTH_OPTIONS ping`.
-            let mayLogInThroughVariable = command.words.contains { word in
-                word.hasPrefix("$") && ["auth", "pass"].contains(where: word.lowercased().contains)
-                    && Self.mayBeSet(word, variables)
-            }
-            guard call.asksForPassword || call.hasUnknownURI || mayLogInThroughVariable else { return nil }
+        let logsIn =
+            if let password { Self.mayBeSet(password, variables) } else { Self.mayHidePassword(command, variables) }
+        guard logsIn else { return nil }
+    }
+
+    /// Whether redis-cli may get a password that the command does not show, as in `redis-cli $AUTH_OPTIONS ping`.
+    private static func mayHidePassword(_ command: ShellRun.Command, _ variables: ContainerVariables) -> Bool {
+        guard let call = command.clientCall else { return false }
+        if call.asksForPassword || call.hasUnknownURI { return true }
+        return command.words.contains { word in
+            word.hasPrefix("$") && ["auth", "pass"].contains(where: word.lowercased().contains)
+                && mayBeSet(word, variables)
         }
     }
 
@@ -51,9 +53,11 @@ struct ProbeLogin {
     }
 
     /// Whether a password may be non-empty in the pod. Charts pass `-a $PASSWORD` even if that variable is not set.
+    /// Only the last variable in the text is checked. A script may read it from the file that `NAME_FILE` names.
     private static func mayBeSet(_ text: String, _ variables: ContainerVariables) -> Bool {
         guard let dollar = text.lastIndex(of: "$") else { return !text.isEmpty }
         let name = ShellText.name(in: ShellText.plain(String(text[dollar...])))
+        // `$(cat FILE)` is a command with unknown output, whereas `$(NAME)` is a variable for Kubernetes.
         let isCommand = text[dollar...].hasPrefix("$(") && !text[dollar...].hasPrefix("$(\(name))")
         return isCommand || !variables.isComplete || variables.isSet(name) || variables.isSet("\(name)_FILE")
     }

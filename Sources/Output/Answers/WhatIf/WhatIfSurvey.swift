@@ -13,7 +13,8 @@ import Wording
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
 ///
 /// For each cluster in the input, `answer` parses the question, builds its `AlternativeCluster`s, simulates each as a
-/// `WhatIfSide`, and compares it with today's cluster.
+/// `WhatIfSide`, and compares it with today's cluster. A chain is one event of the question, or several that are
+/// joined by `then`. An alternative's `description.events` has one ID for each chain, in the same order.
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
     private static let repairedRolesAssumption: String =
@@ -124,22 +125,26 @@ package struct WhatIfSurvey {
         // change, so the change must not get the credit for them.
         let safeRoles = alternatives.allSatisfy(\.hasSaferRoles) ? loaded.model.repairedRoles : nil
         let baseline = safeRoles.map { loaded.replacingModel(by: loaded.model.placed($0)) } ?? loaded
-        let today = WhatIfSide(baseline, question)
+        let baselineSide = WhatIfSide(baseline, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
         let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
         var comparison = Comparison()
-        let canAnyAlternativeRun = alternatives.contains { $0.description.obstacle == nil }
-        let tradeOffs =
-            canAnyAlternativeRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
-        comparison.reports = [tradeOffs?.today.report].compactMap(\.self)
+        // The baseline is simulated once for all alternatives, and only if one of them is possible.
+        var tradeOffs: TradeOffs?
+        if alternatives.contains(where: { $0.description.obstacle == nil }) {
+            let baselineResults = try baselineSide.simulate(with: overviewSurvey, sets: sets)
+            tradeOffs = TradeOffs(today: baselineResults)
+            comparison.reports = [baselineResults.report]
+        }
         for (alternative, side) in zip(alternatives, sides) {
+            // An impossible alternative keeps this empty result, with its obstacle in the description.
             var cluster = DiffResult.Cluster(
                 name: loaded.model.name, headline: "", rest: "", changes: [], unchanged: 0, stillDown: 0)
             cluster.alternative = alternative.description
             var headline = WhatIfHeadline()
             if let tradeOffs, alternative.description.obstacle == nil {
                 let results = question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : tradeOffs.today
-                cluster = try compare(alternative, sides: (today, side), results, tradeOffs)
+                cluster = try compare(alternative, sides: (baselineSide, side), results, tradeOffs)
                 comparison.reports.append(results.report)
                 if question.hasChange, !question.chains.isEmpty {
                     cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded).filter {

@@ -29,6 +29,11 @@ struct NFSServer {
     mutating func add(_ outage: Storage.Outage) { outages.append(outage) }
 
     /// When the reply arrives to a request that process `p` sends at `time`; `never` if the server stays unavailable.
+    ///
+    /// An outage's cause ends at `until`. Requests continue at `resumes`, or at `opensResume` if they open a file.
+    /// Outages apply in the order in which they were added, so one can delay a request into the next.
+    ///
+    /// - Parameter now: the simulation's clock. `time` is the caller's, which may be ahead of it.
     mutating func reply(
         to request: NFSRequest, of p: Int, at time: Int64, now: Int64, _ rng: inout RandomStream
     ) -> Int64 {
@@ -70,6 +75,7 @@ struct NFSServer {
         outages.reduce(time) { earliest, outage in outage.holds(p, at: time) ? min(earliest, outage.from) : earliest }
     }
 
+    /// Frees `p` from the outages that are tied to the host on which it has run so far.
     mutating func leaveOutagesOfHost(_ p: Int) {
         for index in outages.indices where outages[index].isHostWide { outages[index].hits[p] = false }
     }
