@@ -33,6 +33,13 @@ struct NFSFailoverTests {
 
     /// The dying process holds its bus port while its files close: the p90 of the first PFAIL falls from 6.36 s to 5.12
     /// s.
+    @Test func `storage that stays slow still allows a failover`() {
+        let slow = Action.nfs(.slow(1_000_000), .all, duration: nil)
+        let kill = Action.kill(.process(0), restartAfter: nil, newAddress: false)
+        let simulation = NFSWorld(load: 0).simulation([(at: 0, action: slow), (at: 1, action: kill)], until: 30)
+        #expect(simulation.replicate(0).promotions == 1)
+    }
+
     @Test func `slow storage makes the first suspicion earlier and tighter`() {
         var p90: [Double] = []
         for rtt in [0.03, 200] {
