@@ -4,8 +4,10 @@
 configure rdb-key-save-delay 1000
 configure save '""'
 configure auto-aof-rewrite-percentage 0
-# The kernel's socket buffers hold some megabytes more, which the forecast does not count on.
 configure client-output-buffer-limit 'replica 32mb 0 0'
+# The forecast does not count on the room in socket buffers, which newer kernels let grow to 32 MiB.
+sed -i '/^      containers:/i\      securityContext: {sysctls: [{name: net.ipv4.tcp_rmem, value: "4096 131072 1048576"}]}' \
+    manifests/statefulset.yaml
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
 fill 27000
