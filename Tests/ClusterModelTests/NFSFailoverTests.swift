@@ -31,8 +31,6 @@ struct NFSFailoverTests {
         #expect(last >= 2 * roundTrip && last <= 3 * roundTrip + 0.06, "\(last) s at a round trip of \(rtt) ms")
     }
 
-    /// The dying process holds its bus port while its files close: the p90 of the first PFAIL falls from 6.36 s to 5.12
-    /// s.
     @Test func `storage that stays slow still allows a failover`() {
         let slow = Action.nfs(.slow(1_000_000), .all, duration: nil)
         let kill = Action.kill(.process(0), restartAfter: nil, newAddress: false)
@@ -40,6 +38,8 @@ struct NFSFailoverTests {
         #expect(simulation.replicate(0).promotions == 1)
     }
 
+    /// The dying process holds its bus port while its files close: the p90 of the first PFAIL falls from 6.36 s to 5.12
+    /// s.
     @Test func `slow storage makes the first suspicion earlier and tighter`() {
         var p90: [Double] = []
         for rtt in [0.03, 200] {
