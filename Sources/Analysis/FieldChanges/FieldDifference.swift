@@ -72,7 +72,11 @@ extension ObjectPair {
             var changes = differences(from: before, to: after, at: fieldPath)
             // The API server applies no defaults to the contents of a ConfigMap or Secret.
             let isContent = ["data", "stringData", "binaryData"].contains(fieldPath.parts[0])
-            guard !changes.isEmpty, !isContent, AppliedForm.isSame(key, in: old, new) else { return changes }
+            // Nor does it drop a label whose value is "" or "false", as it drops such a field.
+            let isLabel = ["labels", "annotations", "nodeSelector", "matchLabels"].contains(path.parts.last)
+            let isBlankLabel = isLabel && (old?[key] == nil || new?[key] == nil) && (before ?? after)?.isBlank == true
+            if changes.isEmpty || isContent || isBlankLabel { return changes }
+            guard AppliedForm.isSame(key, in: old, new) else { return changes }
             for index in changes.indices { changes[index].isEquivalent = true }
             return isOverDump ? [] : changes
         }

@@ -42,6 +42,13 @@ package enum AppliedForm {
         // Charts put the checksum of a generated password on the pods. It differs in each rendering, while
         // `helm upgrade` keeps the password.
         if key.hasPrefix("checksum/"), key.contains("secret") { return true }
+        // In these maps of strings, an entry counts even if its value is "", "0" or "false".
+        if ["labels", "annotations", "nodeSelector", "matchLabels"].contains(key) {
+            for (map, otherMap) in [(one?[key], other?[key]), (other?[key], one?[key])] {
+                let blankEntries = (map?.entries ?? []).filter { $0.value.text != nil && $0.value.isBlank }
+                if blankEntries.contains(where: { otherMap?[$0.key] == nil }) { return false }
+            }
+        }
         guard let first = one?[key], let second = other?[key], !first.isNull, !second.isNull else {
             return [one?[key], other?[key]].allSatisfy { value in value.map { isDefault($0, of: key) } ?? true }
         }
