@@ -109,7 +109,8 @@ struct TidyTests {
             ] + (TidyTests.modelTargets.contains(target) ? ["Foundation"] : [])
         for file in TidyTests.files where file.isSource && file.module == target {
             for (number, text) in file.code {
-                let plain = text.replacing("CivilDate(", with: "")
+                // A longer name, such as CivilDate, is not Foundation's Date.
+                let plain = text.contains("Date(") ? String(text.replacing(/\wDate\(/, with: "")) : String(text)
                 for word in forbidden where plain.contains(word) { Issue.record("\(file.path):\(number): \(word)") }
             }
         }
