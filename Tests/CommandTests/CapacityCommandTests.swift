@@ -121,7 +121,7 @@ struct CapacityCommandTests {
         let screen = try Tool.run(Self.command + workload + ["--patch", folder])
         let patched = try Tool.run(Self.command + [folder, "-o", "json"] + workload).object()
         let sizes = try #require(patched["sizes"] as? [[String: Any]])
-        let script = try String(contentsOfFile: folder + "/README.md", encoding: .utf8)
+        let plan = try String(contentsOfFile: folder + "/rehearse.plan", encoding: .utf8)
         for resource in ["memory.request", "repl-backlog-size", "replica-buffer", "cpu.request", "volume"] {
             let size = try #require(sizes.first { $0["resource"] as? String == resource })
             let name = try #require(size["name"] as? String)
@@ -129,7 +129,7 @@ struct CapacityCommandTests {
             let cells = row.dropFirst(name.count + 2).split(separator: " ")
             #expect(cells[2] == "raise", "\(row)")
             guard resource != "volume" else {
-                #expect(script.contains("volume to \(cells[1])"))
+                #expect(plan.contains("volume to \(cells[1])"))
                 continue
             }
             let today = try #require(size["today"] as? Double)
