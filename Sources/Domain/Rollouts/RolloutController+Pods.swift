@@ -167,7 +167,7 @@ extension RolloutController {
     mutating func adjustCordons() -> RolloutDecision? {
         let avoided = progress.avoidedWorkers
         let cordoned = cluster.workers.filter(\.isCordoned).map(\.name)
-        // `progress.cordoned` lists only this rollout's cordons. Drop those that have been lifted for good.
+        // `progress.cordoned` lists only this rollout's cordons. Drop those that are permanently lifted.
         progress.cordoned.removeAll { !avoided.contains($0) && !cordoned.contains($0) }
         let toUncordon = progress.cordoned.filter { !avoided.contains($0) }
         guard toUncordon.isEmpty else { return .perform(.cordon(toUncordon, false)) }

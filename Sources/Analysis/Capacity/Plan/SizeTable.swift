@@ -116,7 +116,7 @@ struct SizeTable {
     private mutating func addProcessorSizes() {
         let site = model.site
         let threadUtilisation = uses.largest(\.thread)
-        // Rounded up to a tenth of a core.
+        // Rounded up to a multiple of 0.1 cores.
         let coresWithMargin = (threadUtilisation / SizeBounds.thread * 10).rounded(.up) / 10
         let limit = site.coreLimit.map { current in threadUtilisation <= current ? current : coresWithMargin }
         add(.cpuRequest, today: site.coreRequest, use: threadUtilisation, wanted: min(wanted.cores, limit ?? .infinity))

@@ -113,7 +113,7 @@ struct Examiner {
             guard screened.regression != nil, let runs = sample(kind).runs, runs < size.comparisons else {
                 return screened
             }
-            // Confirm the regression with more runs: it may be chance, and it would rule the candidate out for good.
+            // Confirm the regression with more runs: it may be chance, and a rejected candidate is not tried again.
             return try grade(kind, of: candidate, Candidate.Sample(kind: kind, runs: size.comparisons))
         case .year: return try gradeYear(of: candidate)
         case .findings:

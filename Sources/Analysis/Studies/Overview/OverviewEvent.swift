@@ -149,7 +149,7 @@ package struct OverviewEvent: Sendable {
 
     /// The rank for sorting; higher is worse.
     fileprivate var severity: Int {
-        // Writes that stop for good in most runs are worse than the other reasons for DOWN, which may be rare.
+        // Writes that never resume in most runs are worse than the other reasons for DOWN, which may be rare.
         if result.isDown { return 3 }
         if status == .down { return 2 }
         return result.hangs || verdict.harm != nil ? 1 : 0

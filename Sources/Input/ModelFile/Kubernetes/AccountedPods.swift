@@ -143,7 +143,7 @@ struct AccountedPods: ClusterStage {
         deployment.login.client.needsIngressRule = blockedDirections.contains(.ingress)
         deployment.login.client.needsEgressRule = blockedDirections.contains(.egress)
         // A pod that is down explains one failed entry in CLUSTER NODES, and its server returns with it. Only entries
-        // beyond those count as lost for good.
+        // beyond those count as permanently lost.
         let failedNodeCount = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
         let repairedPods = directory.outcomes.flatMap(\.repairedServers)
         let absentPodCount = Set(servers.down.map(deployment.roster.name) + repairedPods).count
