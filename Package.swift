@@ -417,7 +417,8 @@ let package = Package(
         module(
             "Apply",
             [
-                "JSON", "Kubernetes", "LiveCluster", "LiveModel", "Manifests", "ModelFile", "ModelSources",
+                "InputFields", "JSON", "Kubernetes", "LiveCluster", "LiveModel", "Manifests", "ModelFile",
+                "ModelSources",
                 "OperatingSystem", "Patching", "RESP", "RedisClient", "RedisCluster", "RedisText", "Rollouts",
                 "Runbook", "SavedText", "SystemModel", "Wording",
             ], resources: [.embedInCode("kubectl-rehearse")]),

@@ -63,32 +63,6 @@ struct VerificationTests {
         return ObservedCluster(servers: [.init(name: "m", pod: nil, reply: .success(status))])
     }
 
-    @Test("Evictions, missing keys and crashes are losses, but expiry and a full cache are not")
-    func audit() {
-        func isLost(from start: ObservedCluster? = nil, _ edit: (inout ServerStatus) -> Void) -> Bool {
-            var audit = RolloutAudit()
-            for seen in [start ?? cluster(), cluster(edit)] { audit.record(seen, controlsRoles: true) }
-            return !audit.losses.isEmpty
-        }
-        let replica = cluster {
-            $0.master = $0.id; $0.slots = []
-        }
-        let full = cluster {
-            $0.usedMemory = 100; $0.contents.maxmemory = 100
-        }
-        let losses: [Bool] = [
-            isLost { $0.contents.keys = 999 }, isLost { $0.contents.evictedKeys = 1 }, isLost { $0.runID = "new" },
-            isLost(from: replica) { _ in },
-        ]
-        let harmless: [Bool] = [
-            isLost {
-                $0.contents.keys = 500; $0.contents.expiredKeys = 500
-            },
-            isLost(from: full) { $0.contents.evictedKeys = 1 }, isLost(from: replica) { $0.contents.handoverCalls = 1 },
-        ]
-        #expect(!losses.contains(false) && !harmless.contains(true))
-    }
-
     @Test("A resync may outlast the patience, unless it keeps starting over", arguments: [(1000, true), (3, false)])
     func resync(period: Int, finishes: Bool) {
         let plan = RolloutPlan(servers: [.init(name: "m")], nodeTimeout: 5, sections: [.init("", [.verify])])

@@ -69,7 +69,7 @@ extension ObservedCluster {
     }
 
     /// The masters that answer own all slots, and accept writes.
-    var isWritable: Bool {
+    package var isWritable: Bool {
         let masters = servers.compactMap(\.status).filter { $0.ownsSlots && $0.isClusterOK }
         return masters.flatMap(\.slots).reduce(0) { $0 + $1.count } == SlotLayout.slotCount
     }

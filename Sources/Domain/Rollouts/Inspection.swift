@@ -7,6 +7,8 @@ package enum Inspection: Sendable, Hashable {
     case foreignChanges
     /// The keys that are too big for a move key by key.
     case bigKeys([ClosedRange<Int>], from: String, to: String)
+    /// The keys that were sampled when this run began.
+    case sampledKeys
 
     package struct Result: Sendable {
         package var objections: [Objection]
@@ -14,6 +16,7 @@ package enum Inspection: Sendable, Hashable {
         package var missingLibraries: [String] = []
         /// The parts that could not be read, as noun phrases.
         package var unchecked: [String] = []
+        package var sample = KeySampleResult()
 
         package init(_ objections: [Objection] = []) { self.objections = objections }
     }

@@ -61,6 +61,9 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     package var release: Release?
     /// StatefulSets that are deleted and created again while their pods keep running, for an immutable field.
     package var recreated: [String] = []
+    /// For each of those that `manifests` has, the fields of its spec that the plan changes, such as
+    /// `template.spec.containers.env`. Older plans don't say.
+    package var changedFields: [String: [String]]?
     package var fingerprints: [Fingerprint] = []
     /// Whether the plan is meant to change an image. If not, a differing image means that the plan was made from other
     /// files than those that the cluster runs, and `apply` stops.

@@ -50,13 +50,15 @@ package struct ObservedCluster: Sendable {
     }
 
     /// The state of a pod's claims, as far as the plan changes them.
-    package enum ClaimState: Sendable {
+    package enum ClaimState: Sendable, Equatable {
         case ready
         /// The pod waits for a claim or a volume that it gets only if it is created again.
         case missing
         case tooSmall
         /// The storage system, and then the kubelet, are expanding a volume.
         case growingVolume, growingFileSystem
+        /// An attempt to expand a volume has failed, with this message. Kubernetes tries again, unless it `isFinal`.
+        case failedToGrow(String, isFinal: Bool)
     }
 
     /// A StatefulSet or Deployment that runs servers.
@@ -128,6 +130,14 @@ package struct ServerStatus: Sendable {
         }
     }
 
+    /// The replication history that the server had before its last change of master.
+    package enum PreviousHistory: Sendable, Equatable {
+        case unknown
+        /// It has had no other history since its start or its last full resync.
+        case absent
+        case ended(atOffset: Int64)
+    }
+
     package var id: NodeName
     /// `run_id` of INFO, which changes with each restart.
     package var runID: String = ""
@@ -146,6 +156,7 @@ package struct ServerStatus: Sendable {
     package var hasOldOwnAddress: Bool = false
     /// The replication offset, in bytes.
     package var offset: Int64 = 0
+    package var previousHistory: PreviousHistory = .unknown
     /// The fields of INFO that grow while it writes, receives or loads a full resync.
     package var resyncCounters: [String: Int64] = [:]
     package var contents = ShardContents()

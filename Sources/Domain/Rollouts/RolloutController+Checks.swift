@@ -40,6 +40,7 @@ extension RolloutController {
             }
         }
         var audit = progress.audit ?? RolloutAudit()
+        if progress.audit == nil, progress.step > 0 { audit.lateStart = .begunByOlderVersion }
         let controlsRoles = plan.precondition == .healthy && !steps.contains(.awaitRollout)
         if disabledSafeguard != .audit { audit.record(cluster, controlsRoles: controlsRoles) }
         audit.seconds += max(0, now - (lastObservation ?? now))
@@ -58,6 +59,14 @@ extension RolloutController {
     }
 
     private mutating func noteUnchecked(_ parts: [String]) { proofs.unchecked = Set(proofs.unchecked + parts).sorted() }
+
+    /// Completes the audit with the sample of keys.
+    mutating func lookUpSampledKeys() -> RolloutDecision? {
+        guard !progress.isFinished, let keys = progress.audit?.keysBefore, keys > 0 else { return nil }
+        guard let sample = result(of: .sampledKeys)?.sample else { return .inspect(.sampledKeys) }
+        progress.audit?.keyAudit?.record(sample, in: cluster)
+        return nil
+    }
 
     // MARK: Servers that have started during the rollout
 
@@ -146,9 +155,7 @@ extension RolloutController {
 
     func differs(_ server: String) -> Bool { progress.proofs?.differing[server] != nil }
 
-    mutating func noteLoss(_ clause: String) {
-        if progress.audit?.noticedLosses.contains(clause) == false { progress.audit?.noticedLosses.append(clause) }
-    }
+    mutating func noteLoss(_ clause: String) { progress.audit?.noteLoss(clause) }
 
     /// Stops the rollout if newly started servers differ, or else if there are `others`; nil if there is no difference.
     func stopForDifferences(_ others: [Objection] = []) -> RolloutDecision? {
@@ -156,7 +163,7 @@ extension RolloutController {
         guard !reported.isEmpty else { return nil }
         let remedy =
             "Once the files are right, restart each of these servers that owns no slots, or correct it with CONFIG "
-            + "SET or ACL SETUSER. If the plan's folder has a copy of those files, edit that too."
+            + "SET, ACL SETUSER or FUNCTION LOAD. If the plan's folder has a copy of those files, edit that too."
         return .stop(reported.message("the servers are not equal, and the plan does not intend that", remedy: remedy))
     }
 

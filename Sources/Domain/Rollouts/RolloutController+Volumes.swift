@@ -7,9 +7,17 @@ extension RolloutController {
     /// it next syncs the pod, which it does every 60 to 90 s.
     private static let onlineExpansionSeconds: Double = 240
 
+    /// How long Kubernetes may repeat a failed expansion before the rollout stops.
+    private static let expansionRetrySeconds: Double = 60
+
     mutating func expandClaims() -> RolloutDecision? {
         func first(_ state: ObservedCluster.ClaimState) -> String? { members.first { $0.pod?.claims == state }?.name }
-        if let server = first(.tooSmall) { return .perform(.expandClaims(of: server)) }
+        if let decision = stopForFailedExpansion() { return decision }
+        // A request can't be lowered again, so the other claims follow only once one volume has grown.
+        let hasGrownVolume = first(.ready) != nil || first(.growingFileSystem) != nil
+        if let server = first(.tooSmall), hasGrownVolume || first(.growingVolume) == nil {
+            return .perform(.expandClaims(of: server))
+        }
         if let server = first(.growingVolume) {
             return .wait("the volume of \(server) has not grown yet (see kubectl describe pvc)")
         }
@@ -19,6 +27,24 @@ extension RolloutController {
             return .wait("the file system of \(server) has not grown yet")
         }
         return restart(server)
+    }
+
+    /// Some drivers can't expand a volume that is in use. Restarting its pod does not help, because the StatefulSet
+    /// creates the next one at once.
+    private mutating func stopForFailedExpansion() -> RolloutDecision? {
+        for server in members {
+            guard case .failedToGrow(let message, let isFinal) = server.pod?.claims else { continue }
+            let failure = "the volume of \(server.name) does not grow: \(message)"
+            expansionFailureStart = expansionFailureStart ?? now
+            guard isFinal || hasPassed(Self.expansionRetrySeconds, since: expansionFailureStart) else {
+                return .wait(failure)
+            }
+            return .stop(
+                "\(failure)\nIf the storage can't expand a volume that is in use, go back with --undo, and plan new "
+                    + "volumes instead, in another StorageClass or one without allowVolumeExpansion.")
+        }
+        expansionFailureStart = nil
+        return nil
     }
 
     /// A server with a new volume has a new node ID, and knows no other server.

@@ -31,6 +31,8 @@ package struct RolloutController: Sendable {
     var lastObservation: Double?
     /// When a file system was first seen waiting to grow.
     var expansionStart: Double?
+    /// Since when some volume has failed to grow.
+    var expansionFailureStart: Double?
     /// The differences that the current observation shows in servers that have started during the rollout.
     var differences: [Objection] = []
     /// The atomic migrations in a row that have moved no slot.
@@ -80,6 +82,7 @@ package struct RolloutController: Sendable {
             progress.hasStartedNewPod = true
         }
         let decision = advance()
+        if case .perform = decision, progress.audit?.keysBefore == nil { progress.audit?.lateStart = .clusterWasDown }
         checkInvariants(of: decision)
         return decision
     }
@@ -177,7 +180,7 @@ package struct RolloutController: Sendable {
         case .restoreCordons: restoreCordons()
         case .finishRevert: once(.finishRevert)
         case .verify: verify()
-        case .verifyWritable: cluster.isWritable ? nil : .wait("some slots take no writes")
+        case .verifyWritable: cluster.isWritable ? lookUpSampledKeys() : .wait("some slots take no writes")
         }
     }
 
@@ -200,7 +203,7 @@ package struct RolloutController: Sendable {
         return once(action)
     }
 
-    /// The last step: checks health, new servers, pod templates, settings and roles against the plan.
+    /// The last step: checks health, new servers, pod templates, settings and roles, and then the keys.
     private mutating func verify() -> RolloutDecision? {
         if let decision = awaitWorkloads() ?? awaitHealth() ?? stopForDifferences() { return decision }
         if !progress.isUndoing,
@@ -214,7 +217,7 @@ package struct RolloutController: Sendable {
         }
         if let decision = keepSettings() { return decision }
         if !progress.roles.isEmpty, let decision = reachRoles() { return decision }
-        return awaitFlags()
+        return awaitFlags() ?? lookUpSampledKeys()
     }
 
     /// Waits until gossip has cleared stale `nofailover` flags. The closing forecast would otherwise conclude that a

@@ -138,6 +138,12 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
 
     package var workloads: [String] { Set(servers.compactMap(\.workload)).sorted() }
 
+    /// The number of a workload's pods after the plan.
+    package func finalSize(of workload: String) -> Int {
+        for case .shrink(workload, let replicas) in steps { return replicas }
+        return servers.count { $0.workload == workload }
+    }
+
     /// Every version knows this older name of `min-replicas-to-write`.
     static let minReplicas: String = "min-slaves-to-write"
     private static let roleDirectives: [String] = [

@@ -24,6 +24,8 @@ package struct RolloutRunner {
         case action(RolloutAction)
         case waiting(String)
         case retrying(String)
+        /// The audit has noticed a loss of data.
+        case loss(String)
     }
 
     package enum Ending: Sendable, Equatable {
@@ -52,6 +54,7 @@ package struct RolloutRunner {
     private var savedProgress: RolloutProgress?
     /// The index of the last section of the plan whose title was reported.
     private var reportedSection: Int
+    private var reportedLossCount: Int = 0
     /// The time of the last sign of progress, from which the timeout runs.
     private var timeoutStart: Double
     private var lastOutdatedCount: Int = 0
@@ -141,13 +144,16 @@ package struct RolloutRunner {
         // The copy is dropped if the action is held back, because its progress records that action as begun.
         if case .perform(let action) = decision, let replacement = try decisionReplacing(action) { return replacement }
         // The audit changes with each observation, and a later run can catch up on it. While waiting, treat it as
-        // saved, so that the audit alone causes no write.
-        if case .wait = decision { savedProgress?.audit = updatedController.progress.audit }
+        // saved, so that the audit alone causes no write, unless it has noticed a loss.
+        let newLosses = (updatedController.progress.audit?.noticedLosses ?? []).dropFirst(reportedLossCount)
+        if case .wait = decision, newLosses.isEmpty { savedProgress?.audit = updatedController.progress.audit }
         let needsSaving = updatedController.progress != savedProgress
         if needsSaving { try driver.save(updatedController.progress) }
         controller = updatedController
         savedProgress = updatedController.progress
         if isNewStep { timeoutStart = driver.now }
+        for loss in newLosses { driver.report(.loss(loss)) }
+        reportedLossCount += newLosses.count
         reportNewSections()
         guard case .perform(let action) = decision, !driver.isInterrupted else { return decision }
         // Saving may have taken seconds, so check again that the action is safe.

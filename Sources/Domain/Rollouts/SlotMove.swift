@@ -44,6 +44,10 @@ package struct ShardContents: Sendable {
     package var migrationError: String?
     package var hasAtomicMigration: Bool = false
     package var keys: Int64 = 0
+    package var keysWithTTL: Int64 = 0
+    /// The keys in the RDB file that it has last loaded, expired ones included. Nil if INFO does not show them, or if
+    /// the server has an AOF.
+    package var loadedKeys: Int64?
     package var dataBytes: Int64 = 0
     /// Nil if it has no limit.
     package var maxmemory: Int64?
@@ -53,10 +57,18 @@ package struct ShardContents: Sendable {
     package var evictedKeys: Int64 = 0
     /// The calls of commands that can delete a key.
     package var removalCalls: Int64 = 0
+    /// The calls of commands that can overwrite a key with one that has a TTL.
+    package var overwriteCalls: Int64 = 0
+    /// The calls of FLUSHALL and FLUSHDB that have succeeded.
+    package var flushCalls: Int64 = 0
     /// The calls of CLUSTER FAILOVER.
     package var handoverCalls: Int64 = 0
+    /// The hash fields that have expired.
+    package var expiredFields: Int64 = 0
 
     package init() {}
+
+    var keysWithoutTTL: Int64 { max(0, keys - keysWithTTL) }
 }
 
 /// A batch of slots whose migration may have begun. It records the key counts of both shards beforehand, so that `loss`

@@ -94,6 +94,8 @@ extension RolloutProgress {
         if let reason = plan.oneWay, hasStartedNewPod || (hasBegunChange && cluster.hasStartedRollout) {
             return "a new server has started, and \(reason)"
         }
+        let missingSet = plan.change?.recreated.first { name in !cluster.workloads.contains { $0.name == name } }
+        if let missingSet { return "\(missingSet) is being created again" }
         let addedServers = plan.servers.filter(\.isNew).map(\.name)
         let originalShardCount = original.roles.values.count(where: \.isMaster)
         if var maxUsedMemory = plan.oldRoom {

@@ -10,7 +10,7 @@ import Wording
 /// the steps, asks for approval, takes the lock, carries out the steps, and prints a forecast for the result.
 package struct ApplySession {
     package enum Ending {
-        /// The result is verified, or a dry run has found nothing wrong.
+        /// All steps ran and no loss was found, or a dry run has found nothing wrong.
         case succeeded
         /// All steps ran, but data may be lost, or the forecast of the plan may not hold.
         case unverified
@@ -48,7 +48,7 @@ package struct ApplySession {
                 if request.isUndo {
                     show(["", "This cluster has no rollout on record to undo."])
                 } else {
-                    show(["", "This plan is applied already, and verified."])
+                    show(["", "This plan is applied already."])
                 }
                 return .succeeded
             }
@@ -138,11 +138,15 @@ package struct ApplySession {
         if ending == .finished, request.isUndo || request.isRecovery { try? driver.journal.write(nil) }
         driver.journal.unlock()
         let progress = runner.controller.progress
+        let stop = StopReport(plan: plan, progress: progress, driver: driver)
         switch ending {
         case .stopped(let reason):
-            let hint = runner.hasTimedOut ? "\nWAIT_SECONDS sets how long it waits without progress." : ""
-            return .failed("error: \(reason)\(hint)\n\(nextSteps(progress, driver))")
-        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver))")
+            var lines = ["error: \(reason)"]
+            if runner.hasTimedOut {
+                lines += stop.kubernetesWarnings + ["WAIT_SECONDS sets how long it waits without progress."]
+            }
+            return .failed((lines + stop.lines).joined(separator: "\n"))
+        case .interrupted: return .failed((["Interrupted."] + stop.lines).joined(separator: "\n"))
         case .finished: break
         }
         let report = ClosingReport(plan: plan, progress: progress, cluster: driver.lastObservation)
@@ -153,32 +157,10 @@ package struct ApplySession {
         if manualStepCount > 0 {
             show(["For \(Phrase.count(manualStepCount, "manual step")), this relies on your confirmation."])
         }
-        if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
+        if !request.isUndo { show([driver.claims?.warningAboutDirectories, plan.reminder].compactMap(\.self)) }
         if request.forecasts { showForecast(driver) }
         if !request.isUndo { show(driver.claims?.closingLines(driver.record?.objects.volumes, progress) ?? []) }
-        return report.isVerified ? .succeeded : .unverified
-    }
-
-    /// Tells the user how to continue a rollout that has stopped, and which temporary states remain until then.
-    private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
-        let cluster = driver.lastObservation
-        let pausedWorkloads = progress.isHolding ? progress.original.strategies.keys.sorted() : []
-        var lines = pausedWorkloads.map { "Until then, \($0) keeps updateStrategy OnDelete." }
-        if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
-        lines += Set(progress.barredReplicas.keys).union(progress.proofs?.barred ?? []).sorted().map {
-            "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
-        }
-        for shard in cluster.serversByShard where !shard.contains(where: { cluster[$0]?.status?.isInSync == true }) {
-            lines.append("The master \(shard[0]) has no replica in sync.")
-        }
-        if let claim = driver.claims?.claimInTransit {
-            lines.append("The claim \(claim) is being deleted, so its next pod starts empty. Its volume is retained.")
-        }
-        if progress.isMovingSlots { lines.append("Until then, a slot may be open, and clients may miss its keys.") }
-        if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
-        let canUndo = !request.isUndo && plan.irreversible == nil && !progress.hasStartedNewPod
-        let undo = canUndo ? ", or add --undo to go back" : ""
-        return (["Run the same command again to continue\(undo)."] + lines).joined(separator: "\n")
+        return report.hasDoubts ? .unverified : .succeeded
     }
 
     /// Prints a forecast for the live cluster. Subprocesses do the work: the kubectl plug-in on Kubernetes, and

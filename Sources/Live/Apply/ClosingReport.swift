@@ -7,11 +7,21 @@ struct ClosingReport {
     let progress: RolloutProgress
     let cluster: ObservedCluster
 
-    var isVerified: Bool { doubts.isEmpty }
+    /// Data may have been lost, or the plan's forecast may not hold. Keys that could not be compared are no doubt.
+    var hasDoubts: Bool { !doubts.isEmpty }
 
-    var lines: [String] {
-        let success = "The plan is \(progress.isUndoing ? "undone" : "applied"), and the result is verified."
-        return (isVerified ? [success] : doubts) + figures + comparisons + crowdedShards
+    var lines: [String] { (hasDoubts ? doubts : outcome) + figures + comparisons + crowdedShards }
+
+    private var outcome: [String] {
+        let done = "The plan is \(progress.isUndoing ? "undone" : "applied")"
+        guard !reasonsForUncheckedKeys.isEmpty else { return ["\(done), and the result is verified."] }
+        return ["\(done), with keys not checked:"] + reasonsForUncheckedKeys.map { "  - \($0)" }
+    }
+
+    private var reasonsForUncheckedKeys: [String] {
+        // A new cluster has no keys to lose.
+        guard plan.change?.isInstallation != true else { return [] }
+        return progress.audit?.reasonsForUncheckedKeys ?? ["an older version of Rehearse ran this rollout"]
     }
 
     private var doubts: [String] {
@@ -50,13 +60,16 @@ struct ClosingReport {
     }
 
     private var comparisons: [String] {
-        var lines: [String] = []
+        var compared = progress.audit?.comparisons ?? []
         if let count = progress.proofs?.compared.count, count > 0 {
-            lines.append(
-                "Compared:    settings, users, functions, modules, indexes and key counts of "
+            compared.append(
+                "the settings, users, functions, modules, indexes and key counts of "
                     + Phrase.count(count, "new server"))
         }
-        lines += (progress.proofs?.unchecked ?? []).map { "Not checked: \($0)" }
+        var lines = compared.enumerated().map { index, text in (index == 0 ? "Compared:    " : "             ") + text }
+        // Without doubts, the first lines have these reasons.
+        let keys = hasDoubts && plan.unverifiable == nil ? reasonsForUncheckedKeys.map { "keys, because \($0)" } : []
+        lines += (keys + (progress.proofs?.unchecked ?? [])).map { "Not checked: \($0)" }
         if let names = progress.accepted, !names.isEmpty {
             lines.append("Accepted:    \(names.joined(separator: ", "))")
         }

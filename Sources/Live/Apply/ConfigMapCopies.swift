@@ -11,6 +11,11 @@ struct ConfigMapCopies {
     private var originals: [String] { plan.pinnedConfigMaps }
     private var copies: [String] { originals.map { "\($0)-rehearse-old" } }
 
+    /// A workload as it is without the copies.
+    func unpinned(_ workload: Fragment) -> Fragment {
+        workload.renamingConfigMaps(Dictionary(zip(copies, originals)) { _, last in last })
+    }
+
     func pin() throws(CallFailure) {
         for (original, name) in zip(originals, copies) {
             guard let live = try client.get(ObjectName(resource: "configmap/\(original)")) else { continue }

@@ -159,7 +159,39 @@ final class HelmRelease {
 
     func preview() throws(CallFailure) -> [ObjectEdit] {
         guard try !hasChange() else { return [] }
-        return try edits(from: isInstallation ? nil : deployedManifest(), to: checkedRendering())
+        let rendered = try checkedRendering()
+        guard !isInstallation else { return try edits(from: nil, to: rendered) }
+        let deployed = try deployedManifest()
+        let renderedObjects = try objects(in: rendered)
+        let recreated = try checkedRecreations(as: renderedObjects).map(\.objectName.resource)
+        try ReleaseSizes(plan: plan, old: objects(in: deployed), new: renderedObjects, recreated: recreated)
+            .requirePlannedSizes()
+        return try edits(from: deployed, to: rendered)
+    }
+
+    /// The live StatefulSets that must be deleted for the upgrade. Throws if Helm would create one with a difference
+    /// that the plan's values and patches don't cause.
+    private func checkedRecreations(as rendered: [Fragment]) throws(CallFailure) -> [Fragment] {
+        let check = RecreationCheck(copies: ConfigMapCopies(plan: plan, client: client), accepted: request.accepted)
+        var liveSets: [Fragment] = []
+        var objectsWithoutPlan: [Fragment] = []
+        for set in rendered where plan.change?.recreated.contains(set.objectName.resource) == true {
+            guard let live = try client.get(set.objectName), live.needsRecreation(toBecome: set) else { continue }
+            if objectsWithoutPlan.isEmpty { objectsWithoutPlan = try objects(in: rendering(.withoutPlan)) }
+            let withoutPlan = objectsWithoutPlan.first { $0.objectName == set.objectName }
+            let edit = try SetRecreation(client: client, resource: set.objectName.resource).edit(from: live, to: set)
+            try check.require(edit, changesOnly: RecreationCheck.changedFields(from: withoutPlan, to: set))
+            liveSets.append(live)
+        }
+        return liveSets
+    }
+
+    /// Throws if going from one manifest to the other would remove a pod.
+    private func requireAllPods(from old: String, to new: String, recreating sets: [Fragment] = []) throws(CallFailure)
+    {
+        try ReleaseSizes(
+            plan: plan, old: objects(in: old), new: objects(in: new), recreated: sets.map(\.objectName.resource)
+        ).requireAllPods(client)
     }
 
     private func deployedManifest() throws(CallFailure) -> String {
@@ -240,15 +272,17 @@ final class HelmRelease {
     /// A chart that states its updateStrategy would end the hold, and so would a recreated StatefulSet. In those cases
     /// a post-renderer sets OnDelete.
     func upgrade() throws(CallFailure) {
-        let rendered = try objects(in: checkedRendering()).filter { plan.workloads.contains($0.objectName.resource) }
+        let manifest = try checkedRendering()
+        let rendered = try objects(in: manifest).filter { plan.workloads.contains($0.objectName.resource) }
         let recreated = plan.change?.recreated ?? []
         let endsHold = !recreated.isEmpty || rendered.contains { $0[at: ["spec", "updateStrategy"]] != nil }
         let holding = plan.steps.contains(.hold) && endsHold
-        if !isInstallation { try postRenderers().keepEarlier() }
-        for set in rendered where recreated.contains(set.objectName.resource) {
-            guard let live = try client.get(set.objectName), live.needsRecreation(toBecome: set) else { continue }
-            try SetRecreation(client: client, resource: set.objectName.resource).delete(live)
+        let setsToDelete = try checkedRecreations(as: rendered)
+        if !isInstallation {
+            try requireAllPods(from: deployedManifest(), to: manifest, recreating: setsToDelete)
+            try postRenderers().keepEarlier()
         }
+        for live in setsToDelete { try SetRecreation(client: client, resource: live.objectName.resource).delete(live) }
         if holding {
             try runUpgrade(["--description", revisionMark + Self.heldSuffix], .holding(plan.workloads))
         } else {
@@ -259,9 +293,11 @@ final class HelmRelease {
     /// Records the chart's own strategy in a second revision, so that a later rollback does not bring OnDelete back. It
     /// is left out if the chart renders another pod template each time, because that would restart the pods.
     func endHold() throws(CallFailure) {
-        guard try latest(skippingFailed: true)?.description == revisionMark + Self.heldSuffix,
-            try !edits(from: manifest(), to: rendering()).contains(where: \.changesTemplate)
-        else { return }
+        guard try latest(skippingFailed: true)?.description == revisionMark + Self.heldSuffix else { return }
+        let held = try manifest()
+        let released = try rendering()
+        guard try !edits(from: held, to: released).contains(where: \.changesTemplate) else { return }
+        try requireAllPods(from: held, to: released)
         try runUpgrade(["--no-hooks", "--description", revisionMark], .planned)
     }
 
@@ -332,6 +368,8 @@ final class HelmRelease {
 
     /// Call this only after the `reversals` are written and the pods are replaced, so that it restarts none.
     func rollBack(to revision: Int) throws(CallFailure) {
-        if try !isRolledBack(to: revision) { try helm(["rollback", name, "\(revision)", "--no-hooks"], isSlow: true) }
+        guard try !isRolledBack(to: revision) else { return }
+        try requireAllPods(from: manifest(), to: manifest(of: revision))
+        try helm(["rollback", name, "\(revision)", "--no-hooks"], isSlow: true)
     }
 }

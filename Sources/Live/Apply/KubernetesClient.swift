@@ -105,6 +105,14 @@ struct KubernetesClient: Sendable {
         return response["items"]?.items ?? [response]
     }
 
+    /// Like `objects`, but nil if the user lacks the permission.
+    func objectsIfAllowed(_ arguments: [String]) throws(CallFailure) -> [Fragment]? {
+        do { return try objects(arguments) } catch {
+            guard error.description.contains(/(?i)forbidden/) else { throw error }
+            return nil
+        }
+    }
+
     /// Nil only if the API server says that it does not exist.
     func get(_ name: ObjectName) throws(CallFailure) -> Fragment? {
         try objects(["get", name.resource, "--ignore-not-found"], in: name.namespace).first

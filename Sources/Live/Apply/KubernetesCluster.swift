@@ -153,7 +153,7 @@ final class KubernetesCluster: ServerConnection {
     private static func workload(_ object: Fragment) -> ObservedCluster.Workload {
         let strategy: Fragment = object[at: ["spec", "updateStrategy"]] ?? ["type": "RollingUpdate"]
         var workload = ObservedCluster.Workload(
-            name: object.objectName.resource, replicas: object.text("spec", "replicas").flatMap { Int($0) } ?? 1,
+            name: object.objectName.resource, replicas: object.replicas ?? 1,
             strategy: strategy.text("type") == "OnDelete" ? nil : strategy.json,
             isCurrent: object.text("metadata", "generation") == object.text("status", "observedGeneration"))
         workload.generation = object.text("metadata", "generation").flatMap { Int($0) } ?? 0

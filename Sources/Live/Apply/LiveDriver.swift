@@ -28,6 +28,8 @@ final class LiveDriver: RolloutDriver {
     private let request: ApplyRequest
     private let folder: PlanFolder
     private var log = ProgressLog()
+    /// Taken once the rollout has begun, at the first observation of a writable cluster.
+    private var sample: KeySample?
 
     init(_ folder: PlanFolder, _ request: ApplyRequest, _ prompts: Prompts) throws(CallFailure) {
         plan = folder.plan
@@ -75,7 +77,11 @@ final class LiveDriver: RolloutDriver {
     }
 
     func observe(_ names: [String], withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
-        try observe(names, withWorkers: withWorkers, volumes: record?.objects.volumes)
+        let cluster = try observe(names, withWorkers: withWorkers, volumes: record?.objects.volumes)
+        if sample == nil, let progress = record?.progress, !progress.isFinished, cluster.isWritable {
+            sample = KeySample(of: cluster, servers, isLate: progress.audit?.keysBefore != nil)
+        }
+        return cluster
     }
 
     /// Reads the cluster, and refreshes the cached pods and claims on which `perform` acts. It also sets
@@ -110,6 +116,7 @@ final class LiveDriver: RolloutDriver {
             let namesToPreserve = (record?.objects.runtimeOnly ?? []).filter { request.isUndo || $0.hasPrefix("user:") }
             return try inspector.compare(server, with: reference, keeping: namesToPreserve)
         case .bigKeys(let slots, let source, let target): return try bigKeys.inspect(slots, from: source, to: target)
+        case .sampledKeys: return try sample?.lookUp(in: lastObservation, servers) ?? Inspection.Result()
         case .foreignChanges:
             guard let expected = record?.objects.revision, let current = try currentRevision() else {
                 return Inspection.Result()
@@ -157,6 +164,7 @@ final class LiveDriver: RolloutDriver {
     }
 
     private func revertChange(_ backup: ObjectBackup) throws(CallFailure) {
+        if let volumes = backup.volumes { try claims?.reserveReleasedVolumes(volumes) }
         try required(objects).revert(backup, remember: remember)
         if let earlier = backup.volumes, let volumes = try claims?.afterUndo(earlier) {
             try remember { $0.volumes = volumes }
@@ -171,12 +179,21 @@ final class LiveDriver: RolloutDriver {
     {
         if condition == .inSync { try requireMaster(of: server) }
         if let claims, let volumes = backup.volumes, plan.replacesClaims {
+            if !volumes.isUndoing, claims.hasClaimToDelete(server, volumes) { try requireNewClaims(for: server) }
             if condition == .inSync { try remember { $0.volumes?.leftAsReplicas.insert(server) } }
             try claims.deleteOutdated(of: server, volumes)
             // The master may have failed while the claims were being deleted.
             if condition == .inSync { try requireMaster(of: server) }
         }
         try required(kubernetes).deletePod(of: server)
+    }
+
+    /// Repeats the preflight check for one server, because a quota or a volume may have been taken since.
+    private func requireNewClaims(for server: String) throws(CallFailure) {
+        let kubernetes = try required(kubernetes)
+        let result = try ClaimCheck.run(plan, kubernetes.client, written: kubernetes.workloads, servers: [server])
+        let objections = result.objections.filter { record?.progress.accepted?.contains($0.name) != true }
+        guard objections.isEmpty else { throw CallFailure(objections.claimMessage, isFinal: true) }
     }
 
     /// Throws unless the replica's master answers and owns slots. The replica's link is no proof, because it stays up
@@ -276,42 +293,6 @@ final class LiveDriver: RolloutDriver {
         case .finishRevert:
             if let volumes = backup.volumes { try claims?.restorePolicies(volumes) }
             try required(objects).finishRevert(backup)
-        }
-    }
-}
-
-/// Turns the events of a rollout into lines. Waits are frequent, so one is shown only after a silence.
-private struct ProgressLog {
-    private var firstEventTime: Double?
-    private var lastShown: (event: RolloutRunner.Event, time: Double)?
-
-    /// Nil if the event is not shown. `now` is in seconds.
-    mutating func line(for event: RolloutRunner.Event, at now: Double) -> String? {
-        let seconds = max(0, Int(now - (firstEventTime ?? now)))
-        // The elapsed time as m:ss, right-aligned in six columns.
-        let time = "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)"
-        let clock = String(repeating: " ", count: max(0, 6 - time.count)) + time
-        firstEventTime = firstEventTime ?? now
-        let silence = requiredSilence(before: event)
-        guard silence == 0 || now >= (lastShown?.time ?? 0) + silence else { return nil }
-        lastShown = (event, now)
-        switch event {
-        case .section(let number, let total, let title): return "[\(number)/\(total)] \(title)"
-        case .action(.tell(let text)): return "NOTE: \(text)"
-        case .action(.ask): return nil
-        case .action(let action): return "\(clock)  \(action.summary)"
-        case .waiting(let reason): return "\(clock)  waiting: \(reason)"
-        case .retrying(let reason): return "\(clock)  trying again: \(reason)"
-        }
-    }
-
-    /// The time since the last line after which this event is shown, s.
-    private func requiredSilence(before event: RolloutRunner.Event) -> Double {
-        let isRepeated = event == lastShown?.event
-        switch event {
-        case .section, .action: return 0
-        case .waiting: return isRepeated ? 60 : 10
-        case .retrying: return isRepeated ? 60 : 0
         }
     }
 }

@@ -58,6 +58,7 @@ struct PendingEdits {
     let change: ObjectChange
     /// The objects of the manifests.
     let objects: [Fragment]
+    let recreationCheck: RecreationCheck
 
     /// The workloads come last, so that a pod that restarts finds everything that it needs.
     func all() throws(CallFailure) -> [ObjectEdit] {
@@ -94,6 +95,7 @@ struct PendingEdits {
         let name = object.objectName
         let live = try client.get(name)
         if var edit = try recreating(live, as: object) {
+            if live != nil { try recreationCheck.require(edit, changesOnly: plannedFields(of: name.resource)) }
             if live?[at: ObjectEdit.lastApplied] != nil {
                 edit.new[at: ObjectEdit.lastApplied] = .string(manifest.json)
             }
@@ -119,6 +121,12 @@ struct PendingEdits {
             guard live == nil, error.description.contains("(NotFound)") else { throw error }
             return ObjectEdit(from: nil, to: object)
         }
+    }
+
+    /// An older plan lists no fields, and neither does that of a chart without a release. It may then change the
+    /// template and the immutable fields.
+    private func plannedFields(of resource: String) -> [String] {
+        change.changedFields?[resource] ?? AppliedForm.immutableFields + ["template"]
     }
 
     private func patching(_ patch: ObjectChange.Patch) throws(CallFailure) -> ObjectEdit? {
@@ -153,9 +161,10 @@ struct PendingEdits {
         let resource = object.objectName.resource
         guard change.recreated.contains(resource) else { return nil }
         guard let live else {
-            var withOnDelete = object
-            withOnDelete[at: ["spec", "updateStrategy"]] = ["type": "OnDelete"]
-            return ObjectEdit(from: nil, to: withOnDelete)
+            var held = object
+            held[at: ["spec", "updateStrategy"]] = ["type": "OnDelete"]
+            held[at: ["spec", "replicas"]] = .plain("\(folder.plan.finalSize(of: resource))")
+            return ObjectEdit(from: nil, to: held)
         }
         guard live.needsRecreation(toBecome: object) else { return nil }
         // A merge would keep the fields that only the live template has, and restart no pod.

@@ -20,6 +20,8 @@ final class ObjectWriter {
     let copies: ConfigMapCopies
     /// The programs that the new hooks and probes of the last preview run; nil if it has none.
     private(set) var neededPrograms: [String]?
+    /// The objects that the last preview found to be changed or new, as they would be written.
+    private(set) var previewedObjects: [Fragment] = []
     /// The user says that the objects of a new cluster exist already.
     private let isInstalled: Bool
 
@@ -40,7 +42,9 @@ final class ObjectWriter {
             if !request.isUndo { objects += try missing.renderedByUser() }
         }
         self.release = release
-        pending = PendingEdits(client: client, folder: folder, change: change, objects: objects)
+        pending = PendingEdits(
+            client: client, folder: folder, change: change, objects: objects,
+            recreationCheck: RecreationCheck(copies: copies, accepted: request.accepted))
     }
 
     // MARK: Before the first change
@@ -58,8 +62,8 @@ final class ObjectWriter {
         }
     }
 
-    /// Has the API server validate each change, and describes those that are left. It also sets `neededPrograms`.
-    /// Throws if the files would change images or restart pods against the plan's intent, or miss a planned restart.
+    /// Has the API server validate each change, and describes those that are left. It also sets `neededPrograms` and
+    /// `previewedObjects`. Throws if the files would do more than the plan intends, or miss a planned restart.
     ///
     /// - Parameter wasWritten: an earlier run has made the change, so another image is somebody else's doing.
     func preview(isResumed: Bool, hasOutdatedPods: Bool = false, wasWritten: Bool = false) throws(CallFailure)
@@ -97,6 +101,7 @@ final class ObjectWriter {
                     + "only removes fields, make the plan with the old manifests", isFinal: true)
         }
         neededPrograms = Self.programs(ofNewScriptsIn: helmEdits + edits)
+        previewedObjects = (helmEdits + edits).map(\.new)
         func line(_ edit: ObjectEdit) -> String {
             if edit.needsRecreation { return "delete \(edit.name.resource) and create it again; its pods keep running" }
             return "\(edit.old == nil ? "create" : "change") \(edit.name.resource)"

@@ -134,7 +134,7 @@ struct Preflight {
         start.warnings = driver.kubernetes?.claimWarnings() ?? []
         let running = cluster.servers.filter { $0.status != nil }.map(\.name)
         if plan.startsServers, asksServers { try checkRestarts(of: running, &start) }
-        for server in running { try driver.claims?.expand(of: server, isDryRun: true) }
+        try checkClaims(of: running, &start)
         try checkKeySizes(in: cluster, &start)
         // `preview`, above, has set `neededPrograms`.
         if let programs = driver.objects?.neededPrograms, let server = running.first {
@@ -150,8 +150,10 @@ struct Preflight {
     /// `runtimeOnly` in the record, which `repeated` must carry over.
     private func checkRestarts(of servers: [String], _ start: inout Start) throws(CallFailure) {
         let effects = try driver.inspector.restartEffects(on: servers)
-        try refuse(effects?.losses ?? []) {
-            $0.message(
+        try refuse(effects?.losses ?? []) { losses in
+            // A plan can't edit a file that has a password, so ask now for the lines that it would otherwise write.
+            let addsPassword = losses.contains { $0.line?.contains(">PASSWORD") == true }
+            return (addsPassword ? losses + (effects?.restoredByPlan ?? []) : losses).message(
                 "a new or restarted server would lack what CONFIG SET or ACL SETUSER gave the running ones",
                 remedy: "Deploy those lines first (a ConfigMap alone restarts no pod), and make the plan again.")
         }
@@ -164,6 +166,22 @@ struct Preflight {
                 "Settings and users that exist only at run time can't be ruled out beforehand. Each new server is "
                     + "compared with a running one.")
         }
+    }
+
+    /// Throws if a claim that the plan creates or enlarges can't be had. Call this after `preview`.
+    private func checkClaims(of running: [String], _ start: inout Start) throws(CallFailure) {
+        guard let client = driver.kubernetes?.client, plan.claims != nil || plan.change?.recreated.isEmpty == false
+        else {
+            return
+        }
+        try driver.claims?.requireExpandableVolumes()
+        let written = (driver.objects?.previewedObjects ?? []) + (driver.kubernetes?.workloads ?? [])
+        let result = try ClaimCheck.run(plan, client, written: written, servers: plan.servers.map(\.name))
+        try refuse(result.objections, message: \.claimMessage)
+        for server in running { try driver.claims?.expand(of: server, isDryRun: true) }
+        start.warnings += Set(result.unchecked).sorted().map { "Not checked: \($0)." }
+        start.warnings += [driver.claims?.warningAboutDirectories].compactMap(\.self)
+        if result.unchecked.isEmpty, plan.claims != nil { start.checks.append("claims") }
     }
 
     private func checkKeySizes(in cluster: ObservedCluster, _ start: inout Start) throws(CallFailure) {
@@ -255,11 +273,8 @@ struct Preflight {
     private func prepareUndo(_ start: inout Start, on cluster: ObservedCluster) throws(CallFailure) {
         let record = start.record
         if !start.isResumed, let objection = record.progress.objectionToUndo(plan, on: cluster) {
-            throw CallFailure(objection, isFinal: true)
-        }
-        let missingSet = plan.change?.recreated.first { name in !cluster.workloads.contains { $0.name == name } }
-        if !start.isResumed, let object = missingSet ?? driver.claims?.claimInTransit.map({ "the claim \($0)" }) {
-            throw CallFailure("\(object) is being replaced; run this without --undo until that is done")
+            let advice = record.progress.isFinished ? "" : "\nFinish this rollout first: run this without --undo."
+            throw CallFailure(objection + advice, isFinal: true)
         }
         if !start.isResumed { start.preparations = try suspensionOfSync() }
         start.record.progress.beginUndo()

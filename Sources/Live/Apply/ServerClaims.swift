@@ -31,6 +31,12 @@ final class ServerClaims {
     private let changes: [Change]
     /// From the last reading, by name.
     private var claims: [String: Fragment] = [:]
+    /// The kind of volume of each claim that is expanded, such as `nfs`. Nil before the first reading, and empty if the
+    /// user may not read volumes.
+    private var volumeKinds: [String: String]?
+
+    /// These volumes are directories. They have no size of their own, and no controller ever reports a new one.
+    private static let directoryKinds: Set<String> = ["nfs", "hostPath"]
 
     /// Nil if the plan changes no claim.
     init?(_ plan: RolloutPlan, _ client: KubernetesClient) {
@@ -49,6 +55,19 @@ final class ServerClaims {
         let liveClaims = try client.objects(
             ["get", "persistentvolumeclaims", "--ignore-not-found"] + changes.map(\.claim))
         claims = Dictionary(liveClaims.map { ($0.text("metadata", "name") ?? "", $0) }) { _, last in last }
+        if volumeKinds == nil { volumeKinds = try readVolumeKinds() }
+    }
+
+    private func readVolumeKinds() throws(CallFailure) -> [String: String] {
+        let expanded = changes.filter { if case .expand = $0.method { true } else { false } }.map(\.claim)
+        let names = expanded.compactMap(volume(of:))
+        guard !names.isEmpty,
+            let listed = try client.objectsIfAllowed(["get", "persistentvolumes", "--ignore-not-found"] + names)
+        else { return [:] }
+        let volumes = ClaimCheck.decode(listed).persistentVolumes
+        var kinds: [String: String] = [:]
+        for claim in expanded { kinds[claim] = volumes.first { $0.name == volume(of: claim) }?.driver }
+        return kinds
     }
 
     private func volume(of claim: String) -> String? { claims[claim]?.text("spec", "volumeName") }
@@ -86,9 +105,32 @@ final class ServerClaims {
         }
         if size("status", "capacity", "storage") >= bytes { return .ready }
         if size("spec", "resources", "requests", "storage") < bytes { return .tooSmall }
+        if Self.directoryKinds.contains(volumeKinds?[name] ?? "") { return .ready }
         let conditions = claims[name]?[at: ["status", "conditions"]]?.items ?? []
+        // Kubernetes 1.32 and later report a failure here. Older versions have only an event.
+        let failure = conditions.first { $0.text("type")?.hasSuffix("ResizeError") == true }?.text("message")
+        let status = claims[name]?.text("status", "allocatedResourceStatuses", "storage") ?? ""
+        let isFinal = status.hasSuffix("Infeasible") || status.hasSuffix("Failed")
+        if failure != nil || isFinal { return .failedToGrow(failure ?? status, isFinal: isFinal) }
         let awaitsKubelet = conditions.contains { $0.text("type") == "FileSystemResizePending" }
         return awaitsKubelet ? .growingFileSystem : .growingVolume
+    }
+
+    /// Throws for a volume that nothing would enlarge, although the plan relies on that.
+    func requireExpandableVolumes() throws(CallFailure) {
+        guard let claim = volumeKinds?.filter({ $0.value == "local" }).keys.min() else { return }
+        throw CallFailure(
+            "the claim \(claim) has a local volume, which Kubernetes can't expand; make the plan again from a dump "
+                + "with the PersistentVolumes, so that it replaces them", isFinal: true)
+    }
+
+    /// Nil unless the plan expands the claim of a directory.
+    var warningAboutDirectories: String? {
+        let kinds = Self.directoryKinds.intersection((volumeKinds ?? [:]).values)
+        guard !kinds.isEmpty else { return nil }
+        return
+            "WARNING: \(Phrase.list(kinds.sorted())) volumes have no size of their own, so only the claims' requests "
+            + "grow. Make sure that the disk behind them has room."
     }
 
     /// - Parameter isDryRun: the API server only checks the storage class, the quota and the permission.
@@ -124,6 +166,15 @@ final class ServerClaims {
             claims[$0]?.text("metadata", "uid")
         }
         return record
+    }
+
+    /// Whether `deleteOutdated` would begin to delete a claim of this server.
+    func hasClaimToDelete(_ server: String, _ record: VolumeRecord) -> Bool {
+        changes.contains { $0.server == server && isOutdated($0.claim, record) && !isTerminating($0.claim) }
+    }
+
+    private func isTerminating(_ claim: String) -> Bool {
+        claims[claim]?[at: ["metadata", "deletionTimestamp"]] != nil
     }
 
     /// Kubernetes removes the claims once the pod is gone, and the StatefulSet then creates new ones. Each volume gets
@@ -163,18 +214,24 @@ final class ServerClaims {
 
     /// A claim that is being deleted, or that has no successor yet.
     var claimInTransit: String? {
-        claimsToReplace.first { claims[$0] == nil || claims[$0]?[at: ["metadata", "deletionTimestamp"]] != nil }
+        claimsToReplace.first { claims[$0] == nil || isTerminating($0) }
+    }
+
+    /// Keeps the original volumes for the claims that have no successor, which the old templates are about to create.
+    func reserveReleasedVolumes(_ record: VolumeRecord) throws(CallFailure) {
+        for change in changes where claims[change.claim] == nil && record.leftAsReplicas.contains(change.server) {
+            if let original = record.original[change.claim] { try reserve(original.name) }
+        }
     }
 
     /// The record once the StatefulSets have the old templates again.
-    /// Claims that are not on their original volumes are outdated.
+    /// Claims that are not on their original volumes are outdated, and so are those whose deletion has begun.
     func afterUndo(_ earlier: VolumeRecord) throws(CallFailure) -> VolumeRecord {
         try read()
         var record = earlier
         record.isUndoing = true
-        record.outdated = claimsToReplace.filter { volume(of: $0) != record.original[$0]?.name }.compactMap {
-            claims[$0]?.text("metadata", "uid")
-        }
+        record.outdated = claimsToReplace.filter { volume(of: $0) != record.original[$0]?.name || isTerminating($0) }
+            .compactMap { claims[$0]?.text("metadata", "uid") }
         return record
     }
 

@@ -27,10 +27,11 @@ extension ServerConnection {
         of servers: [String], directives: [String], withMigrations: Bool = false
     ) -> [Result<ServerStatus, CallFailure>] {
         let migrations = withMigrations ? [["CLUSTER", "GETSLOTMIGRATIONS"]] : []
-        // The role comes last, so that it is as recent as it can be.
+        // The role comes last, so that it is as recent as it can be. One INFO has the keys and the commands of the same
+        // instant.
         let commands =
             directives.map { ["CONFIG", "GET", $0] } + migrations + [
-                ["INFO", "commandstats"], ["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"],
+                ["CLUSTER", "INFO"], ["INFO", "all"], ["CLUSTER", "NODES"],
             ]
         return zip(servers, send(commands, to: servers)).map { server, replies in
             Result { () throws(CallFailure) in
@@ -104,6 +105,10 @@ extension ServerStatus {
         self.init(id: myself.id, master: myself.master, slots: myself.slots, peers: peers)
         isClusterOK = state == "ok"
         self.offset = offset
+        // INFO shows the offset of the first byte after that history, or -1.
+        if let next = info["second_repl_offset"].flatMap({ Int64($0) }) {
+            previousHistory = next > 0 ? .ended(atOffset: next - 1) : .absent
+        }
         usedMemory = memory
         runID = info["run_id"] ?? ""
         let progressFields = [
@@ -118,7 +123,7 @@ extension ServerStatus {
         if let listedIP = IPAddress(myself.address.ip), !podAddresses.isEmpty {
             hasOldOwnAddress = !podAddresses.contains { IPAddress($0) == listedIP }
         }
-        // The replies to CLUSTER GETSLOTMIGRATIONS (if sent), INFO commandstats and CLUSTER INFO.
+        // The replies to CLUSTER GETSLOTMIGRATIONS (if sent) and CLUSTER INFO.
         let statisticsText = replies.dropFirst(directives.count).dropLast(2).joined(separator: "\n")
         contents = ShardContents(info: info, view: view, others: statisticsText)
         let fieldsOfCompleteAOF = [

@@ -97,6 +97,8 @@ final class ServerInspector {
     struct RestartEffects {
         /// The settings and users that the plan's restarts would lose.
         var losses: [Objection]
+        /// The settings that exist only at run time, and that the plan writes into the files or sets again.
+        var restoredByPlan: [Objection]
         /// The names of the settings and users that the running servers have, but their files lack.
         var runtimeOnly: [String]
         /// The new files only add what the servers run already, so the old ones are not worth keeping.
@@ -124,7 +126,7 @@ final class ServerInspector {
         }
         let isComplete = startup.users != nil && profiles.allSatisfy { $0.settings != nil && $0.users != nil }
         return RestartEffects(
-            losses: losses, runtimeOnly: changes.objections.map(\.name), filesOnlyCatchUp: filesOnlyCatchUp,
-            isComplete: isComplete)
+            losses: losses, restoredByPlan: changes.objections.filter { restoredByPlan.contains($0.name) },
+            runtimeOnly: changes.objections.map(\.name), filesOnlyCatchUp: filesOnlyCatchUp, isComplete: isComplete)
     }
 }

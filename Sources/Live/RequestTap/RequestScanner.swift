@@ -1,3 +1,5 @@
+import RESP
+
 /// Scans what a client sends, and finds each command's name and the slot of its key. A command is an array of bulk
 /// strings, or an inline command on one line. Validation is left to the server.
 struct RequestScanner {

@@ -54,6 +54,7 @@ package struct ChangeFolder {
             change.removals = Self.removals(in: objects, manifests)
         }
         change.recreated = study.recreated.keys.sorted().map { "statefulset/\($0)" }
+        if !change.recreated.isEmpty { change.changedFields = Self.changedFields(ofSetsIn: objects, manifests) }
         change.newTemplates = study.change.sets.filter { study.templates.contains($0.name) }.map(\.resource)
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
         // This comes after the manifests and the values, because the annotation's digest covers `files`.
@@ -80,6 +81,17 @@ package struct ChangeFolder {
             patches[object.key.reference] = patch.json
         }
         return patches
+    }
+
+    private static func changedFields(ofSetsIn objects: [ListedObject], _ manifests: PlannedChange) -> [String:
+        [String]]
+    {
+        var fields: [String: [String]] = [:]
+        for object in objects where object.key.kind == "StatefulSet" {
+            guard let old = manifests.oldVersion(of: object.key) else { continue }
+            fields[object.key.reference] = AppliedForm.changedFields(from: old["spec"], to: object.node["spec"])
+        }
+        return fields
     }
 
     /// Whether the plan applies this object. The effects of Jobs, other workloads and unknown kinds can't be

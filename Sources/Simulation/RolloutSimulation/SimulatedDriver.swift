@@ -180,7 +180,7 @@ package final class SimulatedDriver: RolloutDriver {
 
     package func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result {
         switch inspection {
-        case .bigKeys: return Inspection.Result()
+        case .bigKeys, .sampledKeys: return Inspection.Result()
         case .foreignChanges: return Inspection.Result(hasForeignChange ? plan.workloads.map { Objection($0, $0) } : [])
         case .equality(let server, let reference):
             let actual = try status(of: server).settings

@@ -5,11 +5,12 @@ import threading
 from functools import partial
 
 import contents
-from cluster import CONFIG, SET, TESTS
+from cluster import CONFIG, NOT_CHECKED, SET, TESTS, VERIFIED
 from control_plane import wait_until
+from losses import lost_keys
 from rejections import rejected_updates
+from volumes import failed_expansion, new_volumes, nfs_expansion, recreated_release, refused_claims
 
-VERIFIED = "the result is verified"
 ENV = "          env:\n"
 VARIABLE = "            - {name: COLOUR, value: red}\n"
 LIMIT = "          resources: {limits: {cpu: 500m}}\n"
@@ -25,7 +26,7 @@ def removed_fields(cluster):
     cluster.edit("fix/change.yaml", "7.2.11", "7.2.10")
     cluster.apply("--dry-run", "change.yaml was edited", status=1)
     cluster.edit("fix/change.yaml", "7.2.10", "7.2.11")
-    cluster.apply("", VERIFIED, "3000 before, 3000 after", "0 unplanned", "of 6 new servers")
+    cluster.apply("", VERIFIED, "3000 before, 3000 after", "0 unplanned", "of 6 new servers", "seen equal")
     assert sorted(cluster.pods.started) == list(range(6))
     cluster.expect_no_change(f"kubectl replace -f {SET}")
     cluster.edit("fix/rehearse.plan", "Verify the result", "Check")
@@ -154,64 +155,15 @@ def open_slot(cluster):
     source("CLUSTER", "SETSLOT", slot, "MIGRATING", target("CLUSTER", "MYID"))
     source("MIGRATE", cluster.pods.address(0), 6379, "", 0, 60000, "AUTH", cluster.password, "KEYS", *keys[15:])
     target.pipeline([["ASKING"], ["SET", keys[0], "old"], ["CONFIG", "SET", "proto-max-bulk-len", "1mb"]])
-    plan = json.loads((TESTS / "api/released/fix/rehearse.plan").read_text())
-    steps = [{"finishMigrations": {"server": "cache-0"}}, {"verify": {}}]
-    plan |= {"precondition": "none", "change": None, "sections": [{"title": "Close the slot", "steps": steps}]}
-    plan["kubernetes"]["namespace"] = cluster.name
-    cluster.run("mkdir fix")
-    cluster.write("fix/rehearse.plan", json.dumps(plan))
+    cluster.write_plan({"finishMigrations": {"server": "cache-0"}}, precondition="none")
     cluster.apply("", "{a}big", "proto-max-bulk-len", status=1)
     target("CONFIG", "SET", "proto-max-bulk-len", "512mb", "maxmemory", "1")
     cluster.apply("", "MIGRATE of slot", "OOM", status=1)
     assert slot in source.slots()
     target("CONFIG", "SET", "maxmemory", "0")
-    cluster.apply("", "will replace the others", VERIFIED)
+    cluster.apply("", "will replace the others", NOT_CHECKED, "sampled only after the rollout was interrupted")
     assert slot in target.slots()
     cluster.expect_same_contents()
-
-
-def new_volumes(cluster):
-    """At first the new volumes are taken, so the undo must give a replica its old one back."""
-    for kind in ("old", "new"):
-        for name in (f"{kind}-{number}" for number in range(6)):
-            spec = {"storageClassName": kind, "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"]}
-            spec |= {"csi": {"driver": "example.com", "volumeHandle": name}, "persistentVolumeReclaimPolicy": "Delete"}
-            metadata = {"name": name, "labels": {"kind": kind}}
-            cluster.pods.plane.call("POST", "persistentvolumes", {"metadata": metadata, "spec": spec})
-    cluster.pods.uses_volumes = True
-    cluster.edit(SET, "        accessModes:", "        storageClassName: old\n        accessModes:")
-    cluster.deploy()
-    original, node_id = cluster.spec(), cluster.server(0)("CLUSTER", "MYID")
-    cluster.edit(SET, "storageClassName: old", "storageClassName: new")
-    cluster.plan()
-    set_class = """kubectl patch $(kubectl get pv -l kind=new -o name) -p '{"spec": {"storageClassName": "%s"}}'"""
-    cluster.run(set_class % "taken")
-    cluster.run("WAIT_SECONDS=20 rehearse apply fix --yes", "cache-0 does not answer: its pod is Pending", status=1)
-    cluster.apply("--undo", VERIFIED)
-    assert cluster.spec() == original and cluster.server(0)("CLUSTER", "MYID") == node_id
-    assert "Retain" not in cluster.run("kubectl get pv")
-    cluster.run(set_class % "new")
-    cluster.apply("", VERIFIED, "3000 before, 3000 after", "patch pv old-")
-    volumes = cluster.run("kubectl get pv -l kind=old")
-    assert volumes.count("Retain") == volumes.count("Released") == 6
-    cluster.apply("--undo", "the old volumes lack later writes", status=1)
-    cluster.expect_no_change("kubectl apply -f manifests")
-    cluster.expect_same_contents()
-
-
-def recreated_release(cluster):
-    """An immutable field of a chart, there and back, without a restart."""
-    (cluster.programs / "helm").symlink_to(cluster.pods.plane.tools / "helm3/bin/helm")
-    cluster.edit("chart/templates/statefulset.yaml", "Parallel", "{{ .Values.policy }}")
-    cluster.write("old.yaml", "existingSecret: cache\npolicy: Parallel\n")
-    cluster.write("new.yaml", "existingSecret: cache\npolicy: OrderedReady\n")
-    cluster.deploy("helm install cache ./chart -f old.yaml")
-    cluster.plan("--chart ./chart old.yaml new.yaml")
-    cluster.apply("", "create it again", VERIFIED)
-    cluster.expect_no_change("helm upgrade cache ./chart -f new.yaml")
-    cluster.apply("--undo", VERIFIED)
-    cluster.expect_no_change("helm upgrade cache ./chart -f old.yaml")
-    assert cluster.spec()["podManagementPolicy"] == "Parallel" and not cluster.pods.started
 
 
 def refused_atomic_move(cluster):
@@ -257,7 +209,7 @@ def released(cluster):
     stopping.set()
     holder.join()
     renew(2**40)
-    cluster.apply("", "continues an earlier run", VERIFIED)
+    cluster.apply("", "continues an earlier run", NOT_CHECKED, "an older version")
     cluster.apply("--undo", VERIFIED)
     assert cluster.spec() == original
     cluster.expect_same_contents()
@@ -287,6 +239,10 @@ USUAL = {
     "new-shard": new_shard,
     "open-slot": open_slot,
     "recreated-release": recreated_release,
+    "refused-claims": refused_claims,
+    "failed-expansion": failed_expansion,
+    "nfs-expansion": nfs_expansion,
+    "lost-keys": lost_keys,
     "rejected-updates": partial(rejected_updates, 6),
 }
 ON_REQUEST = {

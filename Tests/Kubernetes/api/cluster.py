@@ -5,6 +5,8 @@ import json
 import secrets
 import shutil
 import subprocess
+import threading
+from collections.abc import Callable
 from pathlib import Path
 
 import contents
@@ -14,6 +16,8 @@ from pod_runner import PodRunner
 TESTS = Path(__file__).resolve().parents[1]
 SET = "manifests/statefulset.yaml"
 CONFIG = "manifests/config.yaml"
+VERIFIED = "the result is verified"
+NOT_CHECKED = "with keys not checked"
 
 
 class Cluster:
@@ -136,12 +140,40 @@ class Cluster:
 
     def plan(self, sides="old manifests"):
         self.write("nodes.txt", self.server(0)("CLUSTER", "NODES").decode())
-        kinds = "nodes,pods,statefulsets,services,configmaps" + (",pv,pvc" if self.pods.uses_volumes else "")
+        kinds = "nodes,pods,statefulsets,services,configmaps" + (",pv,pvc,sc" if self.pods.uses_volumes else "")
         self.run(f"rm -rf fix; kubectl get {kinds} -o yaml >state.yaml")
         self.run(f"rehearse diff {sides} --on state.yaml --on nodes.txt --runs 1 --quiet --patch fix")
 
     def apply(self, options="", *expected, status=0):
         return self.run(f"rehearse apply fix --yes --no-forecast {options}", *expected, status=status)
+
+    def write_plan(self, *steps: dict, precondition: str = "healthy") -> None:
+        """A plan that changes no object."""
+        plan = json.loads((TESTS / "api/released/fix/rehearse.plan").read_text())
+        section = {"title": "Steps of the test", "steps": [*steps, {"verify": {}}]}
+        plan |= {"precondition": precondition, "change": None, "sections": [section]}
+        plan["kubernetes"]["namespace"] = self.name
+        self.run("rm -rf fix; mkdir fix; kubectl delete configmap rehearse-apply-cache --ignore-not-found")
+        self.write("fix/rehearse.plan", json.dumps(plan))
+
+    def apply_around(self, action: Callable[[], object], *expected: str, status: int = 0) -> str:
+        """Runs a plan that has one manual step, and calls the function while apply waits there."""
+        self.run("rm -f waiting done")
+
+        def act() -> None:
+            wait_until((self.folder / "waiting").exists)
+            try:
+                action()
+            finally:
+                self.write("done", "")
+
+        actor = threading.Thread(target=act, daemon=True)
+        actor.start()
+        answer = "until [ -e done ] || [ -e status ]; do sleep 0.2; done; echo"
+        program = "rehearse apply fix --yes --no-forecast 2>&1; echo $? >status"
+        follow = """while read -r line; do echo "$line"; case $line in MANUAL*) touch waiting ;; esac; done"""
+        script = f"rm -f status; {{ {answer}; }} | {{ {program}; }} | {follow}; exit $(cat status)"
+        return self.run(script, *expected, status=status)
 
     def expect_no_password(self):
         records = self.pods.call("GET", "configmaps?labelSelector=app.kubernetes.io/managed-by%3Drehearse")

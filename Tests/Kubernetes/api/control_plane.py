@@ -78,7 +78,7 @@ class ControlPlane:
         self.launch(
             "kube-controller-manager",
             "--kubeconfig kubeconfig --leader-elect=false --secure-port 0 "
-            "--controllers statefulset,garbagecollector,persistentvolume-binder,pvc-protection",
+            "--controllers statefulset,garbagecollector,persistentvolume-binder,pvc-protection,resourcequota",
         )
         room = {"cpu": "16", "memory": "64Gi", "pods": "110"}
         for name in ("node0", "node1", "node2", "node3"):

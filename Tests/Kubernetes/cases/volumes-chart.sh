@@ -14,7 +14,7 @@ ask rehearse diff --chart ./chart old.yaml values.yaml --on state.yaml --on node
 begin_fault "the plan"
 kill_apply_after 'apply the changed objects' 2
 finish_stage "2Gi"
-check "the claims have grown" claims_have '.status.capacity.storage == "2Gi"'
+wait_until "the claims have grown" claims_have '.status.capacity.storage == "2Gi"'
 expect_no_restart helm upgrade cache ./chart -n shop -f values.yaml
 check "no pod was replaced" [ "$(count_replacements)" = 0 ]
 

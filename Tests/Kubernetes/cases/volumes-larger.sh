@@ -12,12 +12,12 @@ begin_fault "the plan"
 kill_apply_after 'apply the changed objects' 1
 finish_change "2Gi"
 expect_no_downtime
-check "the claims have grown" claims_have '.status.capacity.storage == "2Gi"'
+wait_until "the claims have grown" claims_have '.status.capacity.storage == "2Gi"'
 check "no pod was replaced" [ "$(count_replacements)" = 0 ]
 
 rm -r fix
 ask kubectl rehearse capacity -n shop --set demand.keys=20M --runs 2 --patch fix
 confirm_manual_steps 'provision for the servers'
 finish_stage "the sizes of capacity" repl-backlog-size client-output-buffer-limit
-check "the claims have grown again" claims_have '.status.capacity.storage != "2Gi"'
+wait_until "the claims have grown again" claims_have '.status.capacity.storage != "2Gi"'
 check "the template has grown" statefulset_has '.spec.volumeClaimTemplates[0].spec.resources.requests.storage != "2Gi"'

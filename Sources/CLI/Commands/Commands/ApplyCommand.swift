@@ -18,9 +18,9 @@ struct ApplyCommand: ParsableCommand {
             This is the only command that changes your cluster. It checks the cluster, shows the steps, and asks. \
             If it is interrupted, run it again.
 
-            The exit status is 0 if the result is verified, 1 if it refused or stopped, and 3 if all steps ran but \
-            data may be lost or the plan's forecast may not hold. A wait without progress ends after WAIT_SECONDS \
-            (600). See rehearse man apply.
+            The exit status is 0 if all steps ran and no loss was found, 1 if it refused or stopped, and 3 if all \
+            steps ran but data may be lost or the plan's forecast may not hold. The last lines say what was \
+            compared. A wait without progress ends after WAIT_SECONDS (600). See rehearse man apply.
             """)
 
     @Argument(help: ArgumentHelp("The folder that --patch has written.", valueName: "folder"), completion: .directory)

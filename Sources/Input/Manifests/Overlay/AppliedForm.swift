@@ -37,6 +37,21 @@ package enum AppliedForm {
         return !isSame("template", in: old["spec"], new["spec"])
     }
 
+    /// The paths of the fields that differ, in order. A list is one field, except that containers are compared field by
+    /// field, as in `template.spec.containers.image`.
+    package static func changedFields(from old: YAMLNode?, to new: YAMLNode?) -> [String] {
+        let keys = Set(((old?.entries ?? []) + (new?.entries ?? [])).map(\.key))
+        return keys.sorted().filter { !isSame($0, in: old, new) }.flatMap { key -> [String] in
+            var nested = changedFields(from: old?[key], to: new?[key])
+            if ["containers", "initContainers"].contains(key), let before = old?[key]?.elements,
+                let after = new?[key]?.elements, before.count == after.count
+            {
+                nested = Set(zip(before, after).flatMap { changedFields(from: $0, to: $1) }).sorted()
+            }
+            return nested.isEmpty ? [key] : nested.map { "\(key).\($0)" }
+        }
+    }
+
     /// Whether both have the same value under a key.
     package static func isSame(_ key: String, in one: YAMLNode?, _ other: YAMLNode?) -> Bool {
         // Charts put the checksum of a generated password on the pods. It differs in each rendering, while

@@ -144,6 +144,10 @@ private struct VolumePool {
 
     func canExpand(_ claim: PersistentVolumeClaim) -> Bool {
         guard let storage = listedClass(of: claim) else { return false }
+        // No controller enlarges the disk of a local volume, whatever its class says.
+        if bound.persistentVolumes.contains(where: { $0.name == claim.volumeName && $0.driver == "local" }) {
+            return false
+        }
         return storage["allowVolumeExpansion"]?.text == "true"
             && storage["provisioner"]?.text != "kubernetes.io/no-provisioner"
     }

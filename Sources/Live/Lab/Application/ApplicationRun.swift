@@ -1,5 +1,6 @@
 import Glibc
 import OperatingSystem
+import RESP
 import RedisClient
 import RequestTap
 
