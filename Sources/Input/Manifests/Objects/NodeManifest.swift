@@ -57,10 +57,9 @@ enum NodeManifest {
     }
 
     private static func kubeletVersion(_ fields: ManifestFields) -> String? {
-        // A missing or valid version is returned as it is. Only an invalid one gets past this guard.
-        guard let text = fields.text("kubeletVersion"), KubernetesRelease(text) == nil else {
-            return fields.text("kubeletVersion")
-        }
+        // The version is empty until the kubelet of a new Node has reported.
+        guard let text = fields.text("kubeletVersion"), !text.isEmpty else { return nil }
+        if KubernetesRelease(text) != nil { return text }
         fields.notes.log.error(
             at: fields.node["kubeletVersion"]?.location ?? fields.node.location,
             "the kubeletVersion \"\(YAMLNode.shortened(text))\"", "it is not a Kubernetes release",
