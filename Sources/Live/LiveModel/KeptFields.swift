@@ -21,7 +21,7 @@ enum KeptFields {
         case "NetworkPolicy": fields = ["spec": "podSelector policyTypes ingress egress"]
         case "PersistentVolumeClaim": fields = claim
         case "PersistentVolume": fields = volume
-        case "StorageClass": fields = "provisioner volumeBindingMode allowedTopologies" + ["parameters": parameters]
+        case "StorageClass": fields = storageClass
         case "Node": fields = node
         case "Namespace": fields = [:]
         default: return nil
@@ -136,6 +136,12 @@ enum KeptFields {
         ],
         "status": "phase",
     ]
+
+    /// The creation time decides between several default classes.
+    private static let storageClass: AllowList =
+        "provisioner volumeBindingMode allowedTopologies" + [
+            "parameters": parameters, "metadata": metadata + "creationTimestamp",
+        ]
 
     /// StorageClass parameters and CSI volume attributes. They may contain credentials, so only those that describe the
     /// protocol, the export and the replication are kept.

@@ -108,6 +108,23 @@ package struct ManifestSet {
         // The workloads of an operator exist only now, so they have yet to get the edits.
         let expanded = expansion.resources.isEmpty ? expansion.documents : edits.applied(to: expansion.documents)
         for document in expanded { add(document) }
+        keepNewestDefaultClass()
+    }
+
+    /// Of several default StorageClasses, Kubernetes uses the newest, and then the first by name
+    /// (pkg/volume/util/storageclass.go, GetDefaultClass).
+    private mutating func keepNewestDefaultClass() {
+        let defaults = objects.storageClasses.filter(\.isDefault).map { storage in
+            let node = sources.first { $0.kind == "StorageClass" && $0.name == storage.name }?.node
+            // These times are in UTC, so they sort as text. A class without one has yet to be created.
+            return (name: storage.name, created: node?["metadata"]?["creationTimestamp"]?.text ?? "9999")
+        }
+        let newest = defaults.min { one, other in
+            one.created == other.created ? one.name < other.name : one.created > other.created
+        }
+        for index in objects.storageClasses.indices {
+            objects.storageClasses[index].isDefault = objects.storageClasses[index].name == newest?.name
+        }
     }
 
     /// Adds a document: an object, or a list of objects as kubectl prints it.
