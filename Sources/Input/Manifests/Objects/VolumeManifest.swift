@@ -1,4 +1,4 @@
-import Kubernetes
+package import Kubernetes
 import SavedText
 
 /// Reads the manifests of PersistentVolumes, PersistentVolumeClaims and StorageClasses.
@@ -31,6 +31,8 @@ enum VolumeManifest {
         let status = object.child("status")
         volume.phase = status?.value("phase", PersistentVolume.Phase.self) ?? .available
         status?.finish()
+        // The claim of such a volume was deleted. A new claim may have its name, but never gets this volume.
+        if volume.isReleased { volume.claim?.name = "" }
         return volume
     }
 
@@ -132,4 +134,9 @@ enum VolumeManifest {
             return nil
         }
     }
+}
+
+extension PersistentVolume {
+    /// Its claim is gone, and no other can use it. A volume is Failed if it was released and could not be reclaimed.
+    package var isReleased: Bool { phase == .released || phase == .failed }
 }

@@ -1,4 +1,5 @@
 import Kubernetes
+import Manifests
 import PodAnalysis
 package import RedisCluster
 import RedisText
@@ -28,7 +29,7 @@ extension LoadedModel {
             let data = DataVolume(of: set, in: deployment, model.conf)
             guard let template = data.template else { return nil }
             let capacities = deployment.objects.persistentVolumes.filter { volume in
-                volume.capacityBytes >= template.requestBytes
+                !volume.isReleased && volume.capacityBytes >= template.requestBytes
                     && volume.storageClass == (template.storageClass ?? "")
                     && template.accessModes.allSatisfy(volume.accessModes.contains)
             }

@@ -107,7 +107,8 @@ enum ModelInterpretation {
         }
         lines += sets(of: deployment)
         if !objects.persistentVolumes.isEmpty {
-            let nfsServers = withoutDuplicates(objects.persistentVolumes.compactMap { $0.nfs?.server })
+            let usable = objects.persistentVolumes.filter { !$0.isReleased }
+            let nfsServers = withoutDuplicates(usable.compactMap { $0.nfs?.server })
             let nfsSuffix = nfsServers.isEmpty ? "" : ", NFS server \(nfsServers.joined(separator: ", "))"
             lines.append(ModelStatement("volumes", "\(objects.persistentVolumes.count) PersistentVolumes\(nfsSuffix)"))
         }

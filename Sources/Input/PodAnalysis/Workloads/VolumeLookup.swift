@@ -1,5 +1,6 @@
 import InputFields
 import Kubernetes
+import Manifests
 import SystemModel
 
 /// Finds the storage behind the volumes that a StatefulSet's template names. Each `name` is that of a pod's volume, or
@@ -26,23 +27,24 @@ struct VolumeLookup {
             ?? PersistentVolumeClaim(namespace: set.namespace, name: claim, requestBytes: 0, accessModes: [])
     }
 
-    /// The volumes that serve the claim or could serve it.
+    /// The volumes of the pods' claims. Unless every claim has one, the free volumes that could serve it count too.
     func persistentVolumes(_ name: String?) -> [PersistentVolume] {
         guard let claim = claim(name) else { return [] }
-        return objects.persistentVolumes.filter { volume in
+        var claimNames: Set<String> = [claim.name]
+        if set.volumeClaimTemplates.contains(where: { $0.name == name }) {
+            claimNames = Set((0..<set.replicas).map { set.claimName(template: claim, ordinal: $0) })
+        }
+        func isUsed(_ volume: PersistentVolume) -> Bool {
             if claim.volumeName == volume.name { return true }
-            if let boundClaim = volume.claim {
-                // Dynamically provisioned volumes have the class of their claim, and may have more access modes than it
-                // requests.
-                guard boundClaim.namespace == set.namespace else { return false }
-                // A StatefulSet names its claims TEMPLATE-STATEFULSET-ORDINAL.
-                if boundClaim.name == claim.name || boundClaim.name.hasPrefix("\(claim.name)-\(set.name)-") {
-                    return true
-                }
-            }
-            return volume.claim == nil && claim.accessModes.allSatisfy(volume.accessModes.contains)
+            guard let owner = volume.claim else { return false }
+            return owner.namespace == set.namespace && claimNames.contains(owner.name)
+        }
+        func couldServe(_ volume: PersistentVolume) -> Bool {
+            volume.claim == nil && !volume.isReleased && claim.accessModes.allSatisfy(volume.accessModes.contains)
                 && volume.storageClass == (claim.storageClass ?? "")
         }
+        let lacksVolumes = objects.persistentVolumes.count(where: isUsed) < claimNames.count
+        return objects.persistentVolumes.filter { isUsed($0) || (lacksVolumes && couldServe($0)) }
     }
 
     func storageClass(_ name: String?) -> StorageClass? {
