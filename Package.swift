@@ -223,7 +223,7 @@ let package = Package(
             "Findings",
             [
                 "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "Randomness",
-                "RedisCluster", "SavedText", "Scenarios", "Settings", "Survival", "SystemModel", "Wording",
+                "RedisCluster", "Runbook", "SavedText", "Scenarios", "Settings", "Survival", "SystemModel", "Wording",
             ]),
         // Lists the fields that differ between two versions of a cluster, and classifies each.
         module(
@@ -386,7 +386,7 @@ let package = Package(
                 "Assessment", "Capacity", "ClusterModel", "Dataset", "FieldChanges", "HelmCharts", "Indirection",
                 "InputFields", "Kubernetes", "Manifests", "ModelFile", "ModelSources", "PatchFolders", "Patching",
                 "Planning", "PodAnalysis", "RedisCluster", "Requests", "Results", "RolloutSimulation", "Rollouts",
-                "SavedText", "Survival", "SystemModel", "Wording",
+                "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The answer of each command: a function from a request to a result.
         module(
@@ -430,10 +430,10 @@ let package = Package(
             [
                 "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
                 "HelmCharts", "InputFields", "JSON", "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel",
-                "ModelFile", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "Recording", "RedisClient",
-                "RedisCluster", "RedisText", "Replay", "Reports", "Requests", "Results", "Runbook", "SafeChanges",
-                "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival", "SystemModel",
-                "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "ModelFile", "ModelSources", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "Recording",
+                "RedisClient", "RedisCluster", "RedisText", "Replay", "Reports", "Requests", "Results", "Runbook",
+                "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival",
+                "SystemModel", "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),

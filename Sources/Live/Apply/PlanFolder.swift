@@ -15,9 +15,11 @@ struct PlanFolder {
     let file: String
     /// The folder's absolute path.
     private let root: String
+    private let typedFolder: String
 
     init(_ folder: String, isRecovery: Bool) throws(Diagnostic) {
         root = URL(filePath: folder).standardizedFileURL.path
+        typedFolder = ["", ".", ".."].contains(folder.split(separator: "/").last ?? "") ? root : folder
         let name = isRecovery ? RolloutPlan.recoveryFileName : RolloutPlan.fileName
         file = "\(folder)\(folder.hasSuffix("/") ? "" : "/")\(name)"
         guard SourceFile.exists(file) else { throw Self.missingPlanError(in: folder, isRecovery: isRecovery) }
@@ -37,7 +39,7 @@ struct PlanFolder {
         } else if (try? SourceFile.read(launcher))?.text.contains("main() {") == true {
             // Older versions wrote the whole rollout as a shell script with a main function.
             why = "an older Rehearse wrote this folder"
-            instead = "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
+            instead = "write a new folder with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
         } else {
             why = "\(folder)/\(RolloutPlan.fileName) does not exist"
             instead = "write one: rehearse CLUSTER --patch FOLDER"
@@ -47,7 +49,7 @@ struct PlanFolder {
 
     private static func decode(_ bytes: [UInt8], file: String) throws(Diagnostic) -> RolloutPlan {
         func damage(_ why: String, at location: InputLocation = .start(of: file)) -> Diagnostic {
-            Diagnostic(at: location, "a damaged plan", why, instead: "write the folder again with --patch")
+            Diagnostic(at: location, "a damaged plan", why, instead: "write a new folder with --patch")
         }
         // Parse once just to locate syntax errors. The error's column counts bytes from the start of the file.
         do { _ = try JSONValue(parsing: bytes[...]) } catch {
@@ -103,6 +105,9 @@ struct PlanFolder {
             return Objection("file:\(file)", "\(file) was edited")
         }
     }
+
+    /// The option that writes another plan beside this one.
+    var nextPatchOption: String { "--patch \(Phrase.shellQuoted(PatchIndex.unusedFolder(after: typedFolder)))" }
 
     var name: String { URL(filePath: root).lastPathComponent }
 

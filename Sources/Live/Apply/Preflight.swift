@@ -34,7 +34,9 @@ struct Preflight {
         if driver.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
         if !request.isUndo {
             try refuse(folder.editedFiles) {
-                $0.message("the forecast was made with other files", remedy: "Restore them, or make a new plan.")
+                $0.message(
+                    "the forecast was made with other files",
+                    remedy: "Restore them, or make a new plan with \(folder.nextPatchOption).")
             }
         }
         try driver.kubernetes?.checkAccess()
@@ -58,7 +60,8 @@ struct Preflight {
             let editsExistingObjects = plan.change?.isInstallation == false
             if !editsExistingObjects { return try freshStart() }
             throw CallFailure(
-                "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan")
+                "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan with "
+                    + folder.nextPatchOption)
         }
         // A finished rollout is resumed only if its outcome is in doubt.
         let hasLosses = record.progress.audit?.losses.isEmpty == false
@@ -155,7 +158,8 @@ struct Preflight {
             let addsPassword = losses.contains { $0.line?.contains(">PASSWORD") == true }
             return (addsPassword ? losses + (effects?.restoredByPlan ?? []) : losses).message(
                 "a new or restarted server would lack what CONFIG SET or ACL SETUSER gave the running ones",
-                remedy: "Deploy those lines first (a ConfigMap alone restarts no pod), and make the plan again.")
+                remedy: "Deploy those lines first (a ConfigMap alone restarts no pod), and make the plan again with "
+                    + "\(folder.nextPatchOption).")
         }
         start.record.objects.skipsCopies = effects?.filesOnlyCatchUp
         start.record.objects.runtimeOnly = effects?.runtimeOnly

@@ -123,9 +123,13 @@ extension RolloutPlan {
         cost = simulated
         guard let simulated, refusal == nil else { return }
         if let failure = simulated.failure {
-            refusal = "in the simulation, this plan does not finish (\(failure)); remove that cause, and plan again"
+            refusal =
+                "in the simulation, this plan does not finish (\(failure)); remove that cause, and write a "
+                + "new folder with --patch"
         } else if simulated.losesKeys {
-            refusal = "in the simulation, this plan loses keys; give every master a replica first, and plan again"
+            refusal =
+                "in the simulation, this plan loses keys; give every master a replica first, and write a "
+                + "new folder with --patch"
         }
     }
 

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import FoundationEssentials
+import ModelSources
 import Wording
 
 /// `--patch`, for every command that proposes a change.
@@ -15,7 +16,9 @@ struct PatchOptions: ParsableArguments {
     func validate() throws {
         guard let folder else { return }
         if FileManager.default.fileExists(atPath: folder) {
-            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): already exists; choose a new folder")
+            let unused = Phrase.shellQuoted(PatchIndex.unusedFolder(after: folder))
+            throw ValidationError(
+                "--patch \(Phrase.shellQuoted(folder)): already exists; choose a new folder, such as --patch \(unused)")
         }
     }
 
