@@ -11,7 +11,7 @@ package struct RedisCLI: Sendable {
         case client
         /// A replica at the address that INFO replication lists. The caller passes its port.
         case replica
-        /// A command that makes servers meet.
+        /// A command that makes servers meet, or that uses the addresses in CLUSTER NODES.
         case bus
     }
 

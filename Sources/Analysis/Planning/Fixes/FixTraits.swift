@@ -112,7 +112,7 @@ extension Proposal.Kind {
     /// The commands that its hook, probe or steps run in the servers' containers.
     var commands: [String] {
         switch self {
-        case .handOver: ["role", "info", "cluster|failover"]
+        case .handOver: ["role", "info", "cluster|nodes", "cluster|failover"]
         case .dataBeforeNext: ["info", "cluster|nodes"]
         case .rejoin: ["info", "cluster|nodes", "cluster|myid", "cluster|meet", "cluster|replicate", "getent"]
         case .failback, .mastersElsewhere: Self.handoverCommands

@@ -203,7 +203,9 @@ package final class Planner: Sendable {
         choices.insert(.announceAddress)
         let exitsAtHandover = today.model.conf.failoverAtShutdown || candidate.recipe.kinds.contains(.shutdownFailover)
         if exitsAtHandover || today.state.kubernetes?.hasOutdatedHook == true { choices.insert(.handOver) }
-        if FailoverHook.mayChooseStoppingReplica(in: today.model) { choices.insert(.handOver) }
+        let missesReplicas =
+            FailoverHook.mayAskWrongAddress(in: today.model) && FailoverHook.isBehindProxy(in: today.model)
+        if missesReplicas || FailoverHook.mayChooseStoppingReplica(in: today.model) { choices.insert(.handOver) }
         let kinds = choices.subtracting(candidate.recipe.kinds).subtracting(goal.skipped)
         return pool.builder.sequence(candidate.recipe.adding(kinds)).fixes.filter { kinds.contains($0.kind) }
     }

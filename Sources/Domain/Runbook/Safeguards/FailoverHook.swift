@@ -18,11 +18,16 @@ package enum FailoverHook {
         case pausing
         /// It also skips replicas that are stopping. Only a shard with several replicas has that choice.
         case choosing
+        /// Like `pausing`, but it finds the replicas in CLUSTER NODES, and tries each.
+        case listing
+        /// Like `listing`, and it tries stopping replicas last.
+        case listingAndChoosing
 
-        init(for model: SystemModel) {
-            let hasChoice = (0..<model.shape.masters).contains { model.shape.replicas(of: $0).count > 1 }
-            self = hasChoice ? .choosing : .pausing
-        }
+        init(for model: SystemModel) { self = mostReplicas(in: model) > 1 ? .listingAndChoosing : .listing }
+
+        /// It takes a replica from INFO, which shows the source address of each replication link. That may be a
+        /// proxy's address, or that of a tool that only copies the data.
+        var asksFirstLink: Bool { rawValue < Self.listing.rawValue }
 
         /// Nil if the command does not run a known version of the hook.
         init?(of command: [String]) {
@@ -45,7 +50,20 @@ package enum FailoverHook {
 
     /// Whether the pods' hook could hand over to an old master that is about to stop, although another replica is left.
     package static func mayChooseStoppingReplica(in model: SystemModel) -> Bool {
-        commands(in: model).contains { Version(of: $0) == .pausing } && Version(for: model) == .choosing
+        let versions = commands(in: model).map(Version.init(of:))
+        return mostReplicas(in: model) > 1 && (versions.contains(.pausing) || versions.contains(.listing))
+    }
+
+    /// Whether the pods' hook is a version that may send CLUSTER FAILOVER to something other than a replica.
+    package static func mayAskWrongAddress(in model: SystemModel) -> Bool {
+        commands(in: model).contains { Version(of: $0)?.asksFirstLink == true }
+    }
+
+    /// Whether the servers' connections pass through the proxy of a service mesh.
+    package static func isBehindProxy(in model: SystemModel) -> Bool { FailbackMesh(model).hasProxy }
+
+    private static func mostReplicas(in model: SystemModel) -> Int {
+        (0..<model.shape.masters).map { model.shape.replicas(of: $0).count }.max() ?? 0
     }
 
     /// Whether the pods run the hook with a script other than the one that Rehearse writes for its version.
@@ -83,6 +101,14 @@ package enum FailoverHook {
         let saveSeconds = Int(min(model.shardLoad.saveSeconds, 1e6))
         let reserve = handoverSeconds + marginSeconds + saveSeconds
         return availableSeconds(in: model) - reserve
+    }
+
+    /// The conditions under which the hook works in full, as sentences.
+    package static func conditions(for model: SystemModel) -> [String] {
+        let proxy =
+            "The mesh's proxy must run until the hook ends: make it a native sidecar, or delay its exit by "
+            + "\(pause(for: model) + 5) s (terminationDrainDuration in Istio)."
+        return [shortfall(for: model), isBehindProxy(in: model) ? proxy : nil].compactMap(\.self)
     }
 
     /// A warning if the grace period makes the pause too short for the Java client Lettuce, which can take 10 s to
@@ -128,7 +154,7 @@ package enum FailoverHook {
     private static func script(_ version: Version, for model: SystemModel) -> HookScript {
         let cli = RedisCLI(model)
         var body: [String] = [cli.loginLine].compactMap(\.self)
-        if version == .choosing {
+        if version == .choosing || version == .listingAndChoosing {
             body += [
                 "# A cluster ignores this setting. It tells the other pods' hooks that this server is stopping.",
                 "\(cli.call("CONFIG SET slave-priority 0")) >/dev/null",
@@ -139,13 +165,10 @@ package enum FailoverHook {
             "[ \"$role\" != slave ] || exit 0",
             "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
         ]
-        body += choiceOfReplica(version, cli)
-        body += [
-            "[ -n \"$replica\" ] || fail 'no replica is in sync'",
-            "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
-            "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
-        ]
-        body += waitingLines(version, for: model)
+        body += version.asksFirstLink ? askingFirstLink(version, cli, model) : askingEachReplica(version, cli, model)
+        if version != .withoutPause, pause(for: model) > 0 {
+            body += ["# Clients learn of the new master from this server.", "sleep \(pause(for: model))"]
+        }
         let head: [String] = [
             "role() { \(cli.call("ROLE")) | head -n 1; }",
             "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",
@@ -153,6 +176,62 @@ package enum FailoverHook {
         ]
         let definition = head + body.map { "  \($0)" } + [")"]
         return HookScript(marker: version.marker, definition: definition, function: "hand_over")
+    }
+
+    /// Asks one replica after another, until one has taken over.
+    ///
+    /// CLUSTER NODES lists the TLS ports or the plain ones, depending on the version and on the caller's connection.
+    /// With the same kind of connection as the cluster bus, all versions agree.
+    private static func askingEachReplica(_ version: Version, _ cli: RedisCLI, _ model: SystemModel) -> [String] {
+        let setPeer = #"  peer=$(echo "$replica" | sed 's/\(.*\):/-h \1 -p /')"#
+        let info = cli.call("INFO replication", for: .bus, peer: "$peer")
+        var lines: [String] = [
+            "nodes=$(\(cli.call("CLUSTER NODES", for: .bus)))",
+            #"id=$(echo "$nodes" | grep ' myself,' | cut -d ' ' -f 1)"#,
+            #"replicas=$(echo "$nodes" | grep -E " slave(,nofailover)? $id " | cut -d ' ' -f 2 | cut -d @ -f 1)"#,
+        ]
+        var candidates = "$replicas"
+        if version == .listingAndChoosing {
+            candidates = "$staying $stopping"
+            lines += [
+                "staying=; stopping=", "for replica in $replicas; do", setPeer,
+                "  if \(info) | grep -q '^slave_priority:[1-9]'",
+                #"  then staying="$staying $replica"; else stopping="$stopping $replica"; fi"#, "done",
+            ]
+        }
+        let attempts = version == .listing ? 1 : max(2, mostReplicas(in: model))
+        let polls = max(5, maxPolls(for: model) / attempts)
+        return lines + [
+            "reason='no replica is in sync'", "for replica in \(candidates); do", setPeer,
+            "  \(info) | grep -q ^master_link_status:up || continue",
+            "  reply=$(\(cli.call("CLUSTER FAILOVER", for: .bus, peer: "$peer")))",
+            #"  reason="the replica answered: ${reply:-nothing}""#, #"  [ "$reply" = OK ] || continue"#,
+            "  reason='the replica did not take over'",
+            #"  for turn in $(seq \#(polls)); do [ "$(role)" != slave ] || break 2; sleep 0.1; done"#, "done",
+            #"[ "$(role)" = slave ] || fail "$reason""#,
+        ]
+    }
+
+    /// How often the hook looks at its role. One look takes 0.1 s plus the time that redis-cli needs, so about 7 fit
+    /// into a second. They leave 5 s of the grace period.
+    private static func maxPolls(for model: SystemModel) -> Int {
+        min(100, max(5, (availableSeconds(in: model) - 5) * 7))
+    }
+
+    // MARK: Earlier versions
+
+    /// The handover of versions 1 to 3. It is needed only to tell whether the user has edited such a script.
+    private static func askingFirstLink(_ version: Version, _ cli: RedisCLI, _ model: SystemModel) -> [String] {
+        let request: [String] =
+            choiceOfReplica(version, cli) + [
+                "[ -n \"$replica\" ] || fail 'no replica is in sync'",
+                "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
+                "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
+            ]
+        let loop = "for turn in $(seq \(maxPolls(for: model))); do [ \"$(role)\" != slave ] ||"
+        let failure = "fail 'the replica did not take over'"
+        guard version != .withoutPause else { return request + ["\(loop) exit 0; sleep 0.1; done", failure] }
+        return request + ["\(loop) break; sleep 0.1; done", "[ \"$(role)\" = slave ] || \(failure)"]
     }
 
     /// Sets `replica` to the options of redis-cli for a replica in sync. If all are stopping, it takes the first.
@@ -169,20 +248,6 @@ package enum FailoverHook {
             "done)",
             "replica=$(echo \"${staying:-$replicas}\" | head -n 1)",
         ]
-    }
-
-    /// Waits for the handover, and then for the clients.
-    private static func waitingLines(_ version: Version, for model: SystemModel) -> [String] {
-        // One iteration takes 0.1 s plus the time that redis-cli needs, so about 7 fit into a second. The loop leaves 5
-        // s of the grace period.
-        let maxPolls = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
-        let loop = "for turn in $(seq \(maxPolls)); do [ \"$(role)\" != slave ] ||"
-        let failure = "fail 'the replica did not take over'"
-        guard version != .withoutPause else { return ["\(loop) exit 0; sleep 0.1; done", failure] }
-        var lines: [String] = ["\(loop) break; sleep 0.1; done", "[ \"$(role)\" = slave ] || \(failure)"]
-        let pause = pause(for: model)
-        if pause > 0 { lines += ["# Clients learn of the new master from this server.", "sleep \(pause)"] }
-        return lines
     }
 }
 
