@@ -5,6 +5,7 @@ import Kubernetes
 import ModelFile
 import ModelSources
 import RedisCluster
+import Runbook
 import ScratchModels
 import SystemModel
 import Testing

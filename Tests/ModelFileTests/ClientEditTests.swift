@@ -47,6 +47,7 @@ struct ClientEditTests {
             (["port 1\nbind 10.0.0.1"], false), (["--bind", "$IP"], false),
         ])
     func binding(settings: [String], isSafe: Bool) {
-        #expect(((try? ServerCommandLine.requirePodNetwork(of: [:], settings: settings)) != nil) == isSafe)
+        let pods = ServerCommandLine.PodNetwork(family: nil, usesSecondAddress: false)
+        #expect(((try? ServerCommandLine.requirePodNetwork(of: [:], settings: settings, pods: pods)) != nil) == isSafe)
     }
 }

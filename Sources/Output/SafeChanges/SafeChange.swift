@@ -10,6 +10,7 @@ import Planning
 package import Results
 package import RolloutSimulation
 package import Rollouts
+import Runbook
 import Survival
 import SystemModel
 
@@ -86,7 +87,7 @@ package struct SafeChange {
             var plan = steps.plan(with: study.builder)
             if study.unknownVersion != nil { plan.changesVersion = true }
             plan.warnings =
-                warnings + Self.oldClaims(in: study.change)
+                warnings + Self.oldClaims(in: study.change) + Self.budgetWarning(study.change)
                 + study.fields.findings.filter { $0.severity == .note }.map { "WARNING: \($0.sentence); \($0.advice)." }
             return try SafeChange(plan, for: study, effort)
         }
@@ -127,6 +128,21 @@ package struct SafeChange {
         return [
             "Each pod restarts twice, so that none can start with the new ConfigMap before its turn. A ConfigMap with "
                 + "a new name needs only one restart."
+        ]
+    }
+
+    /// A warning if the PodDisruptionBudget blocks drains only afterwards, or is raised so that it does not.
+    private static func budgetWarning(_ change: ClusterChange) -> [String] {
+        guard let needed = WorkerBudget(for: change.after), let new = change.after.kubernetes?.soleBudget else {
+            return []
+        }
+        guard needed.isRaise else {
+            return new.rule == change.today.kubernetes?.soleBudget?.rule ? [] : [needed.caution]
+        }
+        guard change.today.podsTiedToWorkers == 0 else { return [] }
+        return [
+            "WARNING: drains will hang, because the pods can't leave their workers. Give the PodDisruptionBudget "
+                + "maxUnavailable \(needed.maxUnavailable)."
         ]
     }
 

@@ -1,6 +1,6 @@
 import Kubernetes
 import Manifests
-import ModelFile
+package import ModelFile
 import Runbook
 import SavedText
 import SystemModel
@@ -60,6 +60,21 @@ enum BudgetText {
     }
 }
 
+extension Setting {
+    /// The setting `pdb` that keeps drains from hanging, if other settings tie the pods to their workers.
+    package static func budget(after settings: [Setting], from today: LoadedModel, to changed: LoadedModel)
+        -> (setting: Setting, caution: String)?
+    {
+        guard today.model.podsTiedToWorkers == 0, today.model.kubernetes?.resource == nil,
+            !settings.contains(where: { $0.name.text == "pdb" }),
+            let budget = WorkerBudget(for: changed.model), budget.isRaise,
+            let word = Word.all.first(where: { $0.name == "pdb" }),
+            let setting = try? Setting(.word(word), "\(budget.maxUnavailable)", for: today)
+        else { return nil }
+        return (setting, budget.caution)
+    }
+}
+
 extension InputDraft {
     mutating func setAntiAffinity(_ rule: AntiAffinity) throws(SettingError) {
         let selector = try deployment(toChange: "the anti-affinity").serverSelector
@@ -87,10 +102,17 @@ extension InputDraft {
             throw SettingError(
                 "\(today.owner.displayName) owns the PodDisruptionBudget: edit it, and run rehearse diff")
         }
-        objects.removed.formUnion(today.disruptionBudgets.map(\.key))
-        unwritable = "a PodDisruptionBudget needs no rollout, and the step pdb writes the advised one"
         // The value `none` has no number, and only removes the existing PodDisruptionBudgets.
-        guard let maxUnavailable = Int(text.filter(\.isNumber)) else { return }
+        let limit = Int(text.filter(\.isNumber))
+        let noRollout = "a PodDisruptionBudget needs no rollout, and the step pdb writes the advised one"
+        if let limit, deployment.soleBudget != nil {
+            workloads.edits.append(.object(deployment.budgetManifest(maxUnavailable: limit)))
+            if names.count == 1 { unwritable = noRollout }
+            return
+        }
+        objects.removed.formUnion(today.disruptionBudgets.map(\.key))
+        unwritable = noRollout
+        guard let maxUnavailable = limit else { return }
         let name = today.disruptionBudgets.first?.key.name ?? deployment.roster.sets[0].name
         objects.added.append([
             "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",

@@ -1,4 +1,5 @@
 import Kubernetes
+import Runbook
 import SystemModel
 
 /// Changes the workers and zones of a deployment for `LayoutChange`, which then calls `place` to reschedule the pods.

@@ -2,8 +2,9 @@ import Kubernetes
 import Manifests
 import ModelFile
 import PodAnalysis
+import Runbook
 import SavedText
-package import SystemModel
+import SystemModel
 
 /// The kind of volume on which the servers keep their files.
 enum Storage: String, WordChoice {
@@ -123,12 +124,16 @@ extension InputDraft {
         let suitable = objects.storageClasses.filter { candidate in
             guard classNamesInInput.contains(candidate.name) else { return false }
             if candidate.provisions { return Storage(provisionedBy: candidate) == storage }
-            guard storage == .local, Set(names).isSubset(of: ["storage", "volume"]) else { return false }
+            guard Set(names).isSubset(of: ["storage", "volume", "pdb"]) else { return false }
             let neededBytes = today.dataVolumeBytes ?? 0
             let freeVolumes = objects.persistentVolumes.filter {
                 $0.storageClass == candidate.name && $0.claim == nil && $0.capacityBytes >= neededBytes
             }
             guard freeVolumes.count >= deployment.roster.count else { return false }
+            if storage == .nfs {
+                return freeVolumes.allSatisfy { $0.nfs != nil && $0.accessModes.contains(.readWriteOnce) }
+            }
+            guard storage == .local else { return false }
             return objects.nodes.allSatisfy { node in
                 let pods = (deployment.placement ?? []).count { $0 == node.name }
                 return freeVolumes.count { $0.isLocal(to: node) } >= pods
@@ -171,43 +176,11 @@ extension InputDraft {
     }
 }
 
-extension KubernetesDeployment {
-    /// The names of the claims that a pod gets from its StatefulSet.
-    func claimNames(of pod: Int) -> [String] {
-        roster.set(of: pod).claims(ordinal: roster.seats[pod].ordinal).map(\.name)
-    }
-
-    /// The volumes that are bound to the pods' claims, and the free ones of their class.
-    var volumesOfServers: [PersistentVolume] {
-        let claims = Set(roster.seats.indices.flatMap(claimNames))
-        let classes = Set(roster.sets.flatMap(\.volumeClaimTemplates).map { $0.storageClass ?? "" })
-        return objects.persistentVolumes.filter { volume in
-            guard let claim = volume.claim else { return classes.contains(volume.storageClass) }
-            return claim.namespace == roster.namespace && claims.contains(claim.name)
-        }
-    }
-}
-
 extension LoadedModel {
     fileprivate var claimsAndVolumes: [ListedObject] {
         guard let deployment = model.kubernetes else { return [] }
         let claims = Set(deployment.roster.seats.indices.flatMap(deployment.claimNames))
         return objects(ofKind: "PersistentVolumeClaim", named: claims)
             + objects(ofKind: "PersistentVolume", named: Set(deployment.volumesOfServers.map(\.name)))
-    }
-}
-
-extension SystemModel {
-    /// The number of pods whose volumes keep them from moving to any other worker.
-    package var podsTiedToWorkers: Int {
-        guard let deployment = kubernetes else { return 0 }
-        let objects = deployment.objects
-        let hasLocalVolumes = deployment.volumesOfServers.contains { objects.nodes.contains(where: $0.isLocal) }
-        let tiedSets = deployment.roster.sets.filter { set in
-            set.volumeClaimTemplates.contains {
-                hasLocalVolumes || VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node
-            }
-        }
-        return tiedSets.reduce(0) { $0 + $1.replicas }
     }
 }

@@ -48,5 +48,7 @@ package struct FindingChanges {
     }
 
     /// A PodDisruptionBudget is gone, or no longer protects the cluster.
-    package var losesPDB: Bool { added.contains { [.noBudget, .looseBudget].contains($0.rule) } }
+    package var losesPDB: Bool {
+        added.contains { [.noBudget, .looseBudget].contains($0.rule) && $0.severity != .note }
+    }
 }

@@ -1,9 +1,11 @@
 import InputFields
 import Kubernetes
+import Runbook
 import SystemModel
 
 extension ServerSet {
     /// PDBs that together allow the eviction of a whole shard, or of so many masters that no quorum is left.
+    /// It is only a note if drains can't finish with less.
     var looseBudget: [Finding] {
         let all = objects.podDisruptionBudgets.map { budget in
             (budget: budget, covered: deployment.roster.expected(under: budget, version: deployment.version))
@@ -20,6 +22,16 @@ extension ServerSet {
         let spareMasters = Quorum(of: model.shape.masters).tolerated
         let safe = max(1, min(replicas, spareMasters))
         guard allowed > safe else { return [] }
+        let names = covering.map { "poddisruptionbudget/\($0.budget.name)" }.joined(separator: ", ")
+        let needed = WorkerBudget(for: model)?.maxUnavailable ?? 1
+        if allowed <= needed {
+            return [
+                Finding(
+                    .looseBudget, .note, names,
+                    "\(allowed) pods may be evicted at once, as the drain of a worker with local volumes requires: "
+                        + WorkerBudget.risk, advice: WorkerBudget.precaution)
+            ]
+        }
         let lost =
             switch replicas {
             case 0: "several masters"
@@ -29,13 +41,12 @@ extension ServerSet {
         let isOne = covering.count == 1
         return [
             Finding(
-                .looseBudget, .warning,
-                covering.map { "poddisruptionbudget/\($0.budget.name)" }.joined(separator: ", "),
+                .looseBudget, .warning, names,
                 "\(isOne ? "it allows" : "together they allow") \(allowed) of \(model.shape.nodes) pods to be evicted "
                     + "at once: a drain may evict \(lost)",
                 advice: isOne
-                    ? "set maxUnavailable: 1, and remove minAvailable"
-                    : "replace them with one PodDisruptionBudget for all pods, with maxUnavailable: 1")
+                    ? "set maxUnavailable: \(needed), and remove minAvailable"
+                    : "replace them with one PodDisruptionBudget for all pods, with maxUnavailable: \(needed)")
         ]
     }
 }

@@ -2,7 +2,7 @@ import Assessment
 import Kubernetes
 import RedisCluster
 import Runbook
-import SystemModel
+package import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
@@ -15,20 +15,25 @@ extension Proposals {
         if FailoverHook.mayChooseStoppingReplica(in: model) {
             return hookUpdate(soThat: "it passes over a replica that is stopping")
         }
+        if FailoverHook.mayAskWrongAddress(in: model) {
+            return hookUpdate(soThat: "it finds the replicas behind a proxy or beside a backup tool")
+        }
         guard !deployment.handsOver else { return nil }
-        return Proposal(
-            kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model),
-            condition: FailoverHook.shortfall(for: model))
+        return hook(title: "Add a \(FailoverHook.summary)", conditions: FailoverHook.conditions(for: model))
     }
 
     private func hookUpdate(soThat purpose: String) -> Proposal {
         var title = "Update the preStop hook, so that \(purpose)"
-        var conditions: [String] = [FailoverHook.shortfall(for: model)].compactMap(\.self)
+        var conditions = FailoverHook.conditions(for: model)
         if FailoverHook.isEdited(in: model) {
             title += " (replaces your edits)"
             conditions.append("Your script differs from Rehearse's, so repeat your edits in the new one.")
         }
-        return Proposal(
+        return hook(title: title, conditions: conditions)
+    }
+
+    private func hook(title: String, conditions: [String]) -> Proposal {
+        Proposal(
             kind: .handOver, title: title, files: FailoverHook.change(for: model),
             condition: conditions.isEmpty ? nil : conditions.joined(separator: " "))
     }
@@ -75,23 +80,24 @@ extension Proposals {
         return Proposal(kind: .dataBeforeNext, title: "Add a \(SyncProbe.summary)", files: SyncProbe.change(for: model))
     }
 
+    /// One pod at a time, or one worker at a time if the pods can't leave their workers.
     var disruptionBudget: Proposal? {
-        guard let deployment = model.kubernetes, !deployment.hasPDB else { return nil }
-        let budget = deployment.oneAtATime
-        let object: Fragment = [
-            "apiVersion": .string(deployment.budgetVersion), "kind": "PodDisruptionBudget",
-            "metadata": ["name": .string(budget.name), "namespace": .string(budget.namespace)],
-            "spec": ["maxUnavailable": 1, "selector": (budget.selector ?? LabelSelector()).fragment],
-        ]
+        guard let deployment = model.kubernetes else { return nil }
+        let workerBudget = WorkerBudget(for: model)
+        let limit = workerBudget?.maxUnavailable ?? 1
+        var title = "Add a PodDisruptionBudget with maxUnavailable \(limit)"
+        if deployment.hasPDB {
+            // An operator would undo a change of its own PodDisruptionBudget.
+            guard workerBudget?.isRaise == true, deployment.resource == nil else { return nil }
+            title = "Raise the PodDisruptionBudget to maxUnavailable \(limit), so that drains finish"
+        }
         return Proposal(
-            kind: .disruptionBudget, title: "Add a PodDisruptionBudget with maxUnavailable 1",
-            files: FileChange([.object(object)]))
+            kind: .disruptionBudget, title: title,
+            files: FileChange([.object(deployment.budgetManifest(maxUnavailable: limit))]),
+            condition: workerBudget?.caution)
     }
 }
 
 extension KubernetesDeployment {
-    var hasOutdatedHook: Bool { stops.contains(where: \.hasOutdatedHook) }
-
-    /// Every master hands its role to a replica before it stops, by its own preStop hook.
-    var handsOver: Bool { stops.allSatisfy { $0.hook.contains { if case .failover = $0 { true } else { false } } } }
+    package var hasOutdatedHook: Bool { stops.contains(where: \.hasOutdatedHook) }
 }

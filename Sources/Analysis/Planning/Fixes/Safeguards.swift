@@ -35,7 +35,9 @@ package struct Safeguards {
         if hasWorkerPerPod {
             let term = PodAffinityTerm(labelSelector: selector, topologyKey: Self.hostnameKey)
             change.edits.append(.pod([.init("affinity", Proposals.required(term))]))
-            change.edits += proposals.disruptionBudget?.files.edits ?? []
+            if let deployment = model.kubernetes, !deployment.hasPDB {
+                change.edits.append(.object(deployment.budgetManifest(maxUnavailable: 1)))
+            }
         } else {
             change.edits.append(spread(over: Self.hostnameKey))
         }

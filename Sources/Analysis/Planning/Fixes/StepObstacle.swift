@@ -51,7 +51,7 @@ extension Proposals {
         case .handOver: return requiringKubernetes(.needless("the pods have a preStop hook that fails over already"))
         case .dataBeforeNext:
             return requiringKubernetes(.needless("the readiness probe waits for a replica's sync already"))
-        case .disruptionBudget: return requiringKubernetes(.needless("the pods have a PodDisruptionBudget already"))
+        case .disruptionBudget: return requiringKubernetes(obstacleToBudget)
         case .announceAddress:
             return requiringKubernetes(.needless("the input shows no server that keeps an old address"))
         case .rejoin: return requiringKubernetes(obstacleToRejoin)
@@ -137,6 +137,13 @@ extension Proposals {
         }
         guard model.engine.rules.handsOverAtShutdown else { return .impossible("it needs Valkey 9 or later; use hook") }
         return .impossible("the server is not stopped by SIGTERM; use hook")
+    }
+
+    private var obstacleToBudget: StepObstacle {
+        guard let budget = WorkerBudget(for: model), budget.isRaise else {
+            return .needless("the pods have a PodDisruptionBudget already")
+        }
+        return .impossible("the operator may own it; drains need maxUnavailable \(budget.maxUnavailable)")
     }
 
     private var obstacleToRejoin: StepObstacle {

@@ -1,5 +1,6 @@
 import Assessment
 import RedisCluster
+import Runbook
 import Studies
 import Survival
 import SystemModel
@@ -270,7 +271,7 @@ struct PlanSearch {
         // With worker-spread, pods that are evicted together sometimes cost minutes, which a few upgrades can miss.
         let layout = candidate.sequence.layout
         if kind == .disruptionBudget, candidate.recipe.kinds.contains(.hostnameSpread),
-            layout.servers.count > layout.usableWorkers.count
+            layout.servers.count > layout.usableWorkers.count, WorkerBudget(for: layout.model) == nil
         {
             return .finding("a drain can evict two masters, or a whole shard, at once")
         }

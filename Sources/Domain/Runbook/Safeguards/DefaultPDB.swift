@@ -19,4 +19,29 @@ extension KubernetesDeployment {
             selector: serverSelector,
             rule: .maxUnavailable(.count(1)))
     }
+
+    /// The PDB that covers the servers; nil if there are several or none, or if it leaves out some of them.
+    package var soleBudget: PodDisruptionBudget? {
+        let covering = objects.podDisruptionBudgets.filter { roster.expected(under: $0, version: version) > 0 }
+        guard covering.count == 1, roster.expected(under: covering[0], version: version) == roster.count else {
+            return nil
+        }
+        return covering[0]
+    }
+
+    /// The manifest of a PDB for all pods. It has the name and the selector of `soleBudget`, if there is one.
+    package func budgetManifest(maxUnavailable: Int) -> Fragment {
+        let budget = soleBudget ?? oneAtATime
+        let selector = budget.selector ?? LabelSelector()
+        return [
+            "apiVersion": .string(budgetVersion), "kind": "PodDisruptionBudget",
+            "metadata": ["name": .string(budget.name), "namespace": .string(budget.namespace)],
+            "spec": ["maxUnavailable": .plain("\(maxUnavailable)"), "selector": selector.fragment],
+        ]
+    }
+
+    /// Every master hands its role to a replica before it stops, by its own preStop hook.
+    package var handsOver: Bool {
+        stops.allSatisfy { $0.hook.contains { if case .failover = $0 { true } else { false } } }
+    }
 }

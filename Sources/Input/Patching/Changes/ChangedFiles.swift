@@ -81,26 +81,41 @@ package struct ChangedFiles: Sendable {
         .compactMap { $0.before[at: ["metadata", "name"]]?.text }
     }
 
-    /// A PodDisruptionBudget that a chart can't render for the servers alone is added like any other new object.
+    /// A PodDisruptionBudget that the chart's keys don't describe is treated like any other object.
     private func parts(of change: FileChange, _ rereader: ModelRereader?) -> [SettingChange] {
         let parts = SettingChange.all(in: change)
         guard case .chart(let chart) = owner, let budget = parts.first(where: { $0.setting == .budget }),
-            chart.known?.hookJob != nil || chartValues(for: budget, chart, rereader) == nil
+            !usesChartKeys(for: budget, chart, rereader)
         else { return parts }
         let edits = parts.filter(\.setting.addsObjects).flatMap(\.edits)
         return parts.filter { !$0.setting.addsObjects } + [SettingChange(setting: .objects, edits: edits)]
+    }
+
+    /// An existing PodDisruptionBudget changes through the keys only if they have created it. A new one is not left
+    /// to a chart that would also select the pods of its Job.
+    private func usesChartKeys(for budget: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?)
+        -> Bool
+    {
+        if let existing = (try? budget.applied(to: direct))?.updated.first {
+            // Without Helm to confirm the effect, only the chart's usual label tells it from one in extraDeploy.
+            let hasChartLabel = existing.before[at: ["metadata", "labels", "app.kubernetes.io/name"]] != nil
+            guard isOwnedByHelm(existing.node), hasChartLabel || rereader?.rendersChart == true else { return false }
+        } else if chart.known?.hookJob != nil {
+            return false
+        }
+        return chartValues(for: budget, chart, rereader) != nil
+    }
+
+    private func isOwnedByHelm(_ object: YAMLNode) -> Bool {
+        object["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
+            || object.location.file.flatMap { loaded.generatedText(at: $0) } != nil
     }
 
     /// Throws if Helm owns an object of the part: after `kubectl apply` of it, Helm 4 would refuse the next upgrade.
     private func requireUnowned(_ part: SettingChange) throws(UnsafeEdit) {
         let edited = try part.applied(to: direct)
         let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: location)) }
-        let owned = loaded.editable.listed.first { object in
-            let isOwnedByHelm =
-                object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
-                || object.node.location.file.flatMap { loaded.generatedText(at: $0) } != nil
-            return isOwnedByHelm && keys.contains(where: object.key.matches)
-        }
+        let owned = loaded.editable.listed.first { isOwnedByHelm($0.node) && keys.contains(where: $0.key.matches) }
         if let owned { throw UnsafeEdit("Helm owns \(owned.key.reference), so it must change in your values") }
     }
 

@@ -34,6 +34,8 @@ struct KeyTable: Sendable {
         /// The number of servers that are not masters.
         case replicaCount
         case replicasPerMaster
+        /// The limit of the PodDisruptionBudget.
+        case maxUnavailable
         /// The lines of redis.conf that the user has in this key, which the rendering shows between two markers.
         case configurationLines(after: String, until: String?, isMarkerOptional: Bool)
         /// The value, if this is the only directive that changes and nothing else sets it.
@@ -82,7 +84,7 @@ struct KeyTable: Sendable {
             .claims: [[Key("persistence.enabled", enabled)]], .directives: [[Key("\(product).configmap", lines)]],
             .budget: [
                 [
-                    Key("pdb.create", enabled), Key("pdb.maxUnavailable", .literal(1)),
+                    Key("pdb.create", enabled), Key("pdb.maxUnavailable", .maxUnavailable),
                     Key("pdb.minAvailable", .literal("")),
                 ]
             ],
@@ -110,7 +112,7 @@ struct KeyTable: Sendable {
             // The chart's default minAvailable: 1 would be rendered too, which Kubernetes rejects.
             .budget: [
                 [
-                    Key("pdb.enabled", enabled), Key("pdb.maxUnavailable", .literal(1)),
+                    Key("pdb.enabled", enabled), Key("pdb.maxUnavailable", .maxUnavailable),
                     Key("pdb.minAvailable", .literal(0)),
                 ]
             ],
@@ -130,7 +132,7 @@ struct KeyTable: Sendable {
         .replicas: [[Key("replicaCount", .podCount)], [Key("replicas", .podCount)]],
         .claims: [[Key("persistence.enabled", enabled)]],
         .budget: ["pdb.create", "pdb.enabled", "podDisruptionBudget.enabled"].map { key in
-            [Key(key, enabled), Key("\(key.prefix { $0 != "." }).maxUnavailable", .literal(1))]
+            [Key(key, enabled), Key("\(key.prefix { $0 != "." }).maxUnavailable", .maxUnavailable)]
         },
         .objects: [[Key("extraDeploy")], [Key("extraObjects")]],
     ])

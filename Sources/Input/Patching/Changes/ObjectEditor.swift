@@ -1,5 +1,7 @@
+import Kubernetes
 import Manifests
 import ModelFile
+import PodAnalysis
 import SavedText
 import SystemModel
 
@@ -33,9 +35,10 @@ struct ObjectEditor {
     }
 
     private let originals: EditableObjects
+    private let network: ServerCommandLine.PodNetwork
     private(set) var workloads: [Object]
     private(set) var configMaps: [Object]
-    /// Objects from an earlier plan, which this one updates.
+    /// Existing objects that take the place of new ones: the failback job, and a PodDisruptionBudget.
     private(set) var updated: [Object] = []
     private(set) var added: [Fragment] = []
     /// The text of the redis.conf beside the manifests.
@@ -45,6 +48,7 @@ struct ObjectEditor {
 
     init(_ loaded: LoadedModel) {
         originals = loaded.editable
+        network = .init(family: loaded.model.podAddressFamily, usesSecondAddress: loaded.model.usesSecondPodAddress)
         workloads = originals.workloads.map { Object($0.node) }
         configMaps = originals.configMaps.map(Object.init)
         configuration = loaded.modelFiles.first { $0.path == loaded.editable.configuration }?.text
@@ -106,7 +110,7 @@ struct ObjectEditor {
             try setHook("preStop", hook, in: &containers[index])
         case .announcePodAddress:
             let settings = configuringTexts.texts + [configuration].compactMap(\.self)
-            try ServerCommandLine.requirePodNetwork(of: object, settings: settings)
+            try ServerCommandLine.requirePodNetwork(of: object, settings: settings, pods: network)
             try ServerCommandLine.announcePodAddress(in: &containers[index])
         case .postStart(let hook): try setHook("postStart", hook, in: &containers[index])
         case .readiness(let script):
@@ -172,14 +176,28 @@ struct ObjectEditor {
         let key = ObjectKey(object.node(at: workloads[0].node.location))
         let exists = originals.listed.contains { key?.matches($0.key) == true && Fragment($0.node).contains(object) }
         guard !exists, !added.contains(object) else { return }
-        guard object["kind"]?.text == "CronJob",
-            let old = originals.listed.first(where: { key?.matches($0.key) == true })
+        guard let old = originals.listed.first(where: { key?.matches($0.key) == true }),
+            let paths = Self.fieldsToUpdate(in: old, from: object)
         else { return added.append(object) }
-        // Update only the containers of an existing CronJob, so that the user's schedule stays.
-        var job = Object(old.node)
-        let pod = ["spec", "jobTemplate"] + WorkloadPath.podSpec
-        for list in ["initContainers", "containers"] { job.after[at: pod + [list]] = object[at: pod + [list]] }
-        updated = [job]
+        var existing = Object(old.node)
+        for path in paths { existing.after[at: path] = object[at: path] }
+        updated.removeAll { $0.before == existing.before }
+        updated.append(existing)
+    }
+
+    /// The fields that an existing object takes from a new one of the same name; nil if it is replaced as a whole.
+    private static func fieldsToUpdate(in old: ListedObject, from new: Fragment) -> [[String]]? {
+        switch old.key.kind {
+        case "CronJob":
+            // The user's schedule stays.
+            return ["initContainers", "containers"].map { ["spec", "jobTemplate"] + WorkloadPath.podSpec + [$0] }
+        case "PodDisruptionBudget":
+            let selectors = [old.node, new.node(at: old.node.location)].map { object in
+                object["spec"]?["selector"].map { LabelSelector($0) }
+            }
+            return selectors[0] == selectors[1] ? [["spec", "maxUnavailable"], ["spec", "minAvailable"]] : nil
+        default: return nil
+        }
     }
 
     // MARK: Directives

@@ -1,31 +1,55 @@
 import Manifests
+import ModelFile
 import SystemModel
 
 /// Adds options to the command line of the server in a container.
 enum ServerCommandLine {
+    /// The facts about `status.podIP` that decide whether a server may announce it.
+    struct PodNetwork {
+        let family: AddressFamily?
+        let usesSecondAddress: Bool
+    }
+
     private static let option: String = "--cluster-announce-ip"
     private static let variable: String = "POD_IP"
 
     /// Programs that run their arguments.
     private static let wrappers: [String] = ["docker-entrypoint.sh", "tini", "dumb-init"]
 
-    /// A server that uses another interface must not announce the pod's IP.
+    /// The values of `bind` that stand for all addresses of one family (anet.c, anetV6Only).
+    private static let wildcards: [String: AddressFamily] = ["0.0.0.0": .ipv4, "*": .ipv4, "::": .ipv6, "::*": .ipv6]
+
+    /// A server that uses another interface or another address family must not announce the pod's IP.
     ///
     /// - Parameter settings: the texts that may set a directive, with an option before its value.
-    static func requirePodNetwork(of workload: Fragment, settings: [String]) throws(UnsafeEdit) {
+    static func requirePodNetwork(of workload: Fragment, settings: [String], pods: PodNetwork) throws(UnsafeEdit) {
         let template = workload[at: ["spec", "template"]]
         let hasOtherNetwork =
             template?[at: ["spec", "hostNetwork"]]?.text == "true"
             || template?[at: ["metadata", "annotations", "k8s.v1.cni.cncf.io/networks"]] != nil
-        // Captures the first address of each `bind` or `bind-source-addr`, as a directive or an option.
-        let bindings = settings.joined(separator: "\n").matches(
-            of: /(?:^|\n|--|["'])[ \t]*bind(?:-source-addr)?[\s"']+([^\s"']+)/)
-        let listensOnPodAddress = bindings.allSatisfy { match in
-            let (_, address) = match.output
-            return ["0.0.0.0", "*", "::"].contains(address) || address.contains(variable)
+        let otherAddress = UnsafeEdit("the server may use another address than the pod's IP")
+        if hasOtherNetwork { throw otherAddress }
+        if pods.usesSecondAddress, let family = pods.family {
+            throw UnsafeEdit("status.podIP is \(family.rawValue), and CLUSTER NODES has other addresses", isFinal: true)
         }
-        guard !hasOtherNetwork, listensOnPodAddress else {
-            throw UnsafeEdit("the server may use another address than the pod's IP")
+        for addresses in bindings(in: settings) where !addresses[0].contains(variable) {
+            guard wildcards[addresses[0]] != nil else { throw otherAddress }
+            let families = addresses.compactMap { wildcards[$0] }
+            // Nearly all clusters give pods an IPv4 address first.
+            if families.contains(pods.family ?? .ipv4) { continue }
+            guard let family = pods.family else { throw otherAddress }
+            throw UnsafeEdit("status.podIP is \(family.rawValue), on which the server does not listen", isFinal: true)
+        }
+    }
+
+    /// The addresses of each `bind` or `bind-source-addr`, as a directive or an option. Only the first may be other
+    /// than a wildcard. No list is empty.
+    private static func bindings(in settings: [String]) -> [[String]] {
+        let pattern = /(?:^|\n|--|["'])[ \t]*bind(?:-source-addr)?[\s"']+([^\s"']+(?:[\s"']+-?[0.:*]+)*)/
+        return settings.joined(separator: "\n").matches(of: pattern).map { match in
+            let words = match.output.1.split { $0.isWhitespace || $0 == "\"" || $0 == "'" }
+            // A leading minus marks an address as optional.
+            return words.map { String($0.trimmingPrefix("-")) }
         }
     }
 

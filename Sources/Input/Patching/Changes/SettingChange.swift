@@ -28,6 +28,12 @@ struct SettingChange {
         }
     }
 
+    /// The limit of the PodDisruptionBudget that it adds or changes.
+    private var maxUnavailable: Fragment? {
+        guard case .object(let budget)? = edits.first else { return nil }
+        return budget[at: ["spec", "maxUnavailable"]]
+    }
+
     /// For messages.
     var displayName: String {
         switch setting {
@@ -74,9 +80,9 @@ struct SettingChange {
             let specs = changed.editable.listed.filter { $0.key.kind == "PodDisruptionBudget" }.map { $0.node["spec"] }
             let hookJobLabels = HookJobReader.labels(ofJobsAmong: changed.editable.listed)
             let selectors = specs.compactMap { $0?["selector"] }.map { LabelSelector($0) }
-            // The PDB must cover the servers, select no pod of a Helm hook's Job, and allow one unavailable pod.
+            // The PDB must cover the servers, select no pod of a Helm hook's Job, and have the wanted limit.
             return deployment.hasPDB && !selectors.contains { hookJobLabels.contains(where: $0.matches) }
-                && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
+                && specs.contains { $0?["maxUnavailable"]?.text == maxUnavailable?.text && $0?["minAvailable"] == nil }
         default:
             // The change is present if making it again changes nothing.
             guard let editor = try? applied(to: ObjectEditor(changed)) else { return false }
@@ -121,7 +127,7 @@ struct SettingChange {
         let pods = podCount(editor)
         switch key.source {
         case .literal(let value): return value
-        case .whole where setting == .objects: return .list(editor.added)
+        case .whole where setting == .objects: return editor.added.isEmpty ? nil : .list(editor.added)
         // Nulls in the difference remove entries from the user's values, such as another handler of the hook.
         case .whole: return after.map { $0.withoutNulls.overlaid(with: MergePatch.difference(before, $0)) }
         case .difference: return after.map { MergePatch.difference(before, $0) }
@@ -143,6 +149,7 @@ struct SettingChange {
             var affinity = after?.withoutNulls
             affinity?[at: ["podAntiAffinity"]] = [:]
             return affinity
+        case .maxUnavailable: return maxUnavailable
         case .replicaCount: return .plain("\(pods - masters)")
         case .podCount: return editor.workloads.count == 1 ? .plain("\(pods)") : nil
         case .replicasPerMaster: return .plain("\(pods / max(1, masters) - 1)")

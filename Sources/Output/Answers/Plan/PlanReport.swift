@@ -7,6 +7,7 @@ import RedisCluster
 import Requests
 import Results
 import Rollouts
+import Runbook
 import Statistics
 import Studies
 import Survival
@@ -136,6 +137,11 @@ struct PlanReport {
             cautions.append("That depends on step \(safeRolesIndex + 1), which only rehearse apply carries out.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
+        cautions += plan.fixes.filter { $0.kind == .disruptionBudget }.compactMap(\.condition)
+        if FailoverHook.isBehindProxy(in: state.model) {
+            cautions.append("The service mesh is not simulated, so the events stay undecided.")
+            cautions += plan.fixes.filter { $0.kind == .handOver }.compactMap(\.condition)
+        }
         // `--goal` requires only that writes and keys survive, so a plan that meets it may still let roles drift.
         let eventsMeetingGoal = plan.events.filter {
             plan.goal.gated.contains($0.kind) && plan.goal.problem(of: $0) == nil
@@ -212,7 +218,7 @@ struct PlanReport {
         let after = plan.after.state
         switch deficit.kind {
         case .loseNFS where after.kubernetes == nil: return "Use redundant NFS or other storage."
-        case .loseNFS: return "See what-if storage=local --patch."
+        case .loseNFS: return "See what-if storage=local --patch move."
         case .storageStall: return "Only volumes that are not on NFS avoid that."
         case _ where after.kubernetes?.placement?.contains(nil) == true:
             return "A pod is Pending. Fix that first: rehearse check says how."
@@ -273,6 +279,8 @@ struct PlanReport {
                 "The image's start script resolves names only once, so a restart of all pods can fail if clients "
                     + "keep those names in a DNS cache. This hook keeps trying."
             case .announceAddress: "A restarted master gives clients its old address, unless it announces its pod's IP."
+            case .handOver where state.kubernetes?.handsOver == true && state.kubernetes?.hasOutdatedHook == false:
+                "\(fix.title)."
             case .handOver: "\(fix.title). Otherwise an old master stops at once, and clients wait on its address."
             case .failoverFirst: "\(fix.title). That saves a failover's downtime each time."
             case .anotherReplica: "A shard then keeps a replica while one of its servers is away."

@@ -24,7 +24,8 @@ struct MaintenanceReport {
         "Downtime is summed over all pods of an operation. A rolling restart ends when the last pod is Ready, and a "
             + "drain when the worker is empty.",
         "The hook is a preStop hook that runs CLUSTER FAILOVER first. The pdb is a PodDisruptionBudget that lets a "
-            + "drain evict one pod at a time. Neither has rows if the cluster has it already, or can't take it.",
+            + "drain evict one pod at a time (with local volumes, one worker's pods). Neither has rows if the cluster "
+            + "has it already, or can't take it.",
     ]
 
     private var drains: [Fault] { StandardFaults(loaded.model).occupied.map(Fault.drain) }
@@ -37,8 +38,10 @@ struct MaintenanceReport {
         if let sets = state.kubernetes?.roster.sets, sets.count > 1 { faults.append(.restartInTurn) }
         faults += drains
         if !SampleSize(state.model).isLarge { faults += state.faults(of: .upgradeWorkers) }
+        // A newer version of the hook changes no result.
+        let hasWorkingHook = state.kubernetes?.handsOver == true
         let combinations = faults.flatMap { fault in
-            var safeguardSets: [Set<Proposal.Kind>] = [[], [.handOver]]
+            var safeguardSets: [Set<Proposal.Kind>] = hasWorkingHook ? [[]] : [[], [.handOver]]
             if fault.kind.evictsPods { safeguardSets += safeguardSets.map { $0.union([.disruptionBudget]) } }
             return safeguardSets.compactMap { safeguards in
                 planner.assessment(with: safeguards).map { (fault, safeguards, $0) }

@@ -19,8 +19,8 @@ struct AlternativeCluster {
     /// The settings whose main effect may be on the latency of requests.
     private static let latencySettings: [String] = ["appendfsync", "nfs-latency", "traffic", "cpu"]
 
-    let settings: [Setting]
-    let draft: InputDraft
+    private(set) var settings: [Setting]
+    private(set) var draft: InputDraft
     /// The changed cluster, or today's if the changed input can't be read.
     private(set) var loaded: LoadedModel
     private(set) var description: DiffResult.Alternative
@@ -33,7 +33,7 @@ struct AlternativeCluster {
     private(set) var nextWords: [String]?
     /// True if the change also reassigns roles that are unsafe today. Part of its benefit then comes from those roles.
     private(set) var hasSaferRoles: Bool = false
-    private let input: ClusterInput
+    private var input: ClusterInput
 
     init(
         _ alternative: WhatIfQuestion.Alternative, of question: WhatIfQuestion, today: LoadedModel, input: ClusterInput
@@ -58,12 +58,24 @@ struct AlternativeCluster {
             description.obstacle = try obstacle(error.diagnostics[0], question)
             return
         }
+        try raiseBudget(of: today)
         addCaveats(comparedWith: today)
         findObstacle(question, today: today)
         hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
         if loaded.demand != nil, settings.contains(where: { Self.latencySettings.contains($0.name.text) }) {
             notes.append("The latency of requests is not compared. For that, run rehearse capacity with --set.")
         }
+    }
+
+    /// Makes a higher limit of the PodDisruptionBudget part of the change, if drains would otherwise begin to hang.
+    private mutating func raiseBudget(of today: LoadedModel) throws {
+        guard let (budget, caution) = Setting.budget(after: settings, from: today, to: loaded) else { return }
+        settings.append(budget)
+        draft = try InputDraft(settings, for: today)
+        input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: [budget.text]))
+        loaded = try input.read()
+        description.settings.append(.init(name: budget.label, before: budget.before, after: budget.after))
+        notes += ["The PodDisruptionBudget changes too, or drains would hang.", caution]
     }
 
     /// Records the settings that are not simulated, the workers that are only assumed, and new warnings about settings.

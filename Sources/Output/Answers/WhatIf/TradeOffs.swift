@@ -6,6 +6,7 @@ import Parallelism
 import Quantities
 import RedisCluster
 import Results
+import Runbook
 import Statistics
 import Studies
 import SystemModel

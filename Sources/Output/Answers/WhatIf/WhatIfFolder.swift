@@ -50,6 +50,8 @@ package enum WhatIfFolder {
             }
             let folder = try changeFolder(of: draft, vouched: vouched, options)
             cluster.plan = folder.cost
+            // The plan's summary repeats the risk of a raised PodDisruptionBudget.
+            cluster.notes?.removeAll { folder.cost.summary.contains($0) }
             return .change(folder)
         } catch let refusal as NoSafeWay {
             cluster.noPlan = refusal.reason
