@@ -3,6 +3,8 @@
 : "${statefulset:?}" "${selector:?}"
 
 apply_options=(--yes --no-forecast)
+# A case with several plans may change the folder that start_apply runs.
+plan_folder=fix
 
 # plan FILTER: prints a part of the plan, and fails if it is missing.
 plan() { jq -er "$1" fix/rehearse.plan; }
@@ -73,13 +75,13 @@ remember_start() {
 
 # start_apply OPTION...: starts the program in the background, with its output in apply.log.
 start_apply() {
-    step "rehearse apply fix $*"
+    step "rehearse apply $plan_folder $*"
     rm -f /run/lab/keyboard apply.log
     touch apply.log
     mkfifo /run/lab/keyboard
     exec {keyboard}<>/run/lab/keyboard
     # A shell's background jobs ignore SIGINT.
-    env --default-signal rehearse apply fix "$@" </run/lab/keyboard >apply.log 2>&1 &
+    env --default-signal rehearse apply "$plan_folder" "$@" </run/lab/keyboard >apply.log 2>&1 &
     apply_pid=$! lines_seen=0 last_output=$SECONDS
 }
 
