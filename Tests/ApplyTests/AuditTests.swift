@@ -86,11 +86,12 @@ struct AuditTests {
 
     @Test(
         "Keys that clients may have deleted are not checked, unless they are far too many",
-        arguments: [(50, 50, true), (30, 1, true), (400, 1, false)] as [(Int64, Int64, Bool)])
-    func deletions(keys: Int64, calls: Int64, isExplained: Bool) {
+        arguments: [(50, 50, 0, true), (400, 1, 1, true), (30, 1, 0, false)] as [(Int64, Int64, Int64, Bool)])
+    func deletions(keys: Int64, calls: Int64, batches: Int64, isExplained: Bool) {
         let found = outcome {
             $0.contents.keys -= keys
             $0.contents.removalCalls = calls
+            $0.contents.batchRemovalCalls = batches
         }
         #expect(found == (isExplained ? .notChecked : .lost))
     }
@@ -107,8 +108,44 @@ struct AuditTests {
     @Test("A shard with only short-lived keys is not checked")
     func shortLivedKeys() {
         let cache = cluster { $0.contents.keysWithTTL = 1000 }
-        #expect(outcome(audit(cache, cache, missing: nil)) == .notChecked)
-        #expect(outcome(audit(cache, cache)) == .verified)
+        let later = cluster {
+            $0.contents.keysWithTTL = 1000
+            $0.contents.expiredKeys = 5000
+        }
+        #expect(outcome(audit(cache, later, missing: nil)) == .notChecked)
+        #expect(outcome(audit(cache, later)) == .verified)
+    }
+
+    @Test("A key without a TTL does not vouch for the others", arguments: [true, false])
+    func incompleteSample(isLate: Bool) {
+        func sessions(_ count: Int64) -> ObservedCluster {
+            cluster {
+                $0.contents.keys = count + 1
+                $0.contents.keysWithTTL = count
+            }
+        }
+        var sample = KeySampleResult()
+        sample.isLate = isLate
+        sample.omission = isLate ? nil : "a did not answer"
+        for (count, expected) in [(600, Outcome.notChecked), (900, .verified)] as [(Int64, Outcome)] {
+            var found = audit(sessions(900), sessions(count))
+            found.keyAudit?.record(sample, in: sessions(count))
+            #expect(outcome(found) == expected)
+        }
+    }
+
+    @Test("Missing keys of the sample stand for many in a large shard")
+    func largeShard() {
+        let after = cluster { $0.contents.removalCalls = 1500 }
+        var found = audit(cluster(), after, missing: 500)
+        #expect(outcome(found) == .notChecked)
+        var sample = KeySampleResult()
+        sample.byMaster["a"] = KeySampleResult.Shard()
+        sample.byMaster["a"]?.lookedUp = 500
+        sample.byMaster["a"]?.missing = 500
+        sample.byMaster["a"]?.missingInShard = 1_000_000
+        found.keyAudit?.record(sample, in: after)
+        #expect(outcome(found) == .lost)
     }
 
     @Test("Evictions are a loss, unless the cache was full")
@@ -169,6 +206,12 @@ struct AuditTests {
         #expect(planned.losses.isEmpty && planned.comparisons.contains { $0.hasSuffix("1 of 1 seen equal") })
         #expect(audit(cluster { $0.offset = 701 }, equal).losses == ["r took over without the last writes of a"])
         #expect(outcome(audit(cluster(), afterFailover(oldMaster: .absent))) == .lost)
+        #expect(outcome(audit(cluster(), afterFailover(oldMaster: .ended(atOffset: 650)))) == .lost)
+        var byOthers = RolloutAudit()
+        for observed in [cluster(), afterFailover(oldMaster: .absent)] {
+            byOthers.record(observed, controlsRoles: false)
+        }
+        #expect(outcome(byOthers) == .notChecked)
         #expect(audit(cluster(), afterFailover(calls: 0, oldMaster: .absent)).failovers == ["r"])
     }
 

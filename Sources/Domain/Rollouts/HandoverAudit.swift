@@ -5,7 +5,6 @@
 package struct HandoverAudit: Sendable, Equatable, Codable {
     private struct Master: Sendable, Equatable, Codable {
         var name: String
-        var runID: String
         var offset: Int64
     }
 
@@ -13,7 +12,7 @@ package struct HandoverAudit: Sendable, Equatable, Codable {
     private struct Pending: Sendable, Equatable, Codable {
         var old: Master
         var successor: String
-        var successorOffset: Int64
+        var successorOffset: Int64?
         /// This rollout has requested it. Somebody else may have used FORCE or TAKEOVER, which wait for no offset.
         var isOwn: Bool
     }
@@ -29,28 +28,28 @@ package struct HandoverAudit: Sendable, Equatable, Codable {
     mutating func notePromotion(of successor: String, _ status: ServerStatus, isOwn: Bool) -> String? {
         guard let old = masters[status.slotSignature], old.name != successor else { return nil }
         count += 1
-        guard case .ended(let offset) = status.previousHistory else { return nil }
-        guard old.offset <= offset else { return "\(successor) took over without the last writes of \(old.name)" }
-        pending.removeAll { $0.old.name == old.name }
+        let offset: Int64? = if case .ended(let offset) = status.previousHistory { offset } else { nil }
+        if let offset, old.offset > offset { return "\(successor) took over without the last writes of \(old.name)" }
+        // Only the old master's latest history can be compared.
+        for index in pending.indices where pending[index].old.name == old.name { pending[index].successorOffset = nil }
         pending.append(Pending(old: old, successor: successor, successorOffset: offset, isOwn: isOwn))
         return nil
     }
 
-    /// Compares the offsets of the handovers that have ended. Returns the losses, as clauses.
+    /// Compares the offsets of the handovers that have ended. Returns the successors of those that somebody else
+    /// requested, and whose offsets were not seen equal.
     mutating func record(_ cluster: ObservedCluster) -> [String] {
-        var losses: [String] = []
+        var unproven: [String] = []
         var unfinished: [Pending] = []
         for handover in pending {
             guard let old = cluster[handover.old.name]?.status, old.isInSync else {
                 unfinished.append(handover)
                 continue
             }
-            if old.previousHistory == .ended(atOffset: handover.successorOffset) {
+            if let offset = handover.successorOffset, old.previousHistory == .ended(atOffset: offset) {
                 equalCount += 1
-            } else if old.previousHistory == .absent, old.runID == handover.old.runID, !handover.isOwn {
-                losses.append(
-                    "\(handover.successor) took over outside the plan, and may lack the last writes of "
-                        + "\(handover.old.name), which needed a full resync")
+            } else if !handover.isOwn {
+                unproven.append(handover.successor)
             }
         }
         pending = unfinished
@@ -60,8 +59,8 @@ package struct HandoverAudit: Sendable, Equatable, Codable {
         masters = masters.filter { !names.contains($0.value.name) }
         for shard in owners {
             let status = shard.status
-            masters[status.slotSignature] = Master(name: shard.master, runID: status.runID, offset: status.offset)
+            masters[status.slotSignature] = Master(name: shard.master, offset: status.offset)
         }
-        return losses
+        return unproven
     }
 }

@@ -10,6 +10,8 @@ package struct KeyAudit: Sendable, Equatable, Codable {
     struct Activity: Sendable, Equatable, Codable {
         /// The calls of commands that can delete a key.
         var deletions: Int64 = 0
+        /// Those of `deletions` that can name many keys.
+        var batchDeletions: Int64 = 0
         /// The calls of commands that can overwrite a key with one that has a TTL.
         var overwrites: Int64 = 0
         var expiredKeys: Int64 = 0
@@ -19,6 +21,7 @@ package struct KeyAudit: Sendable, Equatable, Codable {
 
         mutating func add(_ other: Activity) {
             deletions += other.deletions
+            batchDeletions += other.batchDeletions
             overwrites += other.overwrites
             expiredKeys += other.expiredKeys
             expiredFields += other.expiredFields
@@ -30,8 +33,8 @@ package struct KeyAudit: Sendable, Equatable, Codable {
     private struct Tally: Sendable, Equatable, Codable {
         /// Such as "the shard of cache-0".
         var subject: String
-        var hadKeys: Bool
         var withoutTTLBefore: Int64
+        var withTTLBefore: Int64
         var withoutTTLAfter: Int64 = 0
         var withTTLAfter: Int64 = 0
         var activity = Activity()
@@ -39,7 +42,7 @@ package struct KeyAudit: Sendable, Equatable, Codable {
 
         init(_ subject: String, _ masters: [ShardContents]) {
             self.subject = subject
-            hadKeys = masters.contains { $0.keys > 0 }
+            withTTLBefore = masters.reduce(0) { $0 + $1.keysWithTTL }
             withoutTTLBefore = masters.reduce(0) { $0 + $1.keysWithoutTTL }
         }
 
@@ -55,6 +58,9 @@ package struct KeyAudit: Sendable, Equatable, Codable {
         case lost(String), notChecked(String)
     }
 
+    /// INFO does not show how many keys a DEL has named, so each may explain this many.
+    private static let keysPerBatch: Double = 1000
+
     /// By `ServerStatus.slotSignature`.
     private var shards: [String: Tally] = [:]
     private var total: Tally
@@ -64,6 +70,8 @@ package struct KeyAudit: Sendable, Equatable, Codable {
     private let hadOpenSlot: Bool
     /// The sample was taken by a run that resumed the rollout.
     private var isSampleLate: Bool = false
+    /// See `KeySampleResult.omission`.
+    private var sampleOmission: String?
 
     /// - Parameter cluster: it must be writable, so that each slot has exactly one master.
     init(_ cluster: ObservedCluster) {
@@ -83,7 +91,8 @@ package struct KeyAudit: Sendable, Equatable, Codable {
             return [
                 tally.withoutTTLBefore, tally.withoutTTLAfter, tally.withTTLAfter, tally.sample.lookedUp,
                 tally.sample.missing, activity.deletions, activity.overwrites, activity.expiredKeys,
-                activity.expiredFields, activity.evictedKeys,
+                activity.expiredFields, activity.evictedKeys, activity.batchDeletions, tally.withTTLBefore,
+                tally.sample.missingInShard,
             ]
         }
     }
@@ -109,12 +118,14 @@ package struct KeyAudit: Sendable, Equatable, Codable {
 
     mutating func record(_ sample: KeySampleResult, in cluster: ObservedCluster) {
         isSampleLate = sample.isLate
+        sampleOmission = sample.omission
         total.sample = KeySampleResult.Shard()
         for shard in cluster.shards {
             let part = sample.byMaster[shard.master] ?? KeySampleResult.Shard()
             shards[shard.status.slotSignature]?.sample = part
             total.sample.lookedUp += part.lookedUp
             total.sample.missing += part.missing
+            total.sample.missingInShard += part.missingInShard
         }
     }
 
@@ -124,7 +135,11 @@ package struct KeyAudit: Sendable, Equatable, Codable {
     var losses: [String] { findings.compactMap { if case .lost(let clause) = $0 { clause } else { nil } } }
 
     /// The reasons why some keys can be neither confirmed nor called lost, as clauses.
-    var gaps: [String] { findings.compactMap { if case .notChecked(let clause) = $0 { clause } else { nil } } }
+    var gaps: [String] {
+        findings.reduce(into: []) { clauses, finding in
+            if case .notChecked(let clause) = finding, !clauses.contains(clause) { clauses.append(clause) }
+        }
+    }
 
     /// The comparisons that were made, as noun phrases with their figures.
     var comparisons: [String] {
@@ -161,25 +176,29 @@ package struct KeyAudit: Sendable, Equatable, Codable {
             }
             return .notChecked("\(clause), which \(causes) may explain")
         }
+        // The counts suffice if those of the keys with a TTL add up exactly. Otherwise new ones may hide a loss.
+        let addsUp = tally.withTTLBefore == 0 || tally.withTTLAfter + tally.activity.expiredKeys == tally.withTTLBefore
+        if addsUp, !hadOpenSlot { return .kept }
+        if isSampleLate { return .notChecked("\(tally.subject) was sampled only after the rollout was interrupted") }
+        if let sampleOmission { return .notChecked("the sample of keys is incomplete, because \(sampleOmission)") }
         let hasCount = !hadOpenSlot && tally.withoutTTLBefore > 0
-        let hasSample = tally.sample.lookedUp > 0
-        if !tally.hadKeys || hasCount || (hasSample && !isSampleLate) { return .kept }
-        if hasSample { return .notChecked("\(tally.subject) was sampled only after the rollout was interrupted") }
+        if hasCount || tally.sample.lookedUp > 0 || tally.withoutTTLBefore + tally.withTTLBefore == 0 { return .kept }
         return .notChecked("no key of \(tally.subject) could be followed from the start to the end")
     }
 
-    /// Whether more keys are gone than the activity explains, at one key for each event.
+    /// Whether more keys are gone than the activity explains.
     private static func exceedsActivity(drop: Int64, in tally: Tally) -> Bool {
-        func isLargePart(_ part: Int64, of whole: Int64) -> Bool { part >= 50 && part >= whole / 10 }
         let activity = tally.activity
-        let removed = activity.deletions + activity.expiredFields + activity.evictedKeys
-        let givenTTL = min(activity.overwrites, tally.withTTLAfter + activity.expiredKeys)
-        // One command may delete several keys, so after any deletion a small difference proves nothing.
-        let hasDeletions = activity.deletions > 0
-        if drop > removed + givenTTL, !hasDeletions || isLargePart(drop, of: tally.withoutTTLBefore) { return true }
-        // An overwritten key is still found until it expires. That may happen to a few, but not to a large part.
-        if isLargePart(tally.sample.missing, of: tally.sample.lookedUp) { return tally.sample.missing > removed }
-        return !hasDeletions && tally.sample.missing > removed + givenTTL
+        let sample = tally.sample
+        let removed =
+            Double(activity.deletions + activity.expiredFields + activity.evictedKeys)
+            + Double(activity.batchDeletions) * (keysPerBatch - 1)
+        let givenTTL = Double(min(activity.overwrites, tally.withTTLAfter + activity.expiredKeys))
+        if Double(max(drop, sample.missing)) > removed + givenTTL { return true }
+        // An overwritten key is still found until it expires. That may happen to a few, but not to a large part. The
+        // estimate for the shard is halved, to allow for the error of sampling.
+        let isLargePart = sample.missing >= 50 && sample.missing >= sample.lookedUp / 10
+        return isLargePart && Double(max(sample.missing, sample.missingInShard / 2)) > removed
     }
 
     /// The events that can have taken keys away, as one noun phrase; empty if there were none.
@@ -198,6 +217,8 @@ package struct KeySampleResult: Sendable {
         /// Without the keys whose TTL has run out since.
         package var lookedUp: Int64 = 0
         package var missing: Int64 = 0
+        /// An estimate of all keys that the missing ones stand for.
+        package var missingInShard: Int64 = 0
 
         package init() {}
     }
@@ -206,6 +227,8 @@ package struct KeySampleResult: Sendable {
     package var byMaster: [String: Shard] = [:]
     /// An earlier run had begun the rollout, so the sample does not cover all of it.
     package var isLate: Bool = false
+    /// Why the sample leaves out some master's keys with a long TTL, as a clause; nil if it does not.
+    package var omission: String?
 
     package init() {}
 }

@@ -20,6 +20,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         /// The calls of CLUSTER FAILOVER before its current role.
         var handovers: Int64
         var keys: Int64?
+        var batchRemovals: Int64?
         var overwrites: Int64?
         var expiredFields: Int64?
         var flushes: Int64?
@@ -36,6 +37,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
             removals = contents.removalCalls
             handovers = contents.handoverCalls
             keys = contents.keys
+            batchRemovals = contents.batchRemovalCalls
             overwrites = contents.overwriteCalls
             expiredFields = contents.expiredFields
             flushes = contents.flushCalls
@@ -76,6 +78,8 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
     /// Nil before the first observation of a writable cluster, and if an older Rehearse has made that observation.
     var keyAudit: KeyAudit?
     private var handoverAudit: HandoverAudit?
+    /// In a plan that expects failovers: the servers that took over without the proof that they had all writes.
+    private var unprovenSuccessors: [String]?
     /// Nil if the keys were counted before the rollout's first action.
     var lateStart: LateStart?
     /// By server.
@@ -87,7 +91,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         counts += [handoverAudit?.count, handoverAudit?.equalCount]
         for reading in samples.values {
             counts += [reading.evicted, reading.expired, reading.removals, reading.handovers, reading.keys]
-            counts += [reading.overwrites, reading.expiredFields, reading.flushes]
+            counts += [reading.batchRemovals, reading.overwrites, reading.expiredFields, reading.flushes]
         }
         return counts.compactMap(\.self) + (keyAudit?.allCounts ?? [])
     }
@@ -104,7 +108,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
             if let status = server.status { record(status, of: server.name, controlsRoles: controlsRoles) }
         }
         var handovers = handoverAudit ?? HandoverAudit()
-        for loss in handovers.record(cluster) { noteLoss(loss) }
+        for successor in handovers.record(cluster) { noteUnprovenHandover(to: successor, controlsRoles) }
         handoverAudit = handovers
         guard cluster.isWritable else { return }
         let masters = cluster.servers.compactMap(\.status).filter(\.ownsSlots)
@@ -146,13 +150,26 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
             if let loss = handoverAudit?.notePromotion(of: name, status, isOwn: wasExpected) { noteLoss(loss) }
         } else if controlsRoles {
             failovers.append(name)
+        } else {
+            noteUnprovenHandover(to: name, controlsRoles)
+        }
+    }
+
+    private mutating func noteUnprovenHandover(to successor: String, _ controlsRoles: Bool) {
+        if controlsRoles {
+            noteLoss("\(successor) took over outside the plan, and may lack the last writes of the old master")
+        } else if unprovenSuccessors?.contains(successor) != true {
+            unprovenSuccessors = (unprovenSuccessors ?? []) + [successor]
         }
     }
 
     /// Adds the commands and expiries on a server that is, or has just been, a master.
     private mutating func recordActivity(of name: String, from previous: Reading, to current: Reading) {
+        // A replica counts each key that expires on its master as a DEL, so around a handover they are no batches.
+        let keptRole = previous.ownsSlots == current.ownsSlots
         let activity = KeyAudit.Activity(
             deletions: current.growth(of: \.removals, since: previous),
+            batchDeletions: keptRole ? current.growth(of: \.batchRemovals, since: previous) : 0,
             overwrites: current.growth(of: \.overwrites, since: previous),
             expiredKeys: current.growth(of: \.expired, since: previous),
             expiredFields: current.growth(of: \.expiredFields, since: previous),
@@ -191,8 +208,12 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
     package var reasonsForUncheckedKeys: [String] {
         if lateStart == .clusterWasDown { return ["the cluster was down when the rollout began"] }
         guard let keyAudit, lateStart == nil else { return ["an older version of Rehearse began this rollout"] }
-        return keyAudit.gaps
+        guard let names = unprovenSuccessors else { return keyAudit.gaps }
+        return keyAudit.gaps + ["\(Phrase.list(names)) took over, and nothing shows that the last writes were kept"]
     }
+
+    /// Whether a finished rollout must be reported again. Older versions did not save whether keys were missing.
+    package var isInDoubt: Bool { !losses.isEmpty || (keyAudit == nil && (keysAfter ?? 0) < (keysBefore ?? 0)) }
 
     /// The comparisons that were made, as noun phrases with their figures.
     package var comparisons: [String] {

@@ -14,8 +14,12 @@ extension RolloutController {
         func first(_ state: ObservedCluster.ClaimState) -> String? { members.first { $0.pod?.claims == state }?.name }
         if let decision = stopForFailedExpansion() { return decision }
         // A request can't be lowered again, so the other claims follow only once one volume has grown.
-        let hasGrownVolume = first(.ready) != nil || first(.growingFileSystem) != nil
+        expandedServers.formUnion(members.filter { $0.pod?.claims == .growingVolume }.map(\.name))
+        let hasGrownVolume =
+            first(.growingFileSystem) != nil
+            || members.contains { $0.pod?.claims == .ready && expandedServers.contains($0.name) }
         if let server = first(.tooSmall), hasGrownVolume || first(.growingVolume) == nil {
+            expandedServers.insert(server)
             return .perform(.expandClaims(of: server))
         }
         if let server = first(.growingVolume) {

@@ -31,6 +31,8 @@ package struct RolloutController: Sendable {
     var lastObservation: Double?
     /// When a file system was first seen waiting to grow.
     var expansionStart: Double?
+    /// The servers whose claims this run has expanded, or has seen growing.
+    var expandedServers: Set<String> = []
     /// Since when some volume has failed to grow.
     var expansionFailureStart: Double?
     /// The differences that the current observation shows in servers that have started during the rollout.

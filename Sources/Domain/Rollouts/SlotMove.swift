@@ -57,6 +57,8 @@ package struct ShardContents: Sendable {
     package var evictedKeys: Int64 = 0
     /// The calls of commands that can delete a key.
     package var removalCalls: Int64 = 0
+    /// Those of them that can name many keys, such as DEL.
+    package var batchRemovalCalls: Int64 = 0
     /// The calls of commands that can overwrite a key with one that has a TTL.
     package var overwriteCalls: Int64 = 0
     /// The calls of FLUSHALL and FLUSHDB that have succeeded.

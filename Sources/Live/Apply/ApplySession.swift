@@ -159,7 +159,10 @@ package struct ApplySession {
         }
         if !request.isUndo { show([driver.claims?.warningAboutDirectories, plan.reminder].compactMap(\.self)) }
         if request.forecasts { showForecast(driver) }
-        if !request.isUndo { show(driver.claims?.closingLines(driver.record?.objects.volumes, progress) ?? []) }
+        if let claims = driver.claims {
+            let volumes = driver.record?.objects.volumes
+            show(request.isUndo ? claims.linesAfterUndo(volumes) : claims.closingLines(volumes, progress))
+        }
         return report.hasDoubts ? .unverified : .succeeded
     }
 

@@ -64,7 +64,7 @@ struct ClaimCheck {
     }
 
     static func decode(_ objects: [Fragment]) -> ClusterObjects {
-        let kinds = ["PersistentVolumeClaim", "PersistentVolume", "StorageClass"]
+        let kinds = ["PersistentVolumeClaim", "PersistentVolume", "StorageClass", "Node"]
         var manifests = ManifestSet(notes: ManifestNotes(log: DiagnosticLog()))
         manifests.add(all: objects.filter { kinds.contains($0.text("kind") ?? "") }.map { $0.node(at: .option("")) })
         return manifests.objects
@@ -175,16 +175,23 @@ struct ClaimCheck {
             volumes + written.filter { !liveNames.contains($0.objectName.resource) }
         )
         .persistentVolumes.filter { $0.phase == .available || $0.phase == .pending }
+        let nodes = try list("nodes", for: "the workers of the free volumes").map { Self.decode($0).nodes } ?? []
+        // Nil stands for any worker.
+        let workers: [KubernetesNode?] = nodes.isEmpty ? [nil] : nodes.filter { $0.ready && !$0.unschedulable }
         var unbound: [String] = []
         for claim in claims {
-            let volume = VolumeBinder.candidates(for: claim, in: objects).first
+            let volume = workers.flatMap { VolumeBinder.candidates(for: claim, in: objects, on: $0) }
+                .min { $0.capacityBytes < $1.capacityBytes }
             if volume == nil { unbound.append(claim.name) }
             objects.persistentVolumes.removeAll { $0.name == volume?.name }
         }
         guard let first = unbound.first else { return }
         let subject = unbound.count == 1 ? "the claim \(first)" : "\(unbound.count) claims, such as \(first)"
         result.objections.append(
-            Objection("volumes", "no PersistentVolume is free, and no StorageClass provisions one, for \(subject)"))
+            Objection(
+                "volumes",
+                "no PersistentVolume is free on a schedulable worker, and no StorageClass provisions one, for "
+                    + subject))
     }
 }
 

@@ -12,11 +12,15 @@ struct KeySample {
         let database: Int
         /// Nil if it has no TTL.
         let expiry: ContinuousClock.Instant?
+        /// The number of keys that it stands for.
+        let weight: Double
     }
 
     private var keys: [Key] = []
     /// The parts that could not be sampled, as noun phrases.
     private var unchecked: Set<String> = []
+    /// See `KeySampleResult.omission`.
+    private var omission: String?
     private let isLate: Bool
 
     /// Each database of a master is scanned in this many places, for about `keysPerScan` keys each.
@@ -33,25 +37,30 @@ struct KeySample {
         for server in cluster.servers {
             guard let slots = server.status?.slots, !slots.isEmpty else { continue }
             do {
-                keys += try Self.longLivedKeys(on: server.name, slots: slots.flatMap(\.self), servers)
+                let allSlots = slots.flatMap(\.self)
+                // The first action follows at once, so one failed call gets a second try now.
+                if (try? addLongLivedKeys(on: server.name, slots: allSlots, servers)) == nil {
+                    try addLongLivedKeys(on: server.name, slots: allSlots, servers)
+                }
             } catch {
                 let cause = error.description.contains("NOPERM") ? "refused SCAN or PTTL" : "did not answer"
                 unchecked.insert("a sample of the keys of \(server.name), which \(cause)")
+                omission = "\(server.name) \(cause)"
             }
         }
     }
 
-    private static func longLivedKeys(on master: String, slots: [Int], _ servers: any ServerConnection)
-        throws(CallFailure) -> [Key]
+    private mutating func addLongLivedKeys(on master: String, slots: [Int], _ servers: any ServerConnection)
+        throws(CallFailure)
     {
         let info = try servers.info(of: master)
         // Such a server may evict any key that has a TTL, but no other.
         let evictsKeysWithTTL = info["maxmemory_policy"]?.hasPrefix("volatile") == true && info["evicted_keys"] != "0"
         // The lowest bits of a cursor select a slot since Redis 7.4 and Valkey 8, and a bucket before that. So cursors
         // that are slot numbers spread the sample in all versions.
-        let cursors = [0] + (1..<scans).map { slots[$0 * slots.count / scans] }
-        let scanCommands: [ExactCommand] = cursors.map { ["SCAN", "\($0)", "COUNT", "\(keysPerScan)"] }
-        var keys: [Key] = []
+        let cursors = [0] + (1..<Self.scans).map { slots[$0 * slots.count / Self.scans] }
+        let scanCommands: [ExactCommand] = cursors.map { ["SCAN", "\($0)", "COUNT", "\(Self.keysPerScan)"] }
+        var found: [Key] = []
         for database in info.databases {
             var distinctNames: Set<[UInt8]> = []
             for reply in try servers.query(scanCommands, on: master, database: database) {
@@ -59,19 +68,23 @@ struct KeySample {
             }
             let names = Array(distinctNames)
             let start = ContinuousClock.now
-            let replies = try timesToLive(of: names, on: master, database: database, servers)
+            let weight = (info.part("keys", of: "db\(database)") ?? 0) / Double(max(1, names.count))
+            let replies = try Self.timesToLive(of: names, on: master, database: database, servers)
             if replies.contains(where: { $0.error?.hasPrefix("NOPERM") == true }) { throw CallFailure("NOPERM") }
             // A key of a slot that is migrating may get a redirection, and is left out.
             for (name, reply) in zip(names, replies) {
                 guard let milliseconds = reply.number else { continue }
                 if milliseconds == -1 {
-                    keys.append(Key(name: name, database: database, expiry: nil))
-                } else if .milliseconds(milliseconds) >= shortestTTL, !evictsKeysWithTTL {
-                    keys.append(Key(name: name, database: database, expiry: start + .milliseconds(milliseconds)))
+                    found.append(Key(name: name, database: database, expiry: nil, weight: weight))
+                } else if evictsKeysWithTTL {
+                    omission = "\(master) may evict any key with a TTL"
+                } else if .milliseconds(milliseconds) >= Self.shortestTTL {
+                    let expiry = start + .milliseconds(milliseconds)
+                    found.append(Key(name: name, database: database, expiry: expiry, weight: weight))
                 }
             }
         }
-        return keys
+        keys += found
     }
 
     private static func timesToLive(
@@ -86,6 +99,7 @@ struct KeySample {
         var result = Inspection.Result()
         result.unchecked = unchecked.sorted()
         result.sample.isLate = isLate
+        result.sample.omission = omission
         let deadline = ContinuousClock.now + Self.expiryMargin
         let living = keys.filter { key in key.expiry.map { $0 > deadline } ?? true }
         let keysBySlot = Dictionary(grouping: living) { KeySlot.slot(of: $0.name) }
@@ -93,18 +107,22 @@ struct KeySample {
             let owned = (server.status?.slots ?? []).joined().flatMap { keysBySlot[$0] ?? [] }
             var shard = KeySampleResult.Shard()
             for (database, keys) in Dictionary(grouping: owned, by: \.database) {
-                for reply in try Self.timesToLive(of: keys.map(\.name), on: server.name, database: database, servers) {
+                let replies = try Self.timesToLive(of: keys.map(\.name), on: server.name, database: database, servers)
+                for (key, reply) in zip(keys, replies) {
                     // Only the error's code is shown, because its text may have the key's name.
                     let code = reply.error?.prefix { $0 != " " } ?? "no number"
                     guard code != "NOPERM" else {
                         result.unchecked.append("sampled keys for which \(server.name) refused PTTL")
+                        result.sample.omission = "\(server.name) refused PTTL"
                         continue
                     }
                     guard let milliseconds = reply.number else {
                         throw CallFailure("\(server.name) answers \(code) for a sampled key")
                     }
                     shard.lookedUp += 1
-                    if milliseconds == -2 { shard.missing += 1 }
+                    guard milliseconds == -2 else { continue }
+                    shard.missing += 1
+                    shard.missingInShard += Int64(min(max(1, key.weight), 1e12))
                 }
             }
             result.sample.byMaster[server.name] = shard

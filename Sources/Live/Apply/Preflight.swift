@@ -64,8 +64,8 @@ struct Preflight {
                     + folder.nextPatchOption)
         }
         // A finished rollout is resumed only if its outcome is in doubt.
-        let hasLosses = record.progress.audit?.losses.isEmpty == false
-        let isInDoubt = hasLosses || record.progress.isLayoutUnsafe || plan.unverifiable != nil
+        let mayHaveLosses = record.progress.audit?.isInDoubt == true
+        let isInDoubt = mayHaveLosses || record.progress.isLayoutUnsafe || plan.unverifiable != nil
         return isInDoubt ? try resumed(record, on: cluster) : nil
     }
 

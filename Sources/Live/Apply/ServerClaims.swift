@@ -245,6 +245,14 @@ final class ServerClaims {
 
     // MARK: Afterwards
 
+    /// After an undo, names the original volumes that no claim has taken back.
+    func linesAfterUndo(_ record: VolumeRecord?) -> [String] {
+        let unused = (record?.original ?? [:]).filter { volume(of: $0.key) != $0.value.name }.map(\.value.name)
+        guard !unused.isEmpty else { return [] }
+        let names = Phrase.list(unused.sorted())
+        return ["WARNING: these original volumes are not in use again, and are kept until you delete them: \(names)"]
+    }
+
     /// The commands that free the volumes which the servers no longer use.
     func closingLines(_ record: VolumeRecord?, _ progress: RolloutProgress) -> [String] {
         func command(_ words: [String]) -> String {

@@ -12,6 +12,7 @@ extension ShardContents {
         "sinterstore", "sunionstore", "sdiffstore", "zinterstore", "zunionstore", "zdiffstore", "zrangestore",
         "geosearchstore", "graph.delete", "ft.dropindex",
     ]
+    private static let batchRemovingCommands: [String] = ["del", "unlink", "ft.dropindex"]
     /// Commands that can overwrite a key with one that has a TTL.
     private static let overwritingCommands: [String] = ["set", "setex", "psetex", "msetex", "restore", "copy"]
 
@@ -75,6 +76,7 @@ extension ShardContents {
         migrateCalls = calls(["migrate"])
         handoverCalls = calls(["cluster|failover"])
         removalCalls = calls(Self.removingCommands)
+        batchRemovalCalls = calls(Self.batchRemovingCommands)
         overwriteCalls = calls(Self.overwritingCommands)
         let flushes = ["cmdstat_flushall", "cmdstat_flushdb"]
         flushCalls = max(0, sum("calls", of: flushes) - sum("failed_calls", of: flushes))
