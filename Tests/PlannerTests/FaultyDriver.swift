@@ -38,7 +38,7 @@ final class FaultyDriver: RolloutDriver {
     private var isDead: Bool = false
     private var failingReads: Int = 0
     private var failingSaves: Int = 0
-    private var saved: Data?
+    private var saved: RolloutProgress?
 
     init(_ base: SimulatedDriver, _ plan: RolloutPlan, fault: (Fault, Int)?) {
         (self.base, self.plan, self.fault) = (base, plan, fault)
@@ -49,7 +49,7 @@ final class FaultyDriver: RolloutDriver {
     /// All that a new run of the program knows.
     func restart() throws -> RolloutProgress {
         (isDead, isInterrupted) = (false, false)
-        return try JSONDecoder().decode(RolloutProgress.self, from: saved ?? Data())
+        return try JSONDecoder().decode(RolloutProgress.self, from: JSONEncoder().encode(saved))
     }
 
     var now: Double { base.now }
@@ -102,7 +102,7 @@ final class FaultyDriver: RolloutDriver {
     func save(_ progress: RolloutProgress) throws(CallFailure) {
         guard !isDead else { throw CallFailure("dead") }
         // Of two failures, the second has taken effect.
-        if failingSaves < 2 { saved = try? JSONEncoder().encode(progress) }
+        if failingSaves < 2 { saved = progress }
         guard failingSaves > 0 else { return }
         failingSaves -= 1
         throw CallFailure("injected")
