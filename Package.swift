@@ -3,6 +3,7 @@ import PackageDescription
 
 // Targets are listed in dependency order, and each is in the folder of its layer under Sources.
 // `.ci/run` builds with the explicit import check, so an undeclared import is an error.
+// Warnings are not errors here, so that a newer compiler can't break a user's build. `.ci/warnings` fails on them.
 
 /// The targets of each folder under Sources.
 let layers: [String: [String]] = [
@@ -43,18 +44,14 @@ func path(_ target: String) -> String? {
 /// single files, but simulates many times more slowly.
 let isForDebugger: Bool = Context.environment["REHEARSE_BUILD"] == "debugger"
 
-/// CI sets `REHEARSE_WARNINGS=errors`. Elsewhere, a warning of a newer compiler must not break the build.
-let failsOnWarnings: Bool = Context.environment["REHEARSE_WARNINGS"] == "errors"
-
 /// The settings of every Swift target. They are the same in both configurations, for the program and the tests.
 func settings(optimised: Bool = false) -> [SwiftSetting] {
-    var settings: [SwiftSetting] = [
+    let settings: [SwiftSetting] = [
         .swiftLanguageMode(.v6),
         .enableUpcomingFeature("InternalImportsByDefault"),
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("ExistentialAny"),
     ]
-    if failsOnWarnings { settings.append(.treatAllWarnings(as: .error)) }
     if isForDebugger { return settings }
 
     // One job for a whole module checks each declaration once. With threads, it writes one object file for each

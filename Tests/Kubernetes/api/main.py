@@ -1,4 +1,7 @@
-"""Usage: main.py BUILD REHEARSE [CASE...]. run.sh starts it. The cases mostly wait, so JOBS of them run at a time."""
+"""Usage: main.py BUILD REHEARSE [CASE...]. run.sh starts it. The cases mostly wait, so JOBS of them run at a time.
+
+PASSED names a file that lists the cases to skip. Each case that passes is added to it.
+"""
 
 import os
 import signal
@@ -14,9 +17,10 @@ from cluster import Cluster
 from control_plane import ControlPlane
 
 CASES = USUAL | ON_REQUEST
+PASSED = Path(os.environ.get("PASSED", os.devnull))
 
 
-def passes(cluster):
+def passes(cluster: Cluster) -> bool:
     start, failure = time.monotonic(), ""
     try:
         CASES[cluster.name](cluster)
@@ -25,12 +29,21 @@ def passes(cluster):
         failure = f"\n{traceback.format_exc()}see {cluster.folder}/log"
     cluster.pods.stop()
     print(f"{'FAILED' if failure else 'passed'} {time.monotonic() - start:4.0f} s  {cluster.name}{failure}", flush=True)
+    if not failure:
+        with PASSED.open("a") as passed:
+            print(cluster.name, file=passed)
     return not failure
 
 
-def main(build, program, *names):
+def main(build: str, program: str, *names: str) -> None:
     if not set(names) <= CASES.keys():
         sys.exit(f"api-test: the cases are {', '.join(CASES)}")
+    skipped = PASSED.read_text().split() if PASSED.exists() else []
+    if skipped:
+        print(f"Skipping {len(skipped)} cases that passed earlier", flush=True)
+    remaining = [name for name in names or USUAL if name not in skipped]
+    if not remaining:
+        return
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     clusters = []
     # The servers fsync nodes.conf for each slot that moves, which is quick only in memory.
@@ -39,7 +52,7 @@ def main(build, program, *names):
         plane = ControlPlane(Path(build, "tools"), Path(scratch))
         try:
             plane.start()
-            for number, name in enumerate(names or USUAL, start=1):
+            for number, name in enumerate(remaining, start=1):
                 clusters.append(Cluster(plane, Path(build, "results", name), number, Path(program).resolve()))
             with ThreadPool(int(os.environ.get("JOBS", "5"))) as pool:
                 sys.exit(0 if all(pool.map(passes, clusters, chunksize=1)) else 1)
