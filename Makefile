@@ -10,10 +10,11 @@ LINKED   := .build/install$(if $(filter debug,$(CONFIGURATION)),-debug)
 REHEARSE := $(LINKED)/rehearse
 LIBRARY  := $(LINKED)/libSlowStorage.so
 
-.PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint
+.PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint workflow-lint
 .PHONY: bench bench-overview bench-watch
 .PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test announcement
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
+.PHONY: lint-dependencies
 
 ## The overview of the reference deployment: six pods on two workers.
 run: announcement dependencies
@@ -23,7 +24,8 @@ run: announcement dependencies
 ## The program as it is installed. It needs only glibc, and runs without Swift or GSL.
 build: announcement dependencies
 	@packaging/compile rehearse SlowStorage
-	packaging/link $(BUILT) $(LINKED)/rehearse
+	@if [ $(LINKED)/rehearse -nt $(BUILT)/rehearse ] && [ $(LINKED)/rehearse -nt packaging/link ]; then \
+		touch $(LINKED)/rehearse; else packaging/link $(BUILT) $(LINKED)/rehearse; fi
 	@install -m 644 $(BUILT)/libSlowStorage.so $(LIBRARY)
 
 announcement:
@@ -61,6 +63,7 @@ package-test: package
 
 ## Applies the advice on a temporary Kubernetes cluster, and checks the promised results. Needs root and micromamba.
 ## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
+## A case that has passed with the same program and test files is skipped, unless AGAIN=1.
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
@@ -194,9 +197,8 @@ servers:
 		micromamba create --yes --quiet --prefix .build/servers/$$server --channel conda-forge $$server || exit 1; \
 	done
 
-lint: python-lint
+lint: python-lint workflow-lint lint-dependencies
 	swift format lint --strict --recursive Package.swift Sources Tests
-	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck packaging/compile packaging/link
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
@@ -205,7 +207,7 @@ lint: python-lint
 ## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.
 RUFF := $(or $(shell command -v ruff),.build/ruff/bin/ruff)
 python-lint: $(RUFF)
-	$(RUFF) check --quiet Sources Tests packaging
+	$(RUFF) check --quiet Sources Tests packaging .ci/warnings
 	for script in $$(grep -rlE "python3 - .*<<'END'" .ci Tests packaging); do \
 		sed -n "/python3 - .*<<'END'/,/^END$$/{//!p}" $$script | \
 		$(RUFF) check --quiet --ignore E401,I --stdin-filename $$script.py || exit 1; \
@@ -216,6 +218,15 @@ python-lint: $(RUFF)
 	python3 -m venv .build/ruff
 	.build/ruff/bin/pip install --quiet --disable-pip-version-check 'ruff==0.17.*'
 
+## Lints GitHub's workflows. Installs actionlint into .build if it is missing, which needs micromamba.
+ACTIONLINT := $(or $(shell command -v actionlint),.build/actionlint/bin/actionlint)
+workflow-lint: $(ACTIONLINT) lint-dependencies
+	$(ACTIONLINT) .github/workflows/*.yaml
+
+.build/actionlint/bin/actionlint:
+	@command -v micromamba >/dev/null || { echo "install actionlint or micromamba, to check the workflows" >&2; exit 1; }
+	micromamba create --yes --quiet --prefix "$(CURDIR)/.build/actionlint" --channel conda-forge actionlint=1.7
+
 dependencies:
 	@pkg-config --exists gsl openssl yaml-0.1 libevent_openssl 2>/dev/null || \
 	$(MAKE) --no-print-directory system-packages PACKAGES="libgsl-dev libssl-dev libyaml-dev libevent-dev pkg-config"
@@ -223,13 +234,16 @@ dependencies:
 # If one of these programs is missing, its tests are skipped with a message.
 test-dependencies:
 	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc \
-		promtool:prometheus tmux:tmux; do \
+		promtool:prometheus tmux:tmux groff:groff-base curl:curl openssl:openssl ip:iproute2 xz:xz-utils; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done
 	@/usr/bin/python3 -c 'import jsonschema' 2>/dev/null || \
 	$(MAKE) --no-print-directory system-packages PACKAGES=python3-jsonschema || \
 	echo "tests that need python3-jsonschema are skipped" >&2
+
+lint-dependencies:
+	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 
 report-dependencies:
 	@command -v gnuplot >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=gnuplot-nox
