@@ -7,8 +7,8 @@ on:
 permissions:
   contents: read
 env:
+  # The build of plain `swift test`. The release workflow tests the release build.
   CONFIGURATION: debug
-  REHEARSE_WARNINGS: errors
 jobs:
   check:
     strategy:
@@ -21,6 +21,7 @@ jobs:
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
       - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2
       - run: ${{ matrix.command }}
 
   build:
@@ -28,7 +29,7 @@ jobs:
     container: swift:6.3-bookworm
     timeout-minutes: 60
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq make git-restore-mtime
+      - run: apt-get update -qq && apt-get install -y -qq make git-restore-mtime python3
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
@@ -41,6 +42,7 @@ jobs:
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           restore-keys: tests-${{ hashFiles('Package.*', 'Makefile') }}-
       - run: make test-build build
+      - run: .ci/warnings
       - run: swift test
 
   slow-tests:
@@ -50,7 +52,10 @@ jobs:
       matrix:
         part: [1, 2, 3]
     runs-on: ubuntu-latest
-    container: swift:6.3-bookworm
+    container:
+      image: swift:6.3-bookworm
+      # Tests check that killed processes are gone, so orphans must be reaped.
+      options: --init
     timeout-minutes: 60
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
@@ -67,7 +72,10 @@ jobs:
   api-test:
     needs: build
     runs-on: ubuntu-latest
-    container: swift:6.3-bookworm
+    container:
+      image: swift:6.3-bookworm
+      # The servers keep their files in /dev/shm.
+      options: --init --shm-size 2g
     timeout-minutes: 30
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make

@@ -12,16 +12,15 @@ jobs:
       contents: read
     container:
       image: swift:6.3-bookworm
-      # The packages are tried in systems of their own, with /proc.
-      options: --privileged
+      # The packages are tried in systems of their own, with /proc. The tests need orphans to be reaped, and keep
+      # their servers' files in /dev/shm.
+      options: --privileged --init --shm-size 2g
     timeout-minutes: 120
-    env:
-      # Every step uses one build, so the tested code is the published code.
-      CONFIGURATION: release
-      REHEARSE_WARNINGS: errors
+    # Every step uses one build, so the tested code is the published code.
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
       - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: make build
       - name: The tag is the program's version
