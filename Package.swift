@@ -315,7 +315,9 @@ let package = Package(
         // Finds, follows and polls a live cluster's nodes. Only reads.
         optimised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
         // A live cluster's numbers for sizing.
-        module("LiveCapacity", ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "SystemModel"]),
+        module(
+            "LiveCapacity",
+            ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "RedisText", "SystemModel"]),
         // Writes a live cluster as the files of a model.
         module(
             "LiveModel",

@@ -22,8 +22,9 @@ struct LoadTests {
         environment.nfs.commit = commit
         let server = LoadSetup.Server(reads: reads, writes: writes, host: 0)
         return LoadSetup(
-            servers: [LoadSetup.Server](repeating: server, count: servers), pipelining: 1, requestTime: 8e-6,
-            readTime: 2e-6, writeTime: 2e-6, bytesPerWrite: 100, appendFsync: appendFsync ?? .no,
+            servers: [LoadSetup.Server](repeating: server, count: servers),
+            thread: ServerThread(turnTime: 0, requestTime: 8e-6, readTime: 2e-6, writeTime: 2e-6), bytesPerWrite: 100,
+            appendFsync: appendFsync ?? .no,
             appendOnly: appendFsync != nil, onNFS: true, environment: environment, hz: 10, packetsPerSecond: 0,
             rewriting: 0, snapshotRate: 60e6)
     }
@@ -143,5 +144,33 @@ struct LoadTests {
         #expect(try Self.quantile("p99", Self.study(setup)) > 50e6)
         setup.coreLimit = nil
         #expect(try Self.quantile("p99", Self.study(setup)) < 1e6)
+    }
+
+    @Test("Snapshots count for the part of the time in which they run", arguments: [(60.0, true), (3600, false)])
+    func snapshots(period: Double, isSlow: Bool) throws {
+        var setup = Self.setup(reads: 1000)
+        setup.coreLimit = 0.25
+        setup.children = LoadSetup.Children(perSecond: 1 / period, seconds: 6, forkPause: 0.002)
+        #expect(try (Self.quantile("p99", Self.study(setup)) > 10e6) == isSlow)
+    }
+
+    /// It blocks the thread for 5 % of the time, but would not occur in most runs.
+    @Test("A rare, long command counts in every run")
+    func rareCommand() throws {
+        var setup = Self.setup(reads: 1000)
+        setup.thread.slowCommands = [.init(name: "KEYS", share: 2.5e-6, time: 20)]
+        let answers = try #require(Self.study(setup, runCount: 1).answers())
+        #expect(answers.expected.value > 10e9 && (0.04..<0.06).contains(answers.failed.value))
+    }
+
+    @Test("Under always, a pool's size limits the throughput, and short forks don't hide that", arguments: [0, 0.001])
+    func pool(forksPerSecond: Double) throws {
+        var setup = Self.setup(reads: 0, writes: 100, appendFsync: .always)
+        setup.children = LoadSetup.Children(perSecond: forksPerSecond, seconds: 0.01, forkPause: 0.001)
+        setup.fsyncTime = 0.002
+        setup.thread.connections = 10
+        let factor = try #require(Self.study(setup, latency: 0.05, runCount: 1).largestFactor()).value
+        // Ten writes for each fsync are 5,000 a second at most.
+        #expect((35..<50).contains(factor))
     }
 }

@@ -142,6 +142,6 @@ struct WorkloadVerdictTests {
         let answers = try #require(
             LoadStudy(setup, expectations: demand.expectations, seed: 1, runCount: 2).answers())
         #expect((50e6...150e6).contains(answers.expected.value))
-        #expect(setup.causesOfWait.map { $0.fraction > 0.99 } == [true])
+        #expect(setup.thread.causesOfWait.map { $0.fraction > 0.99 } == [true])
     }
 }

@@ -58,15 +58,28 @@ package struct FaultRun: Sendable {
     package var isRecovered: Bool { outcome.recovered && isDone }
 
     package var harm: Harm? {
-        if outcome.unservedAtHorizon { return outcome.obstacle.harm }
-        if outcome.missing.contains(.keys), !acceptsLostKeys { return .keysLost }
-        if resyncFailure != nil { return .resyncFails }
-        if !isDone { return .hangs }
-        return outcome.recovered ? nil : .noRecovery
+        outcome.harm(resyncFailure: resyncFailure, acceptsLostKeys: acceptsLostKeys, isDone: isDone)
     }
 }
 
 extension Outcome {
+    /// The harm of a run of any scenario, by the rules for the overview's events.
+    ///
+    /// - Parameter isDone: false for maintenance that did not finish.
+    package func harm(in model: SystemModel, isDone: Bool) -> Harm? {
+        harm(
+            resyncFailure: model.resyncFailure(after: self), acceptsLostKeys: model.evidence.acceptsLostKeys,
+            isDone: isDone)
+    }
+
+    fileprivate func harm(resyncFailure: ResyncFailure?, acceptsLostKeys: Bool, isDone: Bool) -> Harm? {
+        if unservedAtHorizon { return obstacle.harm }
+        if missing.contains(.keys), !acceptsLostKeys { return .keysLost }
+        if resyncFailure != nil { return .resyncFails }
+        if !isDone { return .hangs }
+        return recovered ? nil : .noRecovery
+    }
+
     /// The time in which some slot had no master that accepts writes, ns; infinite if that had not ended at the
     /// horizon.
     package var anySlotOutage: Double { unservedAtHorizon ? .infinity : Double(anySlotUnserved) }

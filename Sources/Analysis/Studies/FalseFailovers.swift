@@ -15,27 +15,37 @@ package enum Disturbance: String, Sendable, CaseIterable {
     case storage
     /// A worker's packets are dropped.
     case network
+    /// A long command of the workload blocks one master.
+    case slowCommand
 
     /// The effect on the servers. All pauses have the same one.
     fileprivate var mechanism: Mechanism {
         switch self {
-        case .fork, .copyOnWrite: .pause
+        case .fork, .copyOnWrite, .slowCommand: .pause
         case .storage: .stall
         case .network: .cut
         }
     }
 
-    func length(_ environment: Environment) -> Distribution {
-        switch self {
-        case .fork: environment.disturbances.forkPause
-        case .copyOnWrite: environment.disturbances.copyOnWritePause
-        case .storage: environment.disturbances.storageStall
-        case .network: environment.disturbances.networkLoss
+    func length(_ model: SystemModel) -> Distribution {
+        let lengths = model.environment.disturbances
+        return switch self {
+        case .fork: lengths.forkPause
+        case .copyOnWrite: lengths.copyOnWritePause
+        case .storage: lengths.storageStall
+        case .network: lengths.networkLoss
+        case .slowCommand: .constant(min(1e6, Self.longCommands(of: model).map(\.time).max() ?? 0) * 1e9)
         }
     }
 
+    /// The commands that take long enough for their master to be flagged PFAIL.
+    private static func longCommands(of model: SystemModel) -> [Demand.SlowCommand] {
+        let shortest = FalseFailovers.edges[0] * Double(model.conf.nodeTimeout) / 1000
+        return (model.workload?.demand.slowCommands ?? []).filter { $0.time >= shortest }
+    }
+
     /// The rate for the whole cluster: pauses are counted per master, packet losses per worker.
-    func perMonth(_ model: SystemModel) -> Double {
+    package func perMonth(_ model: SystemModel) -> Double {
         let rates = model.environment.disturbances
         let faults = StandardFaults(model)
         switch self {
@@ -45,6 +55,10 @@ package enum Disturbance: String, Sendable, CaseIterable {
         case .network:
             let workers = faults.workers.count
             return workers > 1 ? rates.networkLossesPerMonth * Double(workers) : 0
+        case .slowCommand:
+            guard let normal = model.workload?.demand.atNormalLoad else { return 0 }
+            let fraction = Self.longCommands(of: model).reduce(0) { $0 + $1.share }
+            return fraction * (normal.reads.value + normal.writes.value) * 30 * 86_400
         }
     }
 }
@@ -117,12 +131,12 @@ package struct FalseFailovers: Sendable {
             guard let strata = promotions(model, mechanism, effort) else { return nil }
             promoted.append((mechanism, strata))
         }
-        let parts = Disturbance.allCases.map { disturbance in
+        let parts = Disturbance.allCases.filter { $0 != .slowCommand || $0.perMonth(model) > 0 }.map { disturbance in
             let strata = promoted.first { $0.mechanism == disturbance.mechanism }?.strata ?? []
             return Part(
                 disturbance: disturbance, perMonth: disturbance.perMonth(model),
                 probability: weighted(
-                    strata, disturbance.length(model.environment), model.conf.nodeTimeout,
+                    strata, disturbance.length(model), model.conf.nodeTimeout,
                     scale: disturbance == .network ? fractionWithMaster(model) : 1))
         }
         return FalseFailovers(parts: parts)
@@ -165,7 +179,7 @@ package struct FalseFailovers: Sendable {
         // The number of strata, from the shortest, that are reached often enough to be worth simulating.
         let relevantStrata = edges.count { edge in
             let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
-                let fractionShorter = disturbance.length(model.environment)
+                let fractionShorter = disturbance.length(model)
                     .probability(below: edge * Double(model.conf.nodeTimeout) * 1e6)
                 return rate + disturbance.perMonth(model) * (1 - fractionShorter)
             }

@@ -23,6 +23,12 @@ package struct Demand: Sendable {
     package var connections = Amount(0)
     /// Requests that a client sends before it reads a reply.
     package var pipelining = 1.0
+    /// Whether an application's threads send on one connection without waiting for each other's replies. Otherwise
+    /// each connection has one round trip at a time, as in a pool.
+    package var sharesConnections = false
+    package var peak = Peak()
+    /// The fraction of all requests that go to one key, 0 ... 1.
+    package var hotKey = 0.0
     /// The key count of the fullest shard divided by that of the average shard; at least 1.
     package var hottestShard = 1.0
     /// The same ratio for requests; nil means equal to `hottestShard`.
@@ -128,9 +134,15 @@ package struct Demand: Sendable {
         /// Resident over allocated memory; public sizers count 1.2 to 1.5
         /// (https://backendbytes.com/tools/redis-memory-sizer).
         package var fragmentation = 1.2
-        /// The system call and event loop time of one unpipelined request. 72,000 requests/s unpipelined and about
-        /// 450,000 with a pipeline of 16 (redis.io, benchmarks) imply 12.4 us.
+        /// The time to read one request from its socket, and to write the reply. 72,000 requests/s unpipelined and
+        /// about 450,000 with a pipeline of 16 (redis.io, benchmarks) imply 12.4 us.
         package var requestTime = 12.4e-6
+        /// The time of one turn of the event loop, which its requests share; nil for the usual ratio to `requestTime`.
+        package var turnTime: Double?
+        /// The mean time that an fsync takes; 0 if it follows from the latencies of the storage.
+        package var fsyncTime = 0.0
+        /// The coefficient of variation of the thread's speed over time; nil for the default.
+        package var speedVariation: Double?
         /// The time of the command itself: the remainder of the 13.9 us per request.
         package var commandTime = 1.5e-6
         /// The time per byte of requests and replies: 100,000 requests/s of 4 KiB use only half a thread.
@@ -182,8 +194,16 @@ package struct Demand: Sendable {
         package var timeout = 1.0
         /// The fraction of requests that must succeed.
         package var availability = 0.999
+        /// Whether the latency target is the user's own.
+        package var isStated = false
 
         package init() {}
+
+        /// Such as `p99` or `p99.9`.
+        package var quantileName: String {
+            let percent = (quantile * 1e6).rounded() / 1e4
+            return percent == percent.rounded() ? "p\(Int(percent))" : "p\(percent)"
+        }
     }
 
     /// The steady-state number of keys with a TTL: creation rate times lifetime. Nil if either is unknown, or if no

@@ -2,6 +2,7 @@ package import Dataset
 import RESP
 package import RedisClient
 package import RedisCluster
+import RedisText
 
 /// Two readings of one server, and a sample of its keys.
 package struct ServerReading: Sendable {
@@ -29,6 +30,7 @@ package struct ServerReading: Sendable {
     var sample: ServerSample {
         var sample = ServerSample(before: before, after: after, seconds: seconds, isMaster: isMaster)
         sample.keys = keys
+        sample.syncsEveryWrite = configuration["appendonly"] == "yes" && configuration["appendfsync"] == "always"
         sample.hasBundledAllocator = hasBundledAllocator
         sample.firstSlot = ownLine?.slots.map(\.lowerBound).min()
         return sample
@@ -52,8 +54,19 @@ struct ServerQueries {
 
     let connection: RedisConnection
 
+    /// INFO, with the fields of LATENCY HISTOGRAM if the server has that command (since Redis 7) and allows it.
     func info() async throws(RedisError) -> InfoReply {
-        InfoReply(try await connection.send(["INFO", "everything"]).text ?? "")
+        func words(_ reply: RESPValue) -> [String] {
+            if let parts = reply.elements ?? reply.pairs?.flatMap({ [$0.key, $0.value] }) {
+                return parts.flatMap(words)
+            }
+            return [reply.text ?? reply.integer.map { "\($0)" } ?? ""]
+        }
+        let text = try await connection.send(["INFO", "all"]).text ?? ""
+        guard text.contains("latency_percentiles_usec_") else { return InfoReply(text) }
+        let histograms = try await connection.pipeline([["LATENCY", "HISTOGRAM"]])[0]
+        let lines = LatencyHistogramReply.fields(ofWords: words(histograms)).map { "\($0.name):\($0.value)" }
+        return InfoReply(([text] + lines).joined(separator: "\n"))
     }
 
     func ownLine() async throws(RedisError) -> ClusterView.Node? {

@@ -50,6 +50,7 @@ package struct InputDraft: Sendable {
         // A key is more specific than a word, so it comes later and wins.
         for setting in settings {
             guard case .key(let key) = setting.name else { continue }
+            if key.hasPrefix("environment.disk.") || key.hasPrefix("environment.nfs.") { forgetMeasuredFsyncTime() }
             overrides.removeAll { $0.hasPrefix("\(key)=") }
             if setting.directive == nil { overrides.append(setting.text) } else { setDirective(key, to: setting.value) }
         }

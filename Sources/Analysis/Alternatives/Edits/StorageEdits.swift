@@ -73,6 +73,7 @@ extension InputDraft {
 
     /// Replaces the servers' claims and volumes with those of another kind.
     mutating func setStorage(_ storage: Storage) throws(SettingError) {
+        forgetMeasuredFsyncTime()
         if today.model.kubernetes == nil, storage == .local || storage == .nfs {
             return overrides.append("environment.storage=\(storage.rawValue)")
         }

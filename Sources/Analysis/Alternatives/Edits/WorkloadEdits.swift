@@ -10,7 +10,7 @@ extension InputDraft {
     /// The fraction of requests that are taken to be writes if the input shows no traffic.
     private static let usualWriteFraction: Double = 0.2
 
-    private var demand: Demand { today.model.workload?.demand ?? Demand() }
+    private var demand: Demand { today.model.workload?.demand.atNormalLoad ?? Demand() }
 
     /// Whether the number of keys is derived from the rate of new keys. It is then never overridden, so that it still
     /// grows with that rate.
@@ -59,6 +59,13 @@ extension InputDraft {
                 correction: ["storage=nfs", "nfs-latency=\(time)"])
         }
         overrides.append("environment.nfs.rtt=\(time)")
+        forgetMeasuredFsyncTime()
+    }
+
+    /// The time was measured on today's storage, so it does not hold for another.
+    mutating func forgetMeasuredFsyncTime() {
+        let option = "demand.server.fsyncTime=0s"
+        if demand.server.fsyncTime > 0, !overrides.contains(option) { overrides.append(option) }
     }
 
     mutating func setNetworkLatency(_ nanoseconds: Double) {
@@ -77,15 +84,15 @@ extension SystemModel {
         (workerCount == 1 ? environment.network.withinHost : environment.network.betweenHosts).quantile(0.5)
     }
 
-    /// Reads and writes per second; nil if the input shows none.
+    /// Reads and writes per second at normal load; nil if the input shows none.
     var traffic: Double? {
-        let requests = workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
+        let requests = (workload?.demand.atNormalLoad).map { $0.reads.value + $0.writes.value } ?? 0
         return requests > 0 ? requests : nil
     }
 
     /// The memory that the keys of all masters take if none is evicted; nil if the input shows no keys.
     var dataBytes: Double? {
-        guard let keys = workload?.demand.wantedKeys, keys > 0 else { return nil }
+        guard let keys = workload?.demand.atNormalLoad.wantedKeys, keys > 0 else { return nil }
         return keys * bytesPerKey
     }
 

@@ -22,7 +22,7 @@ struct KeySetting {
     static func needsTranslation(_ key: String, _ value: String) -> Bool {
         if key.hasPrefix("scenario.") || Double(value) != nil { return false }
         guard let directive = RedisDirective.named(key) else {
-            if RelativeAmount(value) != nil, key != "demand.growth" { return true }
+            if RelativeAmount(value) != nil, !["demand.growth", "demand.peak"].contains(key) { return true }
             // The files write minutes as `min`, not `m`.
             return value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
         }
@@ -44,9 +44,14 @@ struct KeySetting {
         var value = written
         if key == "demand.growth" {
             value = written.trimmingPrefix("+") + (written.contains("/") ? "" : "/month")
+        } else if key == "demand.peak" {
+            // The peak is a multiple of the normal load, not of an earlier peak.
+            if case .factor(let factor) = RelativeAmount(written) { value = "\(Digits.shortest(factor, 4))x" }
         } else if let relative = RelativeAmount(written) {
             value = try scaled(before, by: relative)
-        } else if key.hasPrefix("environment.") || key == "demand.lifetime", written.hasSuffix("m") {
+        } else if key.hasPrefix("environment.") || ["demand.lifetime", "demand.peakFor"].contains(key),
+            written.hasSuffix("m")
+        {
             value = AmountUnit.duration.parse(written).map(AmountUnit.duration.text) ?? written
         } else if Int(written) != nil, before?.wholeMatch(of: /\d+s/) != nil {
             // The current value is in seconds, so a bare number is too.
@@ -116,7 +121,7 @@ struct KeySetting {
 
     /// The current value of a key that is a workload count or rate; nil for other keys.
     private var demandAmount: (value: Double, unit: AmountUnit)? {
-        let demand = today.model.workload?.demand ?? Demand()
+        let demand = today.model.workload?.demand.atNormalLoad ?? Demand()
         return switch key {
         case "demand.keys": (demand.keys.value, .count)
         case "demand.connections": (demand.connections.value, .count)
@@ -132,6 +137,9 @@ struct KeySetting {
         let path = String(key.drop { $0 != "." }.dropFirst())
         if let cause = EventRate.Cause.allCases.first(where: { path == "rates.\($0.rawValue)" }) {
             return "\(Digits.shortest(today.model.rate(of: cause).value, 4))/year"
+        }
+        if key == "demand.growth", case .compound(let perMonth) = today.demand?.keys.growth {
+            return "\(Digits.shortest(perMonth * 100, 2))%/month"
         }
         let lines = key.hasPrefix("demand.") ? today.demand?.provenance : today.model.environment.provenance
         return lines?.first { $0.path == path }?.value

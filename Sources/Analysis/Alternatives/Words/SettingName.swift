@@ -57,6 +57,8 @@ package enum SettingName: Sendable {
             if isSize { letters = "volume" }
             if Storage(spelled: value) != nil { letters = "storage" }
         }
+        // A percentage is a share of the requests, and a number is the busiest shard's load relative to the average.
+        if letters == "hotkey", value.hasSuffix("%"), RelativeAmount(value) == nil { return [.key("demand.hotKey")] }
         let word = Word.all.first { word in
             let names = ([word.name, word.key ?? word.name] + word.aliases).map(Names.letters)
             // Singular, plural and a leading "num" all match.

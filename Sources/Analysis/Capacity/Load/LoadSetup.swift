@@ -18,15 +18,26 @@ package struct LoadSetup: Sendable {
         }
     }
 
+    /// The child processes that write the first server's snapshots and rewrite its AOF.
+    package struct Children: Sendable {
+        package var perSecond = 0.0
+        /// How long each runs, and how long its fork stops the server.
+        package var seconds = 0.0
+        package var forkPause = 0.0
+
+        /// The fraction of the time in which one runs.
+        var fraction: Double { min(1, perSecond * seconds) }
+    }
+
+    /// Something that stops the first server now and then, too rarely for a short simulation to show it.
+    struct Pause {
+        var perSecond: Double
+        var seconds: Double
+    }
+
     /// Client latency is reported for the first server.
     package var servers: [Server]
-    /// The mean number of commands in one round trip.
-    package var pipelining: Double
-    /// The CPU time of a round trip without its commands, including the overhead of many connections.
-    package var requestTime: Double
-    /// The CPU time of one read command and of one write command, including that for their bytes.
-    package var readTime: Double
-    package var writeTime: Double
+    package var thread: ServerThread
     /// Bytes of the AOF for a write; 0 without one.
     package var bytesPerWrite: Double
     package var appendFsync: RedisConf.AppendFsync
@@ -34,7 +45,11 @@ package struct LoadSetup: Sendable {
     package var onNFS: Bool
     /// `everysec` counts from each server's last fsync instead of in wall-clock seconds.
     package var timesFromLastFsync = false
-    package var slowCommands: [Demand.SlowCommand] = []
+    /// The measured time of an fsync of the AOF; 0 if the storage is simulated.
+    package var fsyncTime = 0.0
+    /// The coefficient of variation of the threads' speed.
+    package var speedVariation = 0.0
+    package var children = Children()
     package var environment: Environment
     package var hz: Double
     /// Bus messages that a server reads in a second.
@@ -47,16 +62,13 @@ package struct LoadSetup: Sendable {
     package var coreLimit: Double?
 
     package init(
-        servers: [Server], pipelining: Double, requestTime: Double, readTime: Double, writeTime: Double,
-        bytesPerWrite: Double, appendFsync: RedisConf.AppendFsync, appendOnly: Bool, onNFS: Bool,
+        servers: [Server], thread: ServerThread, bytesPerWrite: Double, appendFsync: RedisConf.AppendFsync,
+        appendOnly: Bool, onNFS: Bool,
         environment: Environment, hz: Double, packetsPerSecond: Double, rewriting: Int, snapshotRate: Double,
         coreLimit: Double? = nil
     ) {
         self.servers = servers
-        self.pipelining = pipelining
-        self.requestTime = requestTime
-        self.readTime = readTime
-        self.writeTime = writeTime
+        self.thread = thread
         self.bytesPerWrite = bytesPerWrite
         self.appendFsync = appendFsync
         self.appendOnly = appendOnly
@@ -69,37 +81,41 @@ package struct LoadSetup: Sendable {
         self.coreLimit = coreLimit
     }
 
-    /// Utilisation of the busiest master's main thread at `factor` times its load; 1 is fully busy.
-    package func utilisation(factor: Double) -> Double {
-        let server = servers[0]
-        let roundTrips = (server.reads + server.writes) / pipelining
-        let requestUtilisation = roundTrips * requestTime + server.reads * readTime + server.writes * writeTime
-        let slowCommandUtilisation = (server.reads + server.writes) * slowCommands.reduce(0) { $0 + $1.share * $1.time }
-        return factor * (requestUtilisation + slowCommandUtilisation) + housekeeping
-    }
+    /// A command that takes at least this long counts as a `Pause`, s.
+    static let shortestPause = 0.1
 
-    /// Each slow command with its part of the time that requests wait for the thread, the largest first. The wait grows
-    /// with the square of a command's time (Pollaczek-Khinchine).
-    package var causesOfWait: [(command: Demand.SlowCommand, fraction: Double)] {
-        let tripTime = requestTime + pipelining * max(readTime, writeTime)
-        func weight(of command: Demand.SlowCommand) -> Double { command.share * command.time * command.time }
-        let total = slowCommands.map(weight).reduce(tripTime * tripTime / pipelining, +)
-        return slowCommands.filter { weight(of: $0) > 0 }
-            .map { (command: $0, fraction: weight(of: $0) / total) }
-            .sorted { $0.fraction > $1.fraction }
-    }
-
-    /// The fraction of the thread's time that serverCron and the cluster bus take.
-    package var housekeeping: Double {
+    /// The cores that serverCron and the cluster bus take.
+    static func housekeeping(in environment: Environment, hz: Double, packetsPerSecond: Double) -> Double {
         (hz * environment.process.tickCost.mean + packetsPerSecond * environment.process.packetCost.mean) / 1e9
+    }
+
+    /// The multiple of its load at which the first server's thread uses all the CPU time that it can get; nil without
+    /// requests.
+    var saturatingFactor: Double? {
+        let requestCores = thread.leastCores(reads: servers[0].reads, writes: servers[0].writes)
+        let cores = min(1, coreLimit ?? 1)
+        let housekeeping = Self.housekeeping(in: environment, hz: hz, packetsPerSecond: packetsPerSecond)
+        return requestCores > 0 ? max(cores / 100, cores - housekeeping) / requestCores : nil
+    }
+
+    /// Whether a child can delay the server after its fork: through the CPU limit, or through the storage.
+    var sharesResourcesWithChild: Bool { (coreLimit ?? .infinity) < 2 || (appendOnly && appendFsync != .no) }
+
+    /// The forks, and the long commands at `factor` times the load.
+    func pauses(factor: Double) -> [Pause] {
+        let requests = factor * (servers[0].reads + servers[0].writes)
+        let commands = thread.slowCommands.filter { $0.time >= Self.shortestPause }.map {
+            Pause(perSecond: requests * $0.share, seconds: $0.time / min(1, coreLimit ?? 1))
+        }
+        return commands + [Pause(perSecond: children.perSecond, seconds: children.forkPause)]
     }
 }
 
 /// The result of one load run.
 package struct LoadOutcome: Sendable, Equatable {
     package var latency = LatencyHistogram()
-    /// Requests that exceeded the client timeout.
-    package var failed = 0
+    /// The simulated round trips.
+    package var requests = 0
     /// Simulated seconds.
     package var seconds = 0.0
     /// Commits (fsyncs of any server or child) that reached the storage.
@@ -109,6 +125,5 @@ package struct LoadOutcome: Sendable, Equatable {
     /// The fraction of time that the storage spent on commits, 0 ... 1.
     package var storageBusy = 0.0
 
-    package var failedShare: Double { latency.count == 0 ? 0 : Double(failed) / Double(latency.count) }
     package var commitsPerSecond: Double { seconds > 0 ? Double(commits) / seconds : 0 }
 }

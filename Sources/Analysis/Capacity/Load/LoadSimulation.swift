@@ -1,12 +1,15 @@
 import DiscreteEvent
+import Glibc
 import Randomness
 import RedisCluster
 import SystemModel
 
 /// Simulates requests at the busiest master while all servers share the storage, with event loops, queues and the AOF.
 ///
-/// Requests arrive in pipelined groups (Poisson). A loop iteration executes all pending ones, syncs the AOF according
-/// to `appendfsync`, and replies. With `everysec` the fsync runs in the background once a second, by the shared wall
+/// Requests arrive in pipelined groups (Poisson). A turn of the loop executes those that wait, at most one for each
+/// connection of a pool, syncs the AOF according to `appendfsync`, and replies.
+///
+/// With `everysec` the fsync runs in the background once a second, by the shared wall
 /// clock or the server's own count (Redis 7.4, Valkey 8.0). A write blocks if an fsync has been running for two seconds
 /// (aof.c, flushAppendOnlyFile). With `always`, every iteration with a write waits for its own fsync.
 ///
@@ -37,10 +40,14 @@ struct LoadSimulation {
         /// The second in which a write was first postponed; -1 if there is none.
         var postponedSince: Int64 = -1
         var processor: CPUQuota
+        /// The factor on the CPU time of all work, and the end of the window in which it applies.
+        var slowness = 1.0
+        var slownessEnds: Int64 = 0
         // Separate random streams for arrival times, CPU work and storage, so that one does not shift the others.
         var arrivals: RandomStream
         var work: RandomStream
         var storage: RandomStream
+        var speeds: RandomStream
     }
 
     /// A child flushes what it wrote every 4 MiB (rdb.c and rio.c, `rdb-save-incremental-fsync`).
@@ -54,9 +61,10 @@ struct LoadSimulation {
     private static let gapAtOnePerSecond = Distribution.exponential(mean: 1e9)
 
     private let setup: LoadSetup
-    /// The simulated duration and the clients' timeout, in ns.
+    /// The slow commands that are simulated. `LoadStudy` adds the longer ones afterwards.
+    private let slowCommands: [Demand.SlowCommand]
+    /// The simulated duration, in ns.
     private let horizon: Int64
-    private let timeout: Int64
     private var servers: [Server]
     private var storage: SharedStorage
     private var outcome = LoadOutcome()
@@ -66,13 +74,10 @@ struct LoadSimulation {
     /// - Parameters:
     ///   - factor: multiplies reads and writes.
     ///   - seconds: the simulated time, more than 0.
-    ///   - timeout: the clients' timeout, seconds.
-    init(
-        _ setup: LoadSetup, factor: Double, seconds: Double, timeout: Double, seed: UInt64, runNumber: Int
-    ) {
+    init(_ setup: LoadSetup, factor: Double, seconds: Double, seed: UInt64, runNumber: Int) {
         self.setup = setup
         horizon = Int64(seconds * 1e9)
-        self.timeout = Int64(min(timeout, 1e9) * 1e9)
+        slowCommands = setup.thread.slowCommands.filter { $0.time < LoadSetup.shortestPause }
         func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
             RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: purpose, entity: UInt64(entity))
         }
@@ -81,7 +86,8 @@ struct LoadSimulation {
                 reads: server.reads * factor, writes: server.writes * factor, host: server.host,
                 // Child processes are assigned to the servers in turn, as in `chunk`.
                 processor: CPUQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting),
-                arrivals: stream(.client, index), work: stream(.workload, index), storage: stream(.storage, index))
+                arrivals: stream(.client, index), work: stream(.workload, index), storage: stream(.storage, index),
+                speeds: stream(.workload, setup.servers.count + index))
         }
         storage = SharedStorage(setup)
         guard setup.timesFromLastFsync else { return }
@@ -103,6 +109,7 @@ struct LoadSimulation {
             case .chunk(let child): chunk(child, &events)
             }
         }
+        recordUnanswered()
         outcome.seconds = Double(horizon) / 1e9
         outcome.commits = storage.commits
         outcome.storageBusy = min(1, Double(storage.busyTime) / Double(horizon) / Double(storage.diskCount))
@@ -131,57 +138,73 @@ struct LoadSimulation {
 
     /// Returns false if there are no more arrivals.
     private mutating func drawArrival(_ index: Int, after time: Int64) -> Bool {
-        let rate = (servers[index].reads + servers[index].writes) / setup.pipelining
+        let rate = (servers[index].reads + servers[index].writes) / setup.thread.pipelining
         guard rate > Self.minRate else {
             servers[index].nextArrival = .max
             return false
         }
         servers[index].nextArrival =
-            time + Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].arrivals)) / rate)
+            time + max(1, Int64(Double(Self.gapAtOnePerSecond.sample(&servers[index].arrivals)) / rate))
         return true
     }
 
     // MARK: The event loop
 
-    /// One iteration of a server's event loop: runs all requests that have arrived, writes the AOF, and replies.
+    /// One turn of a server's event loop: runs the requests that it can read, writes the AOF, and replies.
     private mutating func loop(_ index: Int, _ events: inout EventList<Event>) {
         var begin = events.now
         runServerCron(index, until: &begin)
         let writeFraction = servers[index].writes / (servers[index].reads + servers[index].writes)
-        let roundTripNanoseconds = setup.requestTime * 1e9
-        var end = begin
+        let largestBatch = setup.thread.largestBatch
+        var seconds = setup.thread.turnTime
         var writes = 0.0
         arrivals.removeAll(keepingCapacity: true)
-        while servers[index].nextArrival <= begin, servers[index].nextArrival <= horizon {
+        while servers[index].nextArrival <= min(begin, horizon), Double(arrivals.count) < largestBatch {
             arrivals.append(servers[index].nextArrival)
-            let writesInGroup = writesPerPipeline(index, writeFraction)
-            writes += writesInGroup
-            let commandSeconds =
-                writesInGroup * setup.writeTime + (setup.pipelining - writesInGroup) * setup.readTime + slowTime(index)
-            end = servers[index].processor.run(
-                Int64(min(roundTripNanoseconds + commandSeconds * 1e9, Self.longestWork)), at: end)
+            writes += writesPerPipeline(index, writeFraction)
+            seconds += slowTime(index)
             guard drawArrival(index, after: servers[index].nextArrival) else { break }
         }
+        let reads = Double(arrivals.count) * setup.thread.pipelining - writes
+        let sockets = min(Double(arrivals.count), setup.thread.connections)
+        seconds += sockets * setup.thread.requestTime + reads * setup.thread.readTime + writes * setup.thread.writeTime
+        let work = Int64(min(seconds * slowness(index, at: begin) * 1e9, Self.longestWork))
+        var end = servers[index].processor.run(work, at: begin)
         if writes > 0, setup.appendOnly { append(index, writes, at: &end) }
         if index == 0 { recordLatencies(at: end) }
         guard servers[index].nextArrival < .max else { return }
         events.schedule(.loop(Int32(index)), at: max(end, servers[index].nextArrival))
     }
 
+    /// The factor on a server's CPU times, which is lognormal with a mean of 1. Each window gets a draw whether or not
+    /// it has requests, so that all loads see the same speeds.
+    private mutating func slowness(_ index: Int, at time: Int64) -> Double {
+        while setup.speedVariation > 0, servers[index].slownessEnds <= min(time, horizon) {
+            let sigma = log(1 + setup.speedVariation * setup.speedVariation).squareRoot()
+            let radius = (-2 * log(1 - servers[index].speeds.uniform())).squareRoot()
+            let normal = radius * cos(2 * .pi * servers[index].speeds.uniform())
+            servers[index].slowness = exp(sigma * normal - sigma * sigma / 2)
+            servers[index].slownessEnds += EventLoopCosts.speedWindow
+        }
+        return servers[index].slowness
+    }
+
     /// The seconds that slow commands add to a group of commands.
     private mutating func slowTime(_ index: Int) -> Double {
         var seconds = 0.0
-        for command in setup.slowCommands {
+        for command in slowCommands {
             // Adding a uniform number and rounding down gives a whole count with the right mean.
-            seconds += command.time * (setup.pipelining * command.share + servers[index].work.uniform()).rounded(.down)
+            let calls = setup.thread.pipelining * command.share + servers[index].work.uniform()
+            seconds += command.time * calls.rounded(.down)
         }
         return seconds
     }
 
     /// The number of writes in a group of commands: exact on average, and an integer if the group size is.
     private mutating func writesPerPipeline(_ index: Int, _ writeFraction: Double) -> Double {
-        if setup.pipelining < 2 { return servers[index].work.chance(writeFraction) ? setup.pipelining : 0 }
-        let mean = setup.pipelining * writeFraction
+        let pipelining = setup.thread.pipelining
+        if pipelining < 2 { return servers[index].work.chance(writeFraction) ? pipelining : 0 }
+        let mean = pipelining * writeFraction
         let whole = mean.rounded(.down)
         return whole + (servers[index].work.chance(mean - whole) ? 1 : 0)
     }
@@ -200,10 +223,16 @@ struct LoadSimulation {
     }
 
     private mutating func recordLatencies(at end: Int64) {
-        for arrival in arrivals {
-            let waited = end - arrival
-            outcome.latency.add(waited)
-            if waited > timeout { outcome.failed += 1 }
+        for arrival in arrivals { outcome.latency.add(Double(end - arrival)) }
+        outcome.requests += arrivals.count
+    }
+
+    /// The requests that still queue at the end of the run have waited at least until then.
+    private mutating func recordUnanswered() {
+        while servers[0].nextArrival < horizon {
+            outcome.latency.add(Double(horizon - servers[0].nextArrival))
+            outcome.requests += 1
+            guard drawArrival(0, after: servers[0].nextArrival) else { return }
         }
     }
 
@@ -245,9 +274,13 @@ struct LoadSimulation {
         servers[index].fsyncEnds = flush(index, bytes, at: time)
     }
 
-    /// Sends bytes to the storage, and returns the time at which they are durable.
+    /// Sends bytes of the AOF to the storage, and returns the time at which they are durable.
     private mutating func flush(_ index: Int, _ bytes: Double, at time: Int64) -> Int64 {
-        storage.flush(bytes, host: servers[index].host, at: time, &servers[index].storage)
+        let host = servers[index].host
+        if setup.fsyncTime > 0 {
+            return storage.flush(takingOnAverage: setup.fsyncTime, host: host, at: time, &servers[index].storage)
+        }
+        return storage.flush(bytes, host: host, at: time, &servers[index].storage)
     }
 
     // MARK: The other servers and the children
@@ -267,7 +300,8 @@ struct LoadSimulation {
 
     private mutating func chunk(_ child: Int32, _ events: inout EventList<Event>) {
         let writer = Int(child) % servers.count
-        let flushedAt = flush(writer, Self.chunkBytes, at: events.now)
+        let flushedAt = storage.flush(
+            Self.chunkBytes, host: servers[writer].host, at: events.now, &servers[writer].storage)
         let nextChunkReadyAt = events.now + Int64(Self.chunkBytes / setup.snapshotRate * 1e9)
         events.schedule(.chunk(child), at: max(flushedAt, nextChunkReadyAt))
     }

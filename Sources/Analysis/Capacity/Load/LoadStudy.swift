@@ -9,6 +9,8 @@ package struct LoadStudy {
     package let seed: UInt64
     /// Independent runs, at least 1.
     package let runCount: Int
+    /// The most round trips in a run, which bounds its cost.
+    package var maxRoundTrips = 1_000_000.0
     /// Checked before each run. A stopped study has no result.
     private let shouldStop: () -> Bool
 
@@ -25,7 +27,7 @@ package struct LoadStudy {
 
     /// Latencies and freezes at one load. Times are ns.
     package struct Answers: Sendable {
-        package let quantiles: [(name: String, estimate: Estimate)]
+        package fileprivate(set) var quantiles: [(name: String, estimate: Estimate)]
         /// The latency at the quantile for which the user has set a target.
         package let expected: Estimate
         /// The fraction of requests that exceed the client timeout.
@@ -46,8 +48,8 @@ package struct LoadStudy {
     /// The results at `factor` times today's load; nil if the study is stopped or there are no requests.
     package func answers(factor: Double = 1) -> Answers? {
         guard let outcomes = resultsOfRuns({ outcome(factor: factor, runNumber: $0) }) else { return nil }
-        let requests = outcomes.reduce(0) { $0 + $1.latency.count }
-        guard requests > 0, let failed = Summary(outcomes.map(\.failedShare)),
+        let requests = outcomes.reduce(0) { $0 + $1.requests }
+        guard requests > 0, let failed = Summary(outcomes.map(failedShare)),
             let commits = Summary(outcomes.map(\.commitsPerSecond)), let busy = Summary(outcomes.map(\.storageBusy))
         else { return nil }
         func quantile(_ p: Double) -> Estimate? {
@@ -66,13 +68,27 @@ package struct LoadStudy {
             seconds: outcomes[0].seconds)
     }
 
+    /// Above half of the saturation, a small error of the thread's speed is a large one of the latency. This extends
+    /// each quantile's interval to its values for a thread that is `uncertainty` times as fast, and as slow.
+    package func widening(_ central: Answers, forThroughputWithin uncertainty: Double) -> Answers {
+        guard let saturatingFactor = setup.saturatingFactor, 2 * uncertainty > saturatingFactor else { return central }
+        let faster = outcome(factor: 1 / uncertainty, runNumber: 0).latency
+        let slower = outcome(factor: uncertainty, runNumber: 0).latency
+        var widened = central
+        widened.quantiles = zip(central.quantiles, Self.quantiles).map { quantile, level in
+            let interval = Interval(
+                low: min(quantile.estimate.interval.low, faster.quantile(level.p)),
+                high: max(quantile.estimate.interval.high, slower.quantile(level.p)))
+            return (quantile.name, Estimate(value: quantile.estimate.value, interval: interval))
+        }
+        return widened
+    }
+
     /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
     /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
     package func largestFactor() -> Estimate? {
-        let requestUtilisation = setup.utilisation(factor: 1) - setup.housekeeping
-        guard requestUtilisation > 0 else { return nil }
-        // The search ends 20 % above the load that saturates the thread.
-        let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / requestUtilisation)
+        guard let saturatingFactor = setup.saturatingFactor else { return nil }
+        let loads = LoadScale(highest: saturatingFactor)
         // Runs differ little, so each search starts from the previous result.
         var lastPassingStep: Int?
         let factors: [Double]? = resultsOfRuns { runNumber in
@@ -96,21 +112,61 @@ package struct LoadStudy {
 
     private func meetsExpectations(_ outcome: LoadOutcome) -> Bool {
         outcome.latency.quantile(expectations.quantile) <= expectations.latency * 1e9
-            && outcome.failedShare <= 1 - expectations.availability
+            && failedShare(outcome) <= 1 - expectations.availability
     }
 
+    /// The fraction of requests that exceed the client timeout.
+    private func failedShare(_ outcome: LoadOutcome) -> Double {
+        outcome.latency.fraction(above: expectations.timeout * 1e9)
+    }
+
+    /// One run, with the children and the pauses weighted by the part of the time that they take.
     private func outcome(factor: Double, runNumber: Int) -> LoadOutcome {
-        var simulation = LoadSimulation(
-            setup, factor: factor, seconds: seconds(factor), timeout: expectations.timeout, seed: seed,
-            runNumber: runNumber)
-        return simulation.run()
+        func simulate(_ setup: LoadSetup, seconds: Double) -> LoadOutcome {
+            var simulation = LoadSimulation(setup, factor: factor, seconds: seconds, seed: seed, runNumber: runNumber)
+            return simulation.run()
+        }
+        var outcome = simulate(setup, seconds: seconds(factor))
+        // A tenth of the requests that may be slow or fail is too little to decide anything.
+        let negligible = (1 - max(expectations.quantile, expectations.availability)) / 10
+        if setup.sharesResourcesWithChild, setup.children.fraction > negligible {
+            var withChild = setup
+            withChild.rewriting = 1
+            // A queue that builds up beside a child grows only for as long as the child runs.
+            let childSeconds = min(seconds(factor) / 2, max(1, setup.children.seconds))
+            outcome.latency.mix(
+                in: simulate(withChild, seconds: childSeconds).latency, fraction: setup.children.fraction)
+        }
+        addPauses(to: &outcome, factor: factor)
+        return outcome
+    }
+
+    /// The requests that arrive during a pause, or while its queue drains, wait for any time up to its length.
+    private func addPauses(to outcome: inout LoadOutcome, factor: Double) {
+        let pauses = setup.pauses(factor: factor).filter { $0.perSecond * $0.seconds > 0 }
+        guard !pauses.isEmpty, let saturatingFactor = setup.saturatingFactor else { return }
+        let pausedFraction = pauses.reduce(0) { $0 + $1.perSecond * $1.seconds }
+        let spareFraction = min(1, 1 - factor / saturatingFactor + pausedFraction)
+        let steps = 64
+        for pause in pauses.sorted(by: { $0.seconds < $1.seconds }) {
+            var waits = LatencyHistogram()
+            for step in 0..<steps {
+                // A short pause must not replace the longer waits of a queue that exists anyway.
+                let rank = (Double(step) + 0.5) / Double(steps)
+                waits.add(max(rank * pause.seconds * 1e9, outcome.latency.quantile(rank)))
+            }
+            let fraction = pause.perSecond * pause.seconds / max(1e-9, spareFraction)
+            outcome.latency.mix(in: waits, fraction: min(1, fraction))
+            outcome.longestFreeze = max(outcome.longestFreeze, Int64(min(pause.seconds, 1e9) * 1e9))
+        }
     }
 
     /// The simulated time of a run. It aims at 400,000 round trips, but lasts 20 to 120 s so that it includes slow
-    /// fsyncs. To bound the cost, it never has more than 2.5 million round trips.
+    /// fsyncs, as far as `maxRoundTrips` allows.
     private func seconds(_ factor: Double) -> Double {
-        let roundTripsPerSecond = max(factor * (setup.servers[0].reads + setup.servers[0].writes) / setup.pipelining, 1)
-        return min(max(400_000 / roundTripsPerSecond, 20), 120, 2_500_000 / roundTripsPerSecond)
+        let requestsPerSecond = factor * (setup.servers[0].reads + setup.servers[0].writes)
+        let roundTripsPerSecond = max(requestsPerSecond / setup.thread.pipelining, 1)
+        return min(max(400_000 / roundTripsPerSecond, 20), 120, maxRoundTrips / roundTripsPerSecond)
     }
 
     private func clampingInterval(_ estimate: Estimate, _ low: Double, _ high: Double) -> Estimate {

@@ -51,5 +51,16 @@ struct SharedStorage {
         return done + rtt - rtt / 2
     }
 
+    /// The same for a measured time in seconds, which includes the wait for the other servers. It varies as the fsyncs
+    /// of a disk do, and follows the data that children have written.
+    mutating func flush(takingOnAverage seconds: Double, host: Int, at time: Int64, _ rng: inout RandomStream)
+        -> Int64
+    {
+        commits += 1
+        let sync = environment.disk.sync
+        let relative = sync.mean > 0 ? Double(sync.sample(&rng)) / sync.mean : 1
+        return max(time, processor.freeAt, disks[onNFS ? 0 : host].freeAt) + Self.bounded(relative * seconds * 1e9)
+    }
+
     private static func bounded(_ nanoseconds: Double) -> Int64 { Int64(min(nanoseconds, longest)) }
 }

@@ -56,14 +56,33 @@ extension CapacityModel {
                         unit: .bytes, use: use.largest.resident, capacity: request)
                 })
         }
-        limits += fullest(
-            uses.map { use in
-                LimitUse(
-                    name: "cpu.thread", subject: "main thread of \(use.server.name)",
-                    consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: use.thread,
-                    capacity: min(1, site.coreShare))
-            })
-        return limits + resyncLimit(uses)
+        return limits + fullest(uses.flatMap(threadLimits)) + resyncLimit(uses) + nodeTimeoutLimit
+    }
+
+    /// Empty unless some command outlasts the node timeout. The other servers then take its master for dead.
+    private var nodeTimeoutLimit: [LimitUse] {
+        guard demand.reads.value + demand.writes.value > 0,
+            let longest = demand.slowCommands.filter({ $0.share > 0 }).max(by: { $0.time < $1.time })
+        else { return [] }
+        let limit = LimitUse(
+            name: "command.nodeTimeout", subject: "slowest command (\(longest.name))",
+            consequence: "the node timeout passes, and "
+                + (model.shape.isReplicated ? "a replica replaces the master" : "the cluster is down"),
+            kind: .hard, unit: .seconds, use: longest.time / min(1, site.coreLimit ?? 1),
+            capacity: Double(model.conf.nodeTimeout) / 1000)
+        return limit.ratio > 1 ? [limit] : []
+    }
+
+    /// A thread can run out of CPU time, or of time altogether if it waits for fsyncs.
+    private func threadLimits(_ use: ServerUse) -> [LimitUse] {
+        func limit(_ detail: String, _ amount: Double, of capacity: Double) -> LimitUse {
+            LimitUse(
+                name: LimitUse.threadName, subject: "main thread of \(use.server.name)\(detail)",
+                consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: amount,
+                capacity: capacity)
+        }
+        let processor = limit("", use.mainThread.leastCores, of: min(1, site.coreShare))
+        return use.mainThread.waiting > 0 ? [processor, limit(" (with its fsyncs)", use.thread, of: 1)] : [processor]
     }
 
     /// A full server evicts the keys that its policy allows, and refuses writes if the others fill it.
@@ -261,7 +280,7 @@ extension CapacityModel {
     }
 
     /// The duration of a commit, and the part of it that blocks other commits; seconds.
-    private var commitSeconds: (whole: Double, work: Double) {
+    var commitSeconds: (whole: Double, work: Double) {
         let environment = model.environment
         guard site.onNFS else { return (environment.disk.sync.mean / 1e9, environment.disk.sync.mean / 1e9) }
         let nfs = environment.nfs

@@ -154,8 +154,8 @@ package struct CapacityModel: Sendable {
         let keysWithoutEviction = amounts.wantedKeys * kind.shard.memory
         let unevictableKeys = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
         let keys = max(unevictableKeys, min(keysWithoutEviction, keysOfFullCache ?? .infinity))
-        let writes = amounts.writes.value * kind.shard.writes
-        let reads = reads(amounts.reads.value * kind.shard.reads, server, replicas: kind.replicas)
+        let writes = kind.shard.writes(of: amounts)
+        let reads = reads(kind.shard.reads(of: amounts), server, replicas: kind.replicas)
         let stream = writes * bytes.stream + expiriesPerSecond(keys: keysWithoutEviction, writes: writes) * bytes.expiry
         let snapshot = keys > 0 ? keys * snapshotPerKey * kind.shard.snapshot / kind.shard.memory : 0
         let childSeconds = snapshot / speeds.server.snapshotRate
@@ -182,7 +182,7 @@ package struct CapacityModel: Sendable {
             writes: writes,
             memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
-            thread: thread(server, reads: reads, writes: writes, connections: amounts.connections.value),
+            mainThread: threadUse(server, reads: reads, writes: writes, connections: amounts.connections.value),
             network: network, forkPause: memory.heap / 1_073_741_824 * demand.server.forkPerGibibyte,
             backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity)
     }
@@ -230,63 +230,5 @@ package struct CapacityModel: Sendable {
             copyOnWrite: copyOnWrite, writesPerSecond: writes, streamPerSecond: stream, childSeconds: childSeconds,
             resync: resync, isMaster: kind.isMaster, states: states,
             filesInMemory: site.keepsFilesInMemory ? files : nil)
-    }
-
-    // MARK: The thread
-
-    /// CPU time of a round trip. It grows linearly with the connections, and doubles at `connectionsAtHalf`.
-    package func requestTime(connections: Double) -> Double {
-        demand.server.requestTime * (1 + connections / demand.server.connectionsAtHalf)
-    }
-
-    /// CPU seconds of one read command, without the round trip.
-    package var readTime: Double {
-        demand.server.commandTime + (bytes.readRequest + bytes.readReply) * demand.server.byteTime
-    }
-
-    package var writeTime: Double { demand.server.commandTime + bytes.write * demand.server.byteTime }
-
-    /// The utilisation of a server's main thread.
-    private func thread(
-        _ server: ClusterSite.Server, reads: Double, writes: Double, connections: Double
-    ) -> Double {
-        let setup = loadSetup([LoadSetup.Server(reads: reads, writes: writes, host: 0)], connections: connections)
-        // A replica reads its master's stream in large pieces, so its writes have no round-trip cost.
-        guard !server.isMaster else { return setup.utilisation(factor: 1) }
-        let requests = reads * (requestTime(connections: connections) / demand.pipelining + readTime)
-        return setup.housekeeping + writes * writeTime + requests
-    }
-
-    /// The setup for a load simulation at the busiest master; nil if there is no master.
-    ///
-    /// - Parameter rewriting: the number of servers whose child process writes a snapshot meanwhile.
-    package func loadSetup(_ amounts: Demand, rewriting: Int = 0) -> LoadSetup? {
-        let servers = site.servers
-        let requests = shards.map { amounts.reads.value * $0.reads + amounts.writes.value * $0.writes }
-        let busiest = servers.filter(\.isMaster).max { requests[$0.shard] < requests[$1.shard] }
-        guard let busiest else { return nil }
-        let hasReplicas = servers.contains { !$0.isMaster }
-        let busiestFirst = [busiest] + servers.filter { $0 != busiest }
-        let masterReadFraction = hasReplicas ? 1 - demand.replicaReads : 1
-        let loads = busiestFirst.map { server in
-            let shard = shards[server.shard]
-            let reads = server.isMaster ? amounts.reads.value * shard.reads * masterReadFraction : 0
-            return LoadSetup.Server(reads: reads, writes: amounts.writes.value * shard.writes, host: server.worker ?? 0)
-        }
-        return loadSetup(loads, connections: amounts.connections.value, rewriting: rewriting)
-    }
-
-    private func loadSetup(
-        _ servers: [LoadSetup.Server], connections: Double, rewriting: Int = 0
-    ) -> LoadSetup {
-        var setup = LoadSetup(
-            servers: servers, pipelining: demand.pipelining, requestTime: requestTime(connections: connections),
-            readTime: readTime, writeTime: writeTime, bytesPerWrite: bytes.stream, appendFsync: model.conf.appendFsync,
-            appendOnly: model.conf.appendOnly, onNFS: site.onNFS, environment: model.environment,
-            hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond, rewriting: rewriting,
-            snapshotRate: demand.server.snapshotRate, coreLimit: site.coreLimit)
-        setup.timesFromLastFsync = model.engine.rules.countsAppendMilliseconds
-        setup.slowCommands = demand.slowCommands
-        return setup
     }
 }

@@ -41,11 +41,17 @@ package struct CapacityPlan: Sendable {
             let study = LoadStudy(
                 setup, expectations: demand.expectations, seed: seed, runCount: runCount,
                 shouldStop: shouldStop)
-            guard let result = study.answers() else { continue }
-            answers.append((situation, result))
+            guard var result = study.answers() else { continue }
             if rewriting == 0, let factor = study.largestFactor() {
-                forecasts.append(LimitForecast(Self.latencyLimit(demand, result), factor: factor, of: demand))
+                let uncertainty = model.throughputUncertainty
+                let range = Interval(low: factor.interval.low / uncertainty, high: factor.interval.high * uncertainty)
+                forecasts.append(
+                    LimitForecast(
+                        Self.latencyLimit(demand, result), factor: Estimate(value: factor.value, interval: range),
+                        of: demand))
+                result = study.widening(result, forThroughputWithin: uncertainty)
             }
+            answers.append((situation, result))
         }
         self.answers = answers
         limits = forecasts.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
@@ -76,10 +82,8 @@ package struct CapacityPlan: Sendable {
 
     private static func latencyLimit(_ demand: Demand, _ answers: LoadStudy.Answers) -> LimitUse {
         let target = demand.expectations
-        let percent = target.quantile * 100
-        let name = percent == percent.rounded() ? "p\(Int(percent))" : "p\(percent)"
         return LimitUse(
-            name: "expectation.latency", subject: "latency target of the busiest master (\(name))",
+            name: LimitUse.latencyName, subject: "latency target of the busiest master (\(target.quantileName))",
             consequence: "latency exceeds the target, or requests time out", kind: .hard, unit: .seconds,
             use: answers.expected.value / 1e9, capacity: target.latency)
     }
@@ -93,7 +97,7 @@ extension CapacityModel {
         var unknown: [CapacityPlan.Unknown] = []
         // A pod always gets what it requested, whatever the size of the worker.
         let peakMemory = uses.largest(\.largest.resident)
-        let peakCores = uses.largest(\.thread)
+        let peakCores = uses.largest(\.mainThread.leastCores)
         if occupiedWorkers.contains(where: { $0.memoryBytes == nil }), peakMemory > (site.memoryRequest ?? 0) {
             unknown.append(.memory)
         }

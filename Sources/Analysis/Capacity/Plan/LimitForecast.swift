@@ -6,7 +6,7 @@ package struct LimitForecast: Sendable {
     package let limit: LimitUse
     /// The multiple of today's keys, reads and writes that reaches it; infinite beyond a million.
     package let factor: Double
-    /// The confidence interval of the factor, for limits found by simulation.
+    /// The range in which the factor may lie, for the limits of throughput and latency.
     package let factorInterval: Interval?
     /// Months at the stated growth; 0 if it is reached already, nil if it is not within 50 years.
     package let months: Double?
@@ -30,7 +30,6 @@ package struct LimitForecast: Sendable {
     /// A limit computed by a formula.
     private init(_ limit: LimitUse, of model: CapacityModel, in group: CapacityModel.LimitGroup) {
         self.limit = limit
-        factorInterval = nil
         func exceeds(_ amounts: Demand) -> Bool {
             model.limits(amounts, group).first { $0.name == limit.name }.map { $0.ratio > 1 } ?? false
         }
@@ -38,6 +37,9 @@ package struct LimitForecast: Sendable {
             Bisection.first(in: 1e-6...Self.largestFactor, within: Self.precision) {
                 exceeds(model.demand.scaled(by: $0))
             } ?? .infinity
+        let uncertainty = model.throughputUncertainty
+        let hasRange = limit.name == LimitUse.threadName && factor.isFinite
+        factorInterval = hasRange ? Interval(low: factor / uncertainty, high: factor * uncertainty) : nil
         months = Self.firstMonth { exceeds(model.demand.after(months: $0)) }
     }
 

@@ -12,6 +12,9 @@ package struct LimitUse: Sendable, Equatable {
         case eviction
     }
 
+    package static let threadName = "cpu.thread"
+    package static let latencyName = "expectation.latency"
+
     /// A stable identifier, such as `memory.worker`.
     package let name: String
     /// In words, with the place: "memory of node1 while all its pods rewrite".

@@ -20,7 +20,7 @@ package struct MoreShards: Sendable {
     init?(_ model: CapacityModel, than count: ShardCount, each limit: Double) {
         guard limit >= Self.minMemoryLimit else { return nil }
         for multiple in 2...4 {
-            let smaller = ServerSizes(model, for: count.amounts.scaled(by: 1 / Double(multiple))).memoryLimit
+            let smaller = ServerSizes(model, for: count.amounts.withShards(times: Double(multiple))).memoryLimit
             let saving = 1 - Double(multiple) * smaller / limit
             guard saving >= Self.minSaving else { continue }
             shards = multiple * count.needed

@@ -72,7 +72,7 @@ package struct ServerSizes: Sendable, Equatable {
         let files = uses.largest(\.files.peak)
         let volumeGibibytes = (files * Self.volumeMargin / Self.gibibyte).rounded(.up)
         volume = files > 0 && files.isFinite ? volumeGibibytes * Self.gibibyte : nil
-        let tenthsOfCore = (uses.largest(\.thread) * 10).rounded(.up)
+        let tenthsOfCore = (uses.largest(\.mainThread.leastCores) * 10).rounded(.up)
         cores = max(0.1, tenthsOfCore / 10)
     }
 

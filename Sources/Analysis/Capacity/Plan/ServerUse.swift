@@ -13,12 +13,23 @@ package struct ServerUse: Sendable {
     package let steady: Double
     package let largest: MemoryStack
     package let files: FileUse
-    /// Utilisation of its single thread; can exceed 1.
-    package let thread: Double
+    package let mainThread: Thread
     package let network: Network
     /// In seconds: the pause of a fork, and how long a replica may be disconnected before it needs a full resync.
     package let forkPause: Double
     package let backlogSeconds: Double
+
+    package struct Thread: Sendable {
+        /// The cores that it needs if every turn of its event loop is full; can exceed 1.
+        package let leastCores: Double
+        /// The cores that it takes if nothing limits it.
+        package let cores: Double
+        /// The fraction of its time that it waits for fsyncs if every turn is full.
+        package let waiting: Double
+    }
+
+    /// The load of its main thread, as a fraction of the load that saturates it on a core of its own; can exceed 1.
+    package var thread: Double { mainThread.leastCores + mainThread.waiting }
 
     /// Bytes per second in and out of a server, without its storage.
     package struct Network: Sendable, Equatable {

@@ -18,10 +18,10 @@ struct ShardCount {
         var uses = model.uses(demand)
         let thread = uses.largest(\.thread)
         // High latency on a mostly idle thread comes from the storage, and more shards don't help.
-        let isQueueing = thread > SizeBounds.thread && reached.contains { $0.limit.name == "expectation.latency" }
+        let isQueueing = thread > SizeBounds.thread && reached.contains { $0.limit.name == LimitUse.latencyName }
         var names: [String] = []
-        if model.site.coreShare >= 1 { names.append("cpu.thread") }
-        if isQueueing { names.append("expectation.latency") }
+        if model.site.coreShare >= 1 { names.append(LimitUse.threadName) }
+        if isQueueing { names.append(LimitUse.latencyName) }
         limitNames = names
         // Servers may stay as large as the user has already made them.
         let maxBytes = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
@@ -37,7 +37,7 @@ struct ShardCount {
                 let wanted = (Double(shards) * excess(of: uses)).rounded(.up)
                 guard wanted <= Double(Self.maxShards), shards < Self.maxShards else { return nil }
                 shards = max(shards + 1, Int(wanted))
-                amounts = demand.scaled(by: Double(today) / Double(shards))
+                amounts = demand.withShards(times: Double(shards) / Double(today))
                 uses = model.uses(amounts)
             }
         }

@@ -7,6 +7,15 @@ struct ShardFractions: Sendable, Hashable {
     let snapshot: Double
     let writes: Double
     let reads: Double
+    /// The workload's hot key, if it has one, is in the shard that is the busiest already.
+    var hasHotKey = false
+
+    func reads(of amounts: Demand) -> Double { amounts.reads.value * withHotKey(reads, amounts) }
+    func writes(of amounts: Demand) -> Double { amounts.writes.value * withHotKey(writes, amounts) }
+
+    private func withHotKey(_ fraction: Double, _ amounts: Demand) -> Double {
+        (1 - amounts.hotKey) * fraction + (hasHotKey ? amounts.hotKey : 0)
+    }
 }
 
 extension ShardFractions {
@@ -32,9 +41,11 @@ extension ShardFractions {
         let snapshot = fractions(\.snapshot, orBusiestBy: size)
         let writes = fractions(\.writes, orBusiestBy: load)
         let reads = fractions(\.reads, orBusiestBy: load)
+        let busiest = demand.hotKey > 0 ? slots.indices.max { reads[$0] < reads[$1] } : nil
         return slots.indices.map {
             ShardFractions(
-                slots: slots[$0], memory: memory[$0], snapshot: snapshot[$0], writes: writes[$0], reads: reads[$0])
+                slots: slots[$0], memory: memory[$0], snapshot: snapshot[$0], writes: writes[$0], reads: reads[$0],
+                hasHotKey: $0 == busiest)
         }
     }
 
@@ -53,11 +64,12 @@ extension ShardFractions {
         func largest(_ amount: (ShardFractions) -> Double) -> Double { shards.map(amount).max() ?? 1 }
         self.init(
             slots: largest(\.slots), memory: largest(\.memory), snapshot: largest(\.snapshot),
-            writes: largest(\.writes), reads: largest(\.reads))
+            writes: largest(\.writes), reads: largest(\.reads), hasHotKey: shards.contains(where: \.hasHotKey))
     }
 
     /// A full resync of this shard is at least as hard as one of the other.
     func dominates(_ other: ShardFractions) -> Bool {
         memory >= other.memory && snapshot >= other.snapshot && writes >= other.writes
+            && (hasHotKey || !other.hasHotKey)
     }
 }

@@ -115,17 +115,21 @@ struct SizeTable {
 
     private mutating func addProcessorSizes() {
         let site = model.site
-        let threadUtilisation = uses.largest(\.thread)
-        // Rounded up to a multiple of 0.1 cores.
-        let coresWithMargin = (threadUtilisation / SizeBounds.thread * 10).rounded(.up) / 10
-        let limit = site.coreLimit.map { current in threadUtilisation <= current ? current : coresWithMargin }
-        add(.cpuRequest, today: site.coreRequest, use: threadUtilisation, wanted: min(wanted.cores, limit ?? .infinity))
+        // A thread takes more than it needs for its throughput, and a limit below that throttles it in each period.
+        let threadUtilisation = uses.largest(\.mainThread.cores)
+        func roundedUp(_ cores: Double) -> Double { (cores * 10).rounded(.up) / 10 }
+        let limit = site.coreLimit.map { current in
+            threadUtilisation <= current
+                ? current : max(current, min(1, roundedUp(threadUtilisation / SizeBounds.thread)))
+        }
+        let request = max(wanted.cores, roundedUp(threadUtilisation))
+        add(.cpuRequest, today: site.coreRequest, use: threadUtilisation, wanted: min(request, limit ?? .infinity))
         // A limit is never lowered: a child process that writes a snapshot uses what the server leaves.
         guard let today = site.coreLimit, let limit else { return }
         let limitThrottlesThread = today < 1 && site.coreShare >= today
         add(
             .cpuLimit, today: today, use: threadUtilisation, wanted: limit,
-            limits: limitThrottlesThread ? ["cpu.thread"] : [])
+            limits: limitThrottlesThread ? [LimitUse.threadName] + (limit > today ? [LimitUse.latencyName] : []) : [])
     }
 
     mutating func addShards() {

@@ -58,7 +58,7 @@ extension CapacityModel {
                 masters: servers.count(where: \.server.isMaster), podsWithAll: servers.count + arrivals.count,
                 steady: servers.reduce(0) { $0 + $1.steady },
                 largest: largest, largestWithAll: largest + arrivals.reduce(0) { $0 + $1.largest.resident },
-                threads: servers.reduce(0) { $0 + $1.thread },
+                threads: servers.reduce(0) { $0 + $1.mainThread.leastCores },
                 sent: servers.reduce(0) { $0 + $1.network.sent } + toStorage,
                 received: servers.reduce(0) { $0 + $1.network.received }, shardsLost: shardsLost)
         }

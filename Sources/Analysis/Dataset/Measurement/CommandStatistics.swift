@@ -22,7 +22,7 @@ extension InfoReply {
     /// Nil if the field is missing, or is not a number from 0 up.
     func amount(_ name: String) -> Double? { number(name).flatMap { (0...1e18).contains($0) ? $0 : nil } }
 
-    private func amount(_ part: String, of name: String) -> Double? {
+    func amount(_ part: String, of name: String) -> Double? {
         self.part(part, of: name).flatMap { (0...1e18).contains($0) ? $0 : nil }
     }
 

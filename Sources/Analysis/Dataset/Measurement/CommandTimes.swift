@@ -1,62 +1,99 @@
-import InputFields
 import SystemModel
 
-/// The time that requests take on the masters' threads, from INFO commandstats. Slow commands are kept apart, because a
-/// mean over all commands hides the wait that they cause.
+/// The time inside one master's commands, from INFO commandstats. Slow calls are kept apart, because a mean over all
+/// calls hides the wait that they cause.
 struct CommandTimes {
-    let masters: [ServerSample]
+    /// Calls of one command that take about the same time.
+    struct SlowCalls {
+        let name: String
+        let calls: Double
+        var seconds: Double
 
-    /// From this mean time in µs, a command takes several times as long as the network I/O of a request.
-    private static let slowMicroseconds = 50.0
-    /// The commands of this measurement, and of replication.
-    private static let ignored: Set<String> = [
-        "info", "config", "cluster", "memory", "hello", "auth", "psync", "replconf",
-    ]
-    private static let withKeys = CommandNames.reads.union(CommandNames.writes)
-    /// Fewer calls give no reliable mean.
-    private static let minCalls = 1000.0
-    private static let maxSlowCommands = 20
-
-    func add(to draft: inout DemandDraft) {
-        let requests = masters.map { $0.calls(of: Self.withKeys).calls }.max() ?? 0
-        let slow = masters.map { slowCommands(of: $0, among: requests) }
-        // The wait that a command causes grows with the square of its time.
-        func weight(_ commands: [Demand.SlowCommand]) -> Double {
-            commands.reduce(0) { $0 + $1.share * $1.time * $1.time }
-        }
-        // The latency is forecast for one master, so it gets the commands of the master at which requests wait longest.
-        if let worst = slow.max(by: { weight($0) < weight($1) }), !worst.isEmpty {
-            let commands = Array(worst.sorted { weight([$0]) > weight([$1]) }.prefix(Self.maxSlowCommands))
-            draft.setMeasured("slowCommands", text: commands.map(\.name).joined(separator: ", ")) {
-                $0.slowCommands = commands
-            }
-        }
-        // The CPU time that no command accounts for is the overhead of the requests, such as network I/O.
-        var calls = 0.0
-        var quickSeconds = 0.0
-        var otherSeconds = 0.0
-        for (master, commands) in zip(masters, slow) {
-            let names = Set(commands.map { $0.name.lowercased() })
-            let quick = master.calls(of: Self.withKeys.subtracting(names)).microseconds / 1e6
-            let busy = ["used_cpu_user", "used_cpu_sys"].reduce(0) { $0 + (master.rate($1) ?? 0) * master.seconds }
-            calls += master.calls(of: Self.withKeys).calls
-            quickSeconds += quick
-            otherSeconds += busy - quick - master.calls(of: names).microseconds / 1e6
-        }
-        guard calls >= Self.minCalls else { return }
-        draft.setMeasured("server.commandTime", \.server.commandTime, quickSeconds / calls, .seconds)
-        draft.setMeasured("server.requestTime", \.server.requestTime, max(0, otherSeconds / calls), .seconds)
+        /// The wait that they cause grows with the square of their time.
+        var weight: Double { calls * seconds * seconds }
     }
 
-    private func slowCommands(of master: ServerSample, among requests: Double) -> [Demand.SlowCommand] {
-        guard requests > 0 else { return [] }
-        return master.commands.sorted { $0.key < $1.key }.compactMap { name, total in
-            let (calls, microseconds) = total
-            guard calls > 0, microseconds >= calls * Self.slowMicroseconds, !Self.ignored.contains(name) else {
-                return nil
-            }
-            return Demand.SlowCommand(
-                name: name.uppercased(), share: min(1, calls / requests), time: microseconds / calls / 1e6)
+    /// The slow calls that cause the most waiting, in that order.
+    private(set) var slow: [SlowCalls] = []
+    /// The time of all other calls, without the commands of monitoring and replication.
+    private(set) var quickSeconds = 0.0
+    /// The time of all calls.
+    private(set) var totalSeconds = 0.0
+
+    /// From this time on, a call takes several times as long as the network I/O of a request, s.
+    private static let slowSeconds = 50e-6
+    /// A few slow calls of a quick command are those during which the server lost its core.
+    private static let minOutliers = 5.0
+    /// A longer call counts even if it is the only one. A CPU limit stops a thread for less than this, s.
+    private static let longestLostCore = 0.1
+    private static let maxSlowClasses = 20
+    /// The commands of this measurement, and of replication.
+    private static let ignored: Set<String> = [
+        "info", "config", "cluster", "memory", "latency", "hello", "auth", "psync", "replconf",
+    ]
+    /// The time of these includes that of the commands that they run, which are counted too.
+    private static let containers: Set<String> = [
+        "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro", "exec",
+    ]
+
+    init(_ master: ServerSample) {
+        let counted = master.calls(of: Set(master.commands.keys)).microseconds / 1e6
+        let elapsed = counted - Self.nestedSeconds(of: master, counted: counted)
+        // commandstats counts elapsed time, which includes waiting for a core.
+        totalSeconds = min(elapsed, master.threadSeconds ?? .infinity)
+        guard totalSeconds > 0 else { return }
+        let clientSeconds = max(0, elapsed - master.calls(of: Self.ignored).microseconds / 1e6)
+        let classes = master.commands.sorted { $0.key < $1.key }.filter { !Self.ignored.contains($0.key) }
+            .flatMap { Self.slowCalls(of: $0.key, $0.value, on: master) }
+        slow = Array(classes.sorted { $0.weight > $1.weight }.prefix(Self.maxSlowClasses))
+        let slowSeconds = slow.reduce(0) { $0 + $1.calls * $1.seconds }
+        let onCPU = totalSeconds / elapsed
+        quickSeconds = max(0, clientSeconds - slowSeconds) * onCPU
+        // A slow command in a slow script is in both classes.
+        let scale = onCPU * min(1, clientSeconds / slowSeconds)
+        for index in slow.indices { slow[index].seconds *= scale }
+    }
+
+    /// The time that is counted twice, because scripts and transactions run other commands.
+    private static func nestedSeconds(of master: ServerSample, counted: Double) -> Double {
+        let ofContainers = master.calls(of: containers).microseconds / 1e6
+        // This counter has only the commands that clients sent. Without it, all commands are taken to be nested.
+        let nested =
+            master.increase("eventloop_duration_cmd_sum").map { counted - $0 / 1e6 }
+            ?? master.calls(of: CommandNames.reads.union(CommandNames.writes)).microseconds / 1e6
+        return max(0, min(ofContainers, nested))
+    }
+
+    private static func slowCalls(of name: String, _ totals: CommandTotals, on master: ServerSample) -> [SlowCalls] {
+        guard totals.calls > 0 else { return [] }
+        let seconds = totals.microseconds / 1e6
+        let mean = seconds / totals.calls
+        let buckets = master.histogram(of: name)
+        let secondsAtBounds = buckets.reduce(0) { $0 + $1.calls * $1.bound }
+        guard secondsAtBounds > 0 else {
+            if mean >= slowSeconds { return [SlowCalls(name: name, calls: totals.calls, seconds: mean)] }
+            return tail(of: name, calls: totals.calls, mean: mean, on: master)
         }
+        // The bounds are powers of two, so the times are scaled to the known total.
+        let slow = buckets.map { SlowCalls(name: name, calls: $0.calls, seconds: $0.bound * seconds / secondsAtBounds) }
+            .filter { $0.seconds >= slowSeconds }
+        let slowCallCount = slow.reduce(0) { $0 + $1.calls }
+        let longest = slow.map(\.seconds).max() ?? 0
+        let wasOnCPU = longest > longestLostCore && longest <= master.threadSeconds ?? .infinity
+        return wasOnCPU || slowCallCount >= min(minOutliers, totals.calls / 100) ? slow : []
+    }
+
+    /// The slow calls of a quick command, from INFO latencystats. Those percentiles cover the server's whole life, so
+    /// the number of slow calls is chosen to explain the mean that was measured.
+    private static func tail(of name: String, calls: Double, mean: Double, on master: ServerSample) -> [SlowCalls] {
+        func percentile(_ level: String) -> Double? {
+            master.after.amount(level, of: "latency_percentiles_usec_\(name)").map { $0 / 1e6 }
+        }
+        guard let median = percentile("p50"),
+            let slowTime = ["p99", "p99.9"].compactMap(percentile).first(where: { $0 >= slowSeconds }),
+            slowTime > median
+        else { return [] }
+        let slowCallCount = calls * (mean - median) / (slowTime - median)
+        return slowCallCount >= minOutliers ? [SlowCalls(name: name, calls: slowCallCount, seconds: slowTime)] : []
     }
 }

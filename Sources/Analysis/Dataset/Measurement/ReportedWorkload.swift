@@ -18,8 +18,12 @@ extension WorkloadMeasurement {
             }
         }
         let shardCount = (0..<model.shape.masters).count { model.initialState.part(ofMaster: $0) != nil }
+        var samples = series.compactMap(ServerSample.init)
+        for index in samples.indices {
+            samples[index].syncsEveryWrite = model.conf.appendOnly && model.conf.appendFsync == .always
+        }
         self.init(
-            series.compactMap(ServerSample.init), shardCount: shardCount, version: model.engine.version,
+            samples, shardCount: shardCount, version: model.engine.version,
             source: "INFO of the servers")
         isBrief = true
     }

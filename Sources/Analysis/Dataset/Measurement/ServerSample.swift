@@ -1,4 +1,5 @@
 package import RedisCluster
+import RedisText
 
 /// One or two replies of a server to INFO, and some of its keys.
 package struct ServerSample: Sendable {
@@ -10,6 +11,10 @@ package struct ServerSample: Sendable {
     let databases: [InfoReply.Database]
     /// The calls and total time in µs of each command between the two replies.
     let commands: [String: CommandTotals]
+    /// False if the replies have no commandstats, or if those were reset in between.
+    let hasCommandRates: Bool
+    /// Whether it runs with `appendfsync always`.
+    package var syncsEveryWrite = false
     package var keys: [SampledKey] = []
     /// Whether it uses the allocator bundled with Redis; nil if unknown.
     package var hasBundledAllocator: Bool?
@@ -31,15 +36,23 @@ package struct ServerSample: Sendable {
         self.after = after
         self.isMaster = isMaster
         databases = after.databases
-        commands = hasRates ? Self.commands(from: before, to: after) : [:]
+        let increases = hasRates ? Self.commands(from: before, to: after) : nil
+        hasCommandRates = increases != nil
+        commands = increases ?? [:]
     }
 
-    private static func commands(from before: InfoReply, to after: InfoReply) -> [String: CommandTotals] {
+    /// Nil if the calls between the replies are unknown.
+    private static func commands(from before: InfoReply, to after: InfoReply) -> [String: CommandTotals]? {
         let earlier = before.commands
+        let later = after.commands
+        let wasReset = earlier.contains { name, start in (later[name]?.calls ?? 0) < start.calls }
+        // A server that has run no command yet has no commandstats.
+        let lacksEarlier = earlier.isEmpty && (before.amount("total_commands_processed") ?? 0) > 0
+        guard !later.isEmpty, !wasReset, !lacksEarlier else { return nil }
         var increases: [String: CommandTotals] = [:]
-        for (name, end) in after.commands {
+        for (name, end) in later {
             let start = earlier[name] ?? (calls: 0, microseconds: 0)
-            increases[name] = (max(0, end.calls - start.calls), max(0, end.microseconds - start.microseconds))
+            increases[name] = (end.calls - start.calls, max(0, end.microseconds - start.microseconds))
         }
         return increases
     }
@@ -49,9 +62,40 @@ package struct ServerSample: Sendable {
         return last - first
     }
 
+    func increase(_ name: String) -> Double? { seconds > 0 ? Self.increase(of: name, from: before, to: after) : nil }
+
     /// A field's increase per second.
-    func rate(_ name: String) -> Double? {
-        seconds > 0 ? Self.increase(of: name, from: before, to: after).map { $0 / seconds } : nil
+    func rate(_ name: String) -> Double? { increase(name).map { $0 / seconds } }
+
+    /// The CPU time of the main thread. Before Redis 6.2, only that of all threads together is known.
+    var threadSeconds: Double? {
+        for suffix in ["_main_thread", ""] {
+            guard let user = increase("used_cpu_user\(suffix)"), let system = increase("used_cpu_sys\(suffix)") else {
+                continue
+            }
+            return user + system
+        }
+        return nil
+    }
+
+    /// A command's calls between the two replies, by the upper bound of their time in seconds, ascending. Empty unless
+    /// both replies come with LATENCY HISTOGRAM.
+    func histogram(of command: String) -> [(bound: Double, calls: Double)] {
+        func callsByBound(_ reply: InfoReply) -> [Double: Double] {
+            var calls: [Double: Double] = [:]
+            var callsBelow = 0.0
+            for pair in (reply[LatencyHistogramReply.fieldPrefix + command] ?? "").split(separator: ",") {
+                let numbers = pair.split(separator: "=").compactMap { UInt64($0) }.map { Double($0) }
+                guard numbers.count == 2 else { continue }
+                calls[numbers[0] / 1e6] = numbers[1] - callsBelow
+                callsBelow = numbers[1]
+            }
+            return calls
+        }
+        let earlier = callsByBound(before)
+        guard !earlier.isEmpty || before["cmdstat_\(command)"] == nil else { return [] }
+        return callsByBound(after).map { (bound: $0.key, calls: $0.value - (earlier[$0.key] ?? 0)) }
+            .filter { $0.calls > 0 }.sorted { $0.bound < $1.bound }
     }
 
     /// The calls and total time in µs of the given commands between the two replies.

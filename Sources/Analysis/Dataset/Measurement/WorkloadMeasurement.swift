@@ -19,6 +19,8 @@ package struct WorkloadMeasurement {
     /// The servers were watched only for a moment, which can't show that nothing is ever written.
     var isBrief: Bool = false
 
+    package static let unmeasuredReadsSource: String =
+        "guess: not measured, because INFO lacks commandstats or they were reset; save INFO all twice"
     package static let lifetimeSource: String = "guess: from avg_ttl"
 
     /// - Parameters:
@@ -57,7 +59,7 @@ package struct WorkloadMeasurement {
         readLifetimes(&draft)
         readTraffic(&draft)
         readShards(&draft)
-        CommandTimes(masters: servers.filter(\.isMaster)).add(to: &draft)
+        ThreadMeasurement(masters: servers.filter(\.isMaster)).add(to: &draft)
         readServers(&draft)
         readValues(&draft)
         // The speeds depend on the snapshot size and the values that `readKeys` and `readValues` have put in the draft.
@@ -154,17 +156,22 @@ package struct WorkloadMeasurement {
     private func readTraffic(_ draft: inout DemandDraft) {
         let writes = clusterTotal(traffic.map(\.writes))
         let stream = clusterTotal(traffic.map(\.stream))
-        if writes > 0 || !isBrief { draft.setMeasured("writes", \.writes.value, writes) }
+        let countsCommands = servers.filter(\.isMaster).allSatisfy(\.hasCommandRates)
+        if writes > 0 || (!isBrief && countsCommands) { draft.setMeasured("writes", \.writes.value, writes) }
         if stream > 0, !draft.isSet("keySize", "values", "expiring") {
             draft.setMeasured("server.bytesPerWrite", \.server.bytesPerWrite, stream / writes)
         }
-        let connections = servers.compactMap { $0.after.amount("connected_clients") }
+        // After a failover, any server may have the connections of the busiest master.
+        let connections = shards.compactMap { $0.after.amount("connected_clients") }
         // One connection is that of the measurement.
-        if !connections.isEmpty {
-            draft.setMeasured("connections", \.connections.value, max(0, connections.mean { $0 } - 1))
-        }
+        if let most = connections.max() { draft.setMeasured("connections", \.connections.value, max(0, most - 1)) }
         guard let seconds = servers.map(\.seconds).min(), seconds > 0 else { return }
-
+        guard countsCommands else {
+            if draft.demand.source(of: "reads") == nil {
+                draft.setMeasured("reads", text: "0", source: Self.unmeasuredReadsSource) { _ in }
+            }
+            return
+        }
         let replicaReads = servers.filter { !$0.isMaster }.reduce(0) { $0 + ShardTraffic($1).reads }
         let reads = clusterTotal(servers.filter(\.isMaster).map { ShardTraffic($0).reads }) + replicaReads
         draft.setMeasured("reads", \.reads.value, reads)
@@ -224,7 +231,8 @@ package struct WorkloadMeasurement {
             }
             return microseconds / 1e6 / (bytes / 1_073_741_824)
         }
-        if let slowest = forkSecondsPerGibibyte.max(), slowest > 0 {
+        // A fork that seems much faster than usual was made when the server had less data.
+        if let slowest = forkSecondsPerGibibyte.max(), slowest > Demand.Server().forkPerGibibyte / 4 {
             draft.setMeasured("server.forkPerGiB", \.server.forkPerGibibyte, slowest, .seconds)
         }
         readAllocator(&draft)

@@ -28,21 +28,21 @@ struct CapacityCommand: ParsableCommand {
             sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
             it. For the schema, see `rehearse man models`.
 
-            --from measures the workload on a live cluster. It sends only read-only commands: INFO twice, CONFIG GET,
-            CLUSTER NODES, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN,
-            SCARD, ZCARD and DUMP. The minimal ACL is:
+            --from measures the workload on a live cluster. It sends only read-only commands: INFO and LATENCY HISTOGRAM
+            twice, CONFIG GET, CLUSTER NODES, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE,
+            STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP. The minimal ACL is:
 
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +info +config|get \\
                 +randomkey +select +type +memory|usage +memory|malloc-stats +strlen \\
-                +hlen +llen +scard +zcard +dump +ping +hello +auth
+                +hlen +llen +scard +zcard +dump +latency|histogram +ping +hello +auth
 
             DUMP measures how well values compress in a snapshot. It reads values of up to 16 KiB, at most 1 MB per
             master, and only their length is kept. Without +dump, snapshots are sized with no compression.
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
-            The exit status is 2 if today's workload does not fit, 3 if that is unknown because the workers' resources
-            are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
+            The exit status is 2 if the workload does not fit at its peak, 3 if that is unknown because the workers'
+            resources are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
             """.reflowed)
 
     /// The exit status if the current workload exceeds a hard limit.

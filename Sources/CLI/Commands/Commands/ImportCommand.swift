@@ -33,7 +33,7 @@ struct ImportCommand: ParsableCommand {
               ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
                 +client|list +config|get +latency|latest +randomkey +select +type \\
                 +memory|usage +memory|malloc-stats +strlen +hlen +llen +scard +zcard \\
-                +dump +hello +auth
+                +dump +latency|histogram +hello +auth
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
             """.reflowed)

@@ -30,6 +30,14 @@ struct WhatIfCommand: ParsableCommand {
             CHANGES
             \(wordList)
 
+            LOAD
+              peak=4x                  the requests at the peak, for sizes and gates
+              traffic=5x for=4h        such a peak, with the keys that it adds
+              hot-key=30%              the requests that go to one key
+              connections=2000         client connections to each server
+              ttl=15m                  the lifetime of keys
+              growth=10%/month         the growth of keys and requests
+
             Any directive of redis.conf and any key of --set is a change too. An amount can be relative \
             (10x, +1, +50%). Several values give one column each. Options of --set apply to both sides.
 

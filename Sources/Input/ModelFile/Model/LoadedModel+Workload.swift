@@ -34,15 +34,19 @@ extension LoadedModel {
         }
         switch originOfWrites(in: demand) {
         case .workload: derived.insert(.load)
-        case .environment: setWrites(perMaster: model.environment.load, from: source(of: .load) ?? "default")
+        case .environment: setWrites(perMaster: normalLoad, from: source(of: .load) ?? "default")
         case .assumption:
             derived.insert(.load)
             setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
         }
+        if demand.peak.factor > 1 { derived.insert(.load) }
         return Workload(
-            demand: demand, directives: acceptedSizingDirectives, volumeBytes: dataVolumeBytes,
+            demand: demand.atPeak, directives: acceptedSizingDirectives, volumeBytes: dataVolumeBytes,
             isSizeKnown: demand.source(of: "keys") != nil, derived: derived)
     }
+
+    /// The writes per master outside the peak. A rate that was derived from a workload is that of its peak.
+    private var normalLoad: Double { model.environment.load / (model.workload?.demand.peak.factor ?? 1) }
 
     /// The input that decides the write rate: demand.yaml, environment.yaml, or neither.
     private enum OriginOfWrites { case workload, environment, assumption }
@@ -50,7 +54,7 @@ extension LoadedModel {
     /// `demand.writes` and `environment.load` state the same rate. `--set` wins, and otherwise the higher one. If
     /// neither is known, a cluster with keys is assumed to take some writes.
     private func originOfWrites(in demand: Demand) -> OriginOfWrites {
-        let load = model.environment.load
+        let load = normalLoad
         let loadSource = source(of: .load) ?? Environment.Provenance.defaultSource
         if loadSource == "--set" { return .environment }
         if let source = demand.source(of: "writes") {

@@ -55,13 +55,17 @@ package struct ServerReport: Sendable {
         "instantaneous_input_repl_kbps", "instantaneous_output_repl_kbps", "total_net_input_bytes",
         "total_net_output_bytes", "total_net_repl_input_bytes", "total_net_repl_output_bytes", "used_cpu_user",
         "used_cpu_sys", "latest_fork_usec", "rdb_last_bgsave_time_sec", "aof_last_rewrite_time_sec", "rdb_saves",
-        "sync_full",
+        "sync_full", "used_cpu_user_main_thread", "used_cpu_sys_main_thread", "total_commands_processed",
+        "total_reads_processed", "eventloop_cycles", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
     ]
 
+    private static let commandFieldPrefixes = [
+        "cmdstat_", "latency_percentiles_usec_", LatencyHistogramReply.fieldPrefix,
+    ]
     private static let infoFieldSet: Set<String> = Set(infoFields)
 
     private static func isAllowedInfoField(_ name: String) -> Bool {
-        infoFieldSet.contains(name) || isNumbered(name, "db") || name.hasPrefix("cmdstat_")
+        infoFieldSet.contains(name) || isNumbered(name, "db") || commandFieldPrefixes.contains(where: name.hasPrefix)
     }
 
     /// The directives that a report may hold: those that simulation or sizing uses. None is a secret.
@@ -214,7 +218,7 @@ extension ServerReport {
     private static let addressHeading = "# INFO of "
 
     /// The reports in pasted output of INFO, or of some of its sections. A field that appears again begins the next
-    /// server's report. Empty for any other text.
+    /// server's report. The output of LATENCY HISTOGRAM may follow each reply. Empty for any other text.
     package static func pasted(info file: SourceFile) -> [ServerReport] {
         guard distinctiveFields.contains(where: { TextBytes.has("\($0):", in: file.text) }),
             !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") })
@@ -222,9 +226,14 @@ extension ServerReport {
         var reports: [ServerReport] = []
         // The address in the latest heading, until a report takes it.
         var pendingAddress: String?
+        // By the index of the report that they follow.
+        var otherWords: [Int: [String]] = [:]
         for (lineIndex, line) in file.lines.enumerated() {
             if line.hasPrefix(addressHeading) { pendingAddress = line.dropFirst(addressHeading.count).trimmed }
-            guard let colon = line.firstIndex(of: ":") else { continue }
+            guard let colon = line.firstIndex(of: ":") else {
+                otherWords[reports.count - 1, default: []] += LatencyHistogramReply.words(inLine: line[...])
+                continue
+            }
             let name = line[..<colon].trimmed
             guard isAllowedInfoField(name) || isNumbered(name, "slave") else { continue }
             let beginsReport = reports.isEmpty || pendingAddress != nil || reports[reports.count - 1].info[name] != nil
@@ -237,6 +246,9 @@ extension ServerReport {
                 pendingAddress = nil
             }
             reports[reports.count - 1].info[name] = line[line.index(after: colon)...].trimmed
+        }
+        for index in reports.indices {
+            reports[index].setInfo(LatencyHistogramReply.fields(ofWords: otherWords[index] ?? []))
         }
         return reports.contains { report in distinctiveFields.contains { report.info[$0] != nil } } ? reports : []
     }

@@ -168,7 +168,13 @@ package enum DemandReader {
             "pipelining", pipelineDepth, "a number from 1 to 10000", standard: 1, origin: "default")
         demand.hottestShard = reader.quantity(
             "hottestShard", factorOfAtLeastOne, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
-        demand.hottestLoad = reader.optional("hottestLoad", factorOfAtLeastOne, "a factor of 1 or more, such as 1.3")
+        demand.hottestLoad = reader.optional("hottestLoad", factorOfAtLeastOne, Self.expectedLoadFactor)
+        demand.hotKey = reader.optional("hotKey", UnitText.share, "a percentage of the requests, such as 30%") ?? 0
+        demand.peak.factor = reader.optional("peak", multiple, "a multiple of the normal load, such as 4x,") ?? 1
+        demand.peak.seconds = reader.optional("peakFor", seconds, "a duration such as 4h") ?? 0
+        if spec.take("sharedConnections") != nil {
+            demand.sharesConnections = reader.flag("sharedConnections", standard: false, origin: "default")
+        }
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
@@ -197,6 +203,7 @@ package enum DemandReader {
         demand.provenance.append(.init(path: "asOf", value: possibleDates[0].description, source: source))
     }
 
+    private static let expectedLoadFactor = "the busiest shard's requests over the average shard's, such as 1.3,"
     private static let expectedRate = "a number of requests, such as 500/s, 6000/min or 5k/s,"
 
     private static func readValues(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog) {
@@ -264,16 +271,7 @@ package enum DemandReader {
         server.fragmentation = reader.quantity(
             "fragmentation", factorOfAtLeastOne, "a factor of 1 or more, such as 1.2", standard: server.fragmentation,
             origin: "public sizing guides: 1.2 to 1.5")
-        let benchmarkSource = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
-        server.requestTime = reader.quantity(
-            "requestTime", atMostOneSecond, "a duration such as 12us, up to 1s,", standard: server.requestTime,
-            origin: benchmarkSource, in: .seconds)
-        server.commandTime = reader.quantity(
-            "commandTime", atMostOneSecond, "a duration such as 2us, up to 1s,", standard: server.commandTime,
-            origin: benchmarkSource, in: .seconds)
-        server.connectionsAtHalf = reader.quantity(
-            "connectionsAtHalf", countOfAtLeastOne, "a number of connections", standard: server.connectionsAtHalf,
-            origin: "redis.io, benchmarks: 30,000 connections have half the throughput of 100")
+        readThread(&server, &reader)
         server.forkPerGibibyte = reader.quantity(
             "forkPerGiB", seconds, "a duration such as 12ms", standard: server.forkPerGibibyte,
             origin: "redis.io, latency: 9 to 13 ms on physical machines and VMware", in: .seconds)
@@ -300,6 +298,24 @@ package enum DemandReader {
         demand.server = server
     }
 
+    private static func readThread(_ server: inout Demand.Server, _ reader: inout QuantityReader) {
+        let benchmarkSource = "redis.io, benchmarks: 72,000 requests/s without pipelining, 450,000 with pipelines of 16"
+        server.requestTime = reader.quantity(
+            "requestTime", atMostOneSecond, "a duration such as 12us, up to 1s,", standard: server.requestTime,
+            origin: benchmarkSource, in: .seconds)
+        server.commandTime = reader.quantity(
+            "commandTime", atMostOneSecond, "a duration such as 2us, up to 1s,", standard: server.commandTime,
+            origin: benchmarkSource, in: .seconds)
+        server.connectionsAtHalf = reader.quantity(
+            "connectionsAtHalf", countOfAtLeastOne, "a number of connections", standard: server.connectionsAtHalf,
+            origin: "redis.io, benchmarks: 30,000 connections have half the throughput of 100")
+        // A `requestTime` that is stated alone is the whole cost of a request, including its part of a turn.
+        let turnTime = reader.optional("turnTime", atMostOneSecond, "a duration such as 20us, up to 1s,")
+        server.turnTime = turnTime ?? (reader.fields?.take("requestTime") == nil ? nil : 0)
+        server.fsyncTime = reader.optional("fsyncTime", seconds, "a duration such as 2ms") ?? 0
+        server.speedVariation = reader.optional("speedVariation", UnitText.share, "a percentage such as 10%")
+    }
+
     private static func readHardware(_ fields: Fields?, _ demand: inout Demand, _ log: DiagnosticLog) {
         var reader = QuantityReader(fields, prefix: "hardware.", log: log)
         for (key, setting) in [
@@ -321,6 +337,7 @@ package enum DemandReader {
             if quantileKeys.count == 1, let percent = Double(quantileKeys[0].dropFirst()), (1..<100).contains(percent),
                 let bound = latency.take(quantileKeys[0]).flatMap({ Scalars.duration($0, "latency", log) })
             {
+                expected.isStated = true
                 expected.quantile = percent / 100
                 expected.latency = Double(bound) / 1e9
             } else {
@@ -342,6 +359,13 @@ package enum DemandReader {
 
     private static func factorOfAtLeastOne(_ text: String) -> Double? {
         UnitText.number(text).flatMap { $0 >= 1 ? $0 : nil }
+    }
+
+    /// `4x` or `4`.
+    private static func multiple(_ text: String) -> Double? {
+        factorOfAtLeastOne(text.lowercased().hasSuffix("x") ? String(text.dropLast()) : text).flatMap {
+            $0 <= 1e4 ? $0 : nil
+        }
     }
 
     private static func countOfAtLeastOne(_ text: String) -> Double? {

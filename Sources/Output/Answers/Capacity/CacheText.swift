@@ -40,7 +40,7 @@ struct CacheText {
         let evicted = "keys are evicted\(beforeExpiry) (\(policy)), and writes go on."
         if limit.isExceeded { return "The cache is full: \(evicted)" }
         guard let months = limit.months else {
-            return "From \(Phrase.factor(limit.factor)) times today's workload, \(evicted)"
+            return "From \(Phrase.factor(limit.factor)) times this workload, \(evicted)"
         }
         let when = date.map { "From \($0)" } ?? "After \(Phrase.months(months))"
         return "\(when), \(evicted)"

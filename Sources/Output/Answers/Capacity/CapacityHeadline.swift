@@ -1,6 +1,7 @@
 import Capacity
 import Dataset
 import Results
+import Statistics
 import SystemModel
 import Wording
 
@@ -15,20 +16,37 @@ struct CapacityHeadline {
     /// The worker resources that the verdict depends on, but whose size the input does not give.
     private var unknownResources: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
     private var monthsText: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
-    private var period: String { months > 0 ? "for \(monthsText)" : "today" }
+    private var peakText: String? {
+        demand.peak.factor > 1 ? "at the peak of \(Phrase.factor(demand.peak.factor)) times the normal load" : nil
+    }
+    private var period: String {
+        guard months > 0 else { return peakText ?? "today" }
+        return "for \(monthsText)" + (peakText.map { ", \($0)" } ?? "")
+    }
 
     /// True if reads and writes grow as the keys do. Only then is a future workload a multiple of today's.
     private var growsAlike: Bool {
         [demand.reads, demand.writes].allSatisfy { $0.value == 0 || $0.growth == demand.keys.growth }
     }
 
-    var text: String { answer + assumptionsText }
+    var text: String { answer + rangeText + assumptionsText }
+
+    /// A sentence, with a leading space, if the latency target is met at one end of its range and missed at the other.
+    private var rangeText: String {
+        let later = demand.largest(within: months)
+        let growth = (later.reads.value + later.writes.value) / (demand.reads.value + demand.writes.value)
+        guard let range = plan.limits.first(where: { $0.limit.name == LimitUse.latencyName })?.factorInterval,
+            range.low < growth, growth < range.high
+        else { return "" }
+        return " The latency target may be met or missed: it holds up to between \(Phrase.factor(range.low)) and "
+            + "\(Phrase.factor(range.high)) times these requests."
+    }
 
     private var answer: String {
         let hardLimits = reachedLimits.filter { $0.limit.kind == .hard }
         if let first = hardLimits.first {
             let more = reachedLimits.count > 1 ? " In all, \(reachedLimits.count) limits are reached." : ""
-            let when = first.isExceeded ? "" : " \(period)"
+            let when = first.isExceeded ? peakText.map { " \($0)" } ?? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
@@ -57,7 +75,7 @@ struct CapacityHeadline {
         let limit = forecast.limit
         if forecast.isExceeded { return limit.shortage }
 
-        let atWorkload = "at \(Phrase.factor(forecast.factor)) times today's workload"
+        let atWorkload = "at \(Phrase.factor(forecast.factor)) times this workload"
         guard let monthsLeft = forecast.months else { return "\(limit.reached) \(atWorkload)" }
         let date = demand.asOf.map { " (\($0.adding(months: monthsLeft)))" } ?? ""
         let separator = growsAlike ? ", " : ", or "
@@ -84,6 +102,9 @@ struct CapacityHeadline {
         var assumed: [String] = []
         if isKeyCountEstimated { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
         if let defaultValueSizes { assumed.append(defaultValueSizes.value) }
+        if demand.source(of: "reads") == WorkloadMeasurement.unmeasuredReadsSource {
+            assumed.append("no reads, which the replies don't show (save INFO all twice, without CONFIG RESETSTAT)")
+        }
         if demand.writes.value == 0 { assumed.append("no writes") }
         if demand.writes.value > 0, demand.source(of: "writes") == nil {
             assumed.append("\(Phrase.amount(demand.writes.value)) writes a second")

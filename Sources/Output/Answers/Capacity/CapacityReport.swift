@@ -50,7 +50,7 @@ struct CapacityReport {
 
     var notes: [String] {
         guard sizing != nil else { return [] }
-        return [expiryNote, slowCommandNote, shardNote, marginNote].compactMap(\.self)
+        return [expiryNote, slowCommandNote, threadNote, shardNote, marginNote].compactMap(\.self)
     }
 
     /// A note on the key count at which expiry balances new keys; nil if keys have no TTL or stay below that count.
@@ -96,9 +96,21 @@ struct CapacityReport {
         }
     }
 
+    /// Explains a wide range of the throughput, if the thread or the latency is near enough to its limit to matter.
+    private var threadNote: String? {
+        let later = demand.largest(within: months)
+        let isNear = plan.model.limits(later, .server).contains { $0.name == LimitUse.threadName && $0.ratio > 0.25 }
+        guard isNear, !plan.model.hasMeasuredThread else { return nil }
+        let cause =
+            demand.source(of: "server.turnTime") == nil
+            ? "the servers' speed was not measured (--from measures it)"
+            : "these servers lack the counters of Redis 7.2 for their event loop"
+        return "The throughput is known only within a factor of 2, because \(cause)."
+    }
+
     /// Names the commands that cause at least 10 % of the time for which requests wait.
     private var slowCommandNote: String? {
-        let waits = plan.model.loadSetup(demand)?.causesOfWait ?? []
+        let waits = plan.model.loadSetup(demand)?.thread.causesOfWait ?? []
         let causes = waits.filter { $0.fraction >= 0.1 }.map { command, fraction in
             "\(command.name) is \(Digits.shortest(command.share * 100, 3)) % of requests, takes "
                 + "\(Phrase.duration(command.time * 1e9)), and causes \(Digits.fixed(fraction * 100, 0)) % of the wait."

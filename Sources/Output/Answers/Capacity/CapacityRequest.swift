@@ -50,7 +50,8 @@ package struct CapacityRequest {
             model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
         let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
         if sizing == nil {
-            input.host.report("warning: no sizes: the workload is empty or needs more than 1,000 shards")
+            let hotKey = model.demand.hotKey > 0 ? ", and shards don't divide the requests for a hot key" : ""
+            input.host.report("warning: no sizes: the workload is empty or needs more than 1,000 shards\(hotKey)")
         }
         let study = loaded.isTooLargeToSimulate ? nil : events(of: loaded.model, within: plan.limits)
         let report = CapacityReport(
@@ -96,7 +97,9 @@ package struct CapacityRequest {
         reportWarnings(of: loaded)
         guard let measure else { return loaded }
         // Relative settings such as `traffic=10x` have already been converted to `demand.` keys in the draft.
-        if try input.draft()?.overrides.contains(where: { $0.hasPrefix("demand.") }) == true {
+        let converted = try input.draft()?.overrides.filter { $0.hasPrefix("demand.") } ?? []
+        // A peak and a hot key are ratios, which hold for any measurement.
+        if !converted.allSatisfy({ $0.hasPrefix("demand.peak") || $0.hasPrefix("demand.hotKey") }) {
             throw UsageError(
                 "--from measures the workload only after --set is read, so write absolute keys such as "
                     + "demand.writes=5k, or save the workload with rehearse import first")

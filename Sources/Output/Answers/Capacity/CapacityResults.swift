@@ -45,7 +45,7 @@ extension CapacityReport {
     /// The workload at the requested time, and the sizes that it needs.
     private func future(_ sizing: Sizing) -> FutureCapacity {
         func needed(_ resource: Sizing.Resource) -> Double? { sizing[resource]?.needed }
-        let futureDemand = demand.after(months: months)
+        let futureDemand = demand.atNormalLoad.after(months: months)
         return FutureCapacity(
             months: months.rounded(decimals: 2), date: date(in: months), keys: rounded(futureDemand.keys.value),
             readsPerSecond: rounded(futureDemand.reads.value, decimals: 3),
@@ -82,6 +82,7 @@ extension CapacityReport {
     }
 
     private var workload: CapacityResult.Workload {
+        let demand = demand.atNormalLoad
         let expected = demand.expectations
         return CapacityResult.Workload(
             asOf: demand.asOf.map { "\($0)" }, keys: demand.keys.value.rounded(),
@@ -92,7 +93,8 @@ extension CapacityReport {
             expectations: CapacityResult.Expectations(
                 quantile: rounded(expected.quantile, decimals: 6), latency: rounded(expected.latency, decimals: 9),
                 timeout: rounded(expected.timeout, decimals: 9),
-                availability: rounded(expected.availability, decimals: 9)))
+                availability: rounded(expected.availability, decimals: 9)),
+            peak: demand.peak.factor > 1 ? demand.peak.factor.rounded(decimals: 4) : nil)
     }
 
     private func limit(_ forecast: LimitForecast) -> CapacityLimit {

@@ -45,8 +45,8 @@ struct NewCluster {
         writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
     }
 
-    /// The workload at the requested time.
-    private var demand: Demand { settings.inputs.demand.after(months: request.months ?? 0) }
+    /// The workload at the requested time, and at its peak.
+    private var demand: Demand { settings.inputs.demand.atPeak.after(months: request.months ?? 0) }
 
     func answer() throws -> GoalOutput {
         let sample = writer.form.sample
@@ -159,6 +159,7 @@ struct NewCluster {
         ]
         var time = request.later.map { " after \($0)" } ?? ""
         if request.later != nil, !demand.grows { time = " (no growth is set: add --set demand.growth=5%/month)" }
+        if demand.peak.factor > 1 { time = " at the peak\(time)" }
         let meanValueBytes: Double = demand.values.reduce(0) { sum, kind in
             sum + kind.share * kind.elements * kind.size.mean
         }

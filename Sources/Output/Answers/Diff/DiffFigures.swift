@@ -88,7 +88,7 @@ struct DiffFigures {
                 } else {
                     " at \(Phrase.factor(factor))x the load"
                 }
-            return .init(text: name + distance, value: factor, detail: growth.what)
+            return .init(text: name + distance, value: factor, detail: growth.what, months: growth.months)
         }
         guard old.growth != nil || new.growth != nil else { return [] }
         let before = cell(old.growth)

@@ -42,7 +42,7 @@ extension DiffResult.Size {
         else { return nil }
         func text(_ point: EventLimit) -> String {
             guard let factor = point.factor else { return "\(Phrase.bytes(point.usedMemory)) per shard (\(point.id))" }
-            return "\(Phrase.factor(factor)) times today's workload (\(point.id))"
+            return "\(Phrase.factor(factor)) times the workload (\(point.id))"
         }
         return Self(id: "breakingPoint", words: "first breaking point", before: text(before), after: text(after))
     }

@@ -153,6 +153,7 @@ extension Disturbance {
         case .copyOnWrite: "copy-on-write pauses"
         case .storage: "storage stalls"
         case .network: "network interruptions"
+        case .slowCommand: "slow commands"
         }
     }
 }

@@ -16,9 +16,6 @@ import Wording
 /// The initializer applies the settings, and `addSteps` then applies the steps. If the resulting cluster can't run,
 /// `description.obstacle` says why, and `WhatIfSurvey` does not simulate it.
 struct AlternativeCluster {
-    /// The settings whose main effect may be on the latency of requests.
-    private static let latencySettings: [String] = ["appendfsync", "nfs-latency", "traffic", "cpu"]
-
     private(set) var settings: [Setting]
     private(set) var draft: InputDraft
     /// The changed cluster, or today's if the changed input can't be read.
@@ -62,9 +59,6 @@ struct AlternativeCluster {
         addCaveats(comparedWith: today)
         findObstacle(question, today: today)
         hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
-        if loaded.demand != nil, settings.contains(where: { Self.latencySettings.contains($0.name.text) }) {
-            notes.append("The latency of requests is not compared. For that, run rehearse capacity with --set.")
-        }
     }
 
     /// Makes a higher limit of the PodDisruptionBudget part of the change, if drains would otherwise begin to hang.

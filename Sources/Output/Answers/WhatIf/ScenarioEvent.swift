@@ -59,16 +59,13 @@ struct ScenarioEvent {
         return "meanwhile \(harm.phrase)"
     }
 
-    /// The first of these harms that any run shows; nil if there is none.
+    /// The harm of a run that stays down, or else the first that any run shows; nil if there is none.
     private var harm: Harm? {
-        if outcomes.contains(where: \.unservedAtHorizon) { return .noRecovery }
-        if outcomes.contains(where: { $0.missing.contains(.keys) }), !assessment.model.evidence.acceptsLostKeys {
-            return .keysLost
-        }
+        if let down = outcomes.first(where: \.unservedAtHorizon) { return down.harm(in: model, isDone: true) }
+        let harms = outcomes.compactMap { $0.harm(in: model, isDone: true) }
+        if harms.contains(.keysLost) { return .keysLost }
         if assessment.overload?.isCertain == true { return .doesNotFit }
-        if outcomes.contains(where: { $0.obstacle.resyncFailure != nil }) { return .resyncFails }
-        if outcomes.contains(where: { !$0.recovered }) { return .noRecovery }
-        return blockedRuns > 0 ? .hangs : nil
+        return harms.first ?? (blockedRuns > 0 ? .hangs : nil)
     }
 
     /// The facts that the input lacks for a verdict. The survival rules don't cover arbitrary scenarios, so these are

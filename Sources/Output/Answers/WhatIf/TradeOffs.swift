@@ -23,7 +23,11 @@ struct TradeOffs {
     let today: WhatIfSide.Results
     private let falseFailoversToday = Once<Estimate>()
 
+    private let loadToday = Once<LoadFigures>()
+
     init(today: WhatIfSide.Results) { self.today = today }
+
+    var load: LoadFigures { loadToday.value { LoadFigures(today) } }
 
     func figures(with other: WhatIfSide.Results) throws(Interrupted) -> [DiffResult.Figure] {
         func countFigure(_ id: String, _ kind: Figure.Kind, _ words: String, _ value: (SystemModel) -> Int) -> Figure {
@@ -74,7 +78,8 @@ struct TradeOffs {
             let delays = model.environment.provenance.filter {
                 ["disturbances.", "network.", "nfs."].contains(where: $0.path.hasPrefix)
             }
-            return ["\(model.conf.nodeTimeout)"] + delays.map(\.value)
+            let commands = Disturbance.slowCommand.perMonth(model)
+            return ["\(model.conf.nodeTimeout)", "\(commands)"] + delays.map(\.value)
         }
         func estimate(_ side: WhatIfSide.Results) throws(Interrupted) -> Estimate {
             let effort = side.report.study.assessment.effort

@@ -62,6 +62,11 @@ struct WhatIfHeadline {
         }
     }
 
+    private static func clause(aboutLoad figure: Figure) -> String {
+        let subject = figure.id == LoadFigures.evictionID ? figure.words : "the \(figure.words) is"
+        return "\(subject) \(figure.after.text) (today: \(figure.before.text))"
+    }
+
     /// The two most important changes in one direction.
     private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, includesEvents: Bool)
         -> [String]
@@ -81,10 +86,12 @@ struct WhatIfHeadline {
         if direction == .worse, let others = cluster.alternative?.otherRegressions.count, others > 0 {
             clauses.append("\(Phrase.count(others, "other event")) \(others == 1 ? "gets" : "get") worse")
         }
-        for figure in figures {
+        // Of the rows about load, the headline has the first. It leads if no event changes in this direction.
+        for figure in figures.filter({ $0.kind == .load }).prefix(1) + figures.filter({ $0.kind != .load }) {
             let range = "from \(figure.before.text) to \(figure.after.text)"
             switch figure.kind {
             case .event: continue
+            case .load: clauses.append(Self.clause(aboutLoad: figure))
             case .year: clauses.append("\(figure.words) \(verb)s \(range)")
             case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
             case .tradeOff:

@@ -193,6 +193,16 @@ package struct WhatIfSurvey {
         return "The time of \(kind.rawValue) is the servers'. \(slow)"
     }
 
+    private func addLoad(
+        of results: WhatIfSide.Results, comparedWith today: LoadFigures, to cluster: inout DiffResult.Cluster
+    ) {
+        let load = LoadFigures(results)
+        cluster.figures? += today.figures(with: load)
+        guard var missedTarget = today.missedTarget(in: load) else { return }
+        missedTarget.accepted = gate.reason(forAccepting: missedTarget.id)
+        cluster.changes.insert(missedTarget, at: 0)
+    }
+
     /// Compares the simulated `results` of an alternative with today's, which are in `tradeOffs.today`.
     private func compare(
         _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
@@ -219,6 +229,7 @@ package struct WhatIfSurvey {
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
         cluster.figures? += try tradeOffs.figures(with: results)
+        if !alternative.description.label.isEmpty { addLoad(of: results, comparedWith: tradeOffs.load, to: &cluster) }
         var description = alternative.description
         let newAssumptions = sides.new.assumptions
         let onlyToday = sides.old.assumptions.filter { !newAssumptions.contains($0) }.map { "today \($0)" }

@@ -48,7 +48,7 @@ struct ComparisonTable {
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
             case .limit: isDiff || row.figures.contains { $0?.verdict != nil }
             case .tradeOff: row.differs || (isNarrowed && ["writesLost", "shardsDown"].contains(row.first.id))
-            case .resource: row.differs
+            case .load, .resource: row.differs
             }
         }
     }
@@ -80,15 +80,19 @@ struct ComparisonTable {
     /// With one alternative, each row starts with a verdict. With several, each cell gets a mark (see `legend`).
     func table(of rows: [Row]) -> Report.Table {
         let hasVerdictColumn = clusters.count == 1 && !hasNoChange
-        let header = (hasVerdictColumn ? [""] : []) + ["event (median downtime)"] + names
+        let header =
+            (hasVerdictColumn ? [""] : []) + [rows.first?.first.kind == .load ? "" : "event (median downtime)"] + names
         let body = rows.map { row -> [String] in
             var texts = cells(of: row).map { $0?.text ?? "-" }
-            if hasVerdictColumn { return [label(of: row), row.first.words] + texts }
+            // The header does not explain the events if the rows about load come first.
+            let isUnexplained = row.first.kind == .event && rows[0].first.kind == .load
+            let words = row.first.words + (isUnexplained ? " (median downtime)" : "")
+            if hasVerdictColumn { return [label(of: row), words] + texts }
             for (index, figure) in row.figures.enumerated() where !hasNoChange {
                 // The first cell is today's.
                 if let verdict = figure?.verdict { texts[index + 1] += verdict == .worse ? " !" : " +" }
             }
-            return [row.first.words] + texts
+            return [words] + texts
         }
         return Report.Table(header: header, rows: body, left: Set(header.indices))
     }
@@ -101,13 +105,15 @@ struct ComparisonTable {
         if change?.accepted != nil { return "accepted" }
         if change?.becomesUndecided == true { return "undecided" }
         switch row.first.verdict {
-        case .worse?: return row.isOfCost ? "cost" : "WORSE"
+        case .worse?: return row.isOfCost || (row.first.kind == .load && change == nil) ? "cost" : "WORSE"
         case .better?: return "better"
         case nil where !row.differs: return row.first.before.text == row.first.after.text ? "same" : "similar"
         case nil:
             guard row.first.kind == .limit, let before = row.first.before.value, let after = row.first.after.value
             else { return "" }
-            return after < before ? "nearer" : "further"
+            let monthsBefore = row.first.before.months ?? .infinity
+            let monthsAfter = row.first.after.months ?? .infinity
+            return (monthsAfter, after) < (monthsBefore, before) ? "nearer" : "further"
         }
     }
 }

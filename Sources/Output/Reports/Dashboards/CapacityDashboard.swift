@@ -72,7 +72,9 @@ struct CapacityDashboard {
     }
 
     private var verdict: String {
-        if result.fits == false { return "The workload does not fit today" }
+        if result.fits == false {
+            return "The workload does not fit \(result.demand.peak == nil ? "today" : "at its peak")"
+        }
         if isUnknown, tone != .down { return "The input does not show whether the workload fits" }
         if !fatalEvents.isEmpty, limits.allSatisfy({ monthsLeft($0) > plannedMonths }) {
             return "The workload fits while nothing fails, but is too large for some failures"
@@ -96,11 +98,11 @@ struct CapacityDashboard {
             let meaning = first.exceeded ? "a limit is exceeded" : "until the first known limit"
             tiles = [
                 time.map { Tile($0, meaning, tone) } ?? Tile("No date", "no limit is reached at the stated growth"),
-                Tile("\(Phrase.factor(first.factor ?? 0))x", "today's workload reaches the \(first.subject)", tone),
+                Tile("\(Phrase.factor(first.factor ?? 0))x", "this workload reaches the \(first.subject)", tone),
             ]
         }
         if result.sizes != nil {
-            let period = plannedMonths > 0 ? "the next \(SizeSections.span(plannedMonths))" : "today's workload"
+            let period = plannedMonths > 0 ? "the next \(SizeSections.span(plannedMonths))" : "this workload"
             let count = Phrase.count(undersized.count, "size")
             tiles.append(Tile(count, "to raise for \(period)", undersized.isEmpty ? .neutral : .warn))
         }
@@ -119,7 +121,7 @@ struct CapacityDashboard {
                 tone: tone(of: limit), marks: [.bar(used)],
                 detail: limit.exceeded ? "" : "reached at \(Phrase.factor(factor))x\(date)")
         }
-        let note = "Each bar is today's workload as a part of the workload that reaches the limit."
+        let note = "Each bar is this workload as a part of the one that reaches the limit."
         return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
     }
 
@@ -129,7 +131,7 @@ struct CapacityDashboard {
 
     /// The tables of the sizes that are too small or not set.
     private var sizesCard: Card {
-        let period = plannedMonths > 0 ? SizeSections.span(plannedMonths) : "today's workload"
+        let period = plannedMonths > 0 ? SizeSections.span(plannedMonths) : "this workload"
         let sizes = SizeSections(result: result).sizes
         // Don't suggest a memory limit that is below the memory request suggested for next year.
         let requests = (sizes + outgrownSizes).filter { $0.resource == "memory.request" }

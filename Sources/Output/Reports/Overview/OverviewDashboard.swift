@@ -57,7 +57,7 @@ struct OverviewDashboard {
                 label: "The \(limit.what): reached \(limit.distance)", value: Phrase.use(usedFraction),
                 tone: Tone(limit.status), marks: [.bar(usedFraction)])
         }
-        let note = "Each bar is today's workload as a part of the workload that reaches the limit."
+        let note = "Each bar is this workload as a part of the one that reaches the limit."
         let sentences = [cluster.cache].compactMap(\.self) + cluster.loadNotes
         return sentences.map { Markup.text("p", $0) } + [BarChart(rows: rows, note: note, end: 1).markup]
     }

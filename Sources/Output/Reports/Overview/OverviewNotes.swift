@@ -176,7 +176,7 @@ extension ClusterOverview.Growth {
     /// How far away the capacity limit is: "at 1.8x today's workload (in 7.4 months)"
     var distance: String {
         let when = months.map(Phrase.inMonths) ?? "no growth set"
-        return "at \(Phrase.small(factor ?? 1))x today's workload (\(status == .warn ? "exceeded already" : when))"
+        return "at \(Phrase.small(factor ?? 1))x this workload (\(status == .warn ? "exceeded already" : when))"
     }
 }
 

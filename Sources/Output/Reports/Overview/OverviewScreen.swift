@@ -115,7 +115,7 @@ package struct OverviewScreen {
         guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
         let when =
             growth.months.map(Phrase.inMonths)
-            ?? "at \(Phrase.small(growth.factor ?? 1))x today's workload"
+            ?? "at \(Phrase.small(growth.factor ?? 1))x this workload"
         let state = ["thread", "cpu", "network"].contains(growth.resource) ? "saturated" : "full"
         let caveat = growth.enforced == false ? " (not enforced)" : ""
         return .init(status: .ok, text: "capacity: the \(growth.what) is \(state) \(when)\(caveat)")

@@ -44,7 +44,7 @@ package struct BreakingPointSection {
         let date = first.date.map { " (\($0))" } ?? ""
         var when = ""
         if let months = first.months, months > 0 { when = ", which you reach in \(SizeSections.span(months))\(date)" }
-        let range = "up to \(Phrase.factor(factor)) times today's workload\(when). Then \(first.consequence)."
+        let range = "up to \(Phrase.factor(factor)) times this workload\(when). Then \(first.consequence)."
         guard factor >= 1 else { return "Survives \(Phrase.list(group.map(\.id))) only \(range)" }
         let slow = Phrase.list(group.filter { $0.overDowntimeLimit == true }.map(\.id))
         let quick = Phrase.list(group.filter { $0.overDowntimeLimit != true }.map(\.id))
@@ -71,7 +71,7 @@ package struct BreakingPointSection {
             .boxes(boxes { $0...end }, .alert, faint: true, name: "not survived"), .verticalRule(1, "", .text),
         ]
         let numbers = Report.Table(
-            header: ["event", "times today's workload", "reached", "then"],
+            header: ["event", "times this workload", "reached", "then"],
             rows: points.map {
                 [$0.id, Phrase.factor($0.factor ?? 0), SizeSections.when($0.months, date: $0.date), $0.consequence]
             },
@@ -82,7 +82,7 @@ package struct BreakingPointSection {
                 + "workload are left out. An event with * recovers, but is over its downtime limit today.",
             chart: .rows(
                 rows.map { $0.overDowntimeLimit == true ? "\($0.id) *" : $0.id },
-                x: Chart.Axis("times today's workload", low: 0, high: end), marks: marks,
+                x: Chart.Axis("times this workload", low: 0, high: end), marks: marks,
                 rightMargin: 0.05),
             numbers: numbers, textFallback: [.table(numbers)])
     }

@@ -72,6 +72,8 @@ struct CapacityPage {
             + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
             + "per second across \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) "
             + "connections to each of \(servers.count) servers."
+            + (demand.peak.map { " All sizes and limits are for a peak of \(Phrase.factor($0)) times these requests." }
+                ?? "")
     }
 
     private var unsolved: Report.Section {
@@ -116,7 +118,9 @@ struct CapacityPage {
         let meaning =
             "x load multiplies keys, reads and writes"
             + (room == .narrow
-                ? "." : ". For response times it multiplies only reads and writes, and is simulated (95 % interval).")
+                ? "."
+                : ". For response times it multiplies only reads and writes, and is simulated. A range shows how "
+                    + "well the speed of the servers is known.")
         return Report.Section(
             "Limits, nearest first",
             [
@@ -129,7 +133,7 @@ struct CapacityPage {
     private func load(at limit: CapacityLimit) -> String {
         guard let factor = limit.factor else { return "-" }
         let keys = result.demand.keys
-        let writes = result.demand.writesPerSecond
+        let writes = result.demand.writesPerSecond * (result.demand.peak ?? 1)
         let rate = "\(Phrase.amount(writes * factor)) writes/s"
         return limit.unit == .seconds ? rate : "\(Phrase.amount(keys * factor)) keys, \(rate)"
     }

@@ -42,7 +42,7 @@ struct SizeSections {
         }
         let table = Report.Table(
             header: ["resource", "today", "needed", "", "full", "reason"], rows: rows, left: [0, 3, 4, 5])
-        guard let later = result.later else { return Report.Section("Sizes for today's workload", [.table(table)]) }
+        guard let later = result.later else { return Report.Section("Sizes for this workload", [.table(table)]) }
         func amount(_ value: Double?) -> String { value.map(Phrase.amount) ?? "?" }
         let keys = amount(later.keys)
         let reads = amount(later.readsPerSecond)

@@ -71,6 +71,7 @@ private struct QuestionParser {
         if let pendingThen {
             throw question.error(at: pendingThen, "an event must follow it", use: ["then", "kill-master"])
         }
+        if pendingParameters.count == 1 { try readPeak(lasting: pendingParameters[0]) }
         if let parameter = pendingParameters.first {
             let event = exampleEvent(taking: parameter.name)
             let word = question.words[parameter.position]
@@ -79,6 +80,24 @@ private struct QuestionParser {
         }
         question.chains = try question.chains.map(expanded).flatMap(\.self)
         return question
+    }
+
+    /// Without an event, `for=4h` is the duration of a peak: either of `peak=5x`, or of `traffic=5x`.
+    private mutating func readPeak(lasting duration: AskedEvent.Parameter) throws(QuestionError) {
+        guard duration.name == "for",
+            let index = question.changes.firstIndex(where: { ["traffic", "demand.peak"].contains($0.name.text) })
+        else { return }
+        let change = question.changes[index]
+        guard change.name.text != "traffic" || change.values.allSatisfy({ $0.lowercased().hasSuffix("x") }) else {
+            throw question.error(at: change.position, "a peak is a multiple of the normal load", use: ["traffic=5x"])
+        }
+        question.changes[index] = .init(
+            position: change.position, name: .key("demand.peak"), typedName: change.typedName, values: change.values)
+        question.changes.append(
+            .init(
+                position: duration.position, name: .key("demand.peakFor"), typedName: "for",
+                values: try values(in: duration.value, at: duration.position)))
+        pendingParameters = []
     }
 
     // MARK: Steps and events

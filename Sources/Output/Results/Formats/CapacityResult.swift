@@ -62,10 +62,13 @@ package struct CapacityResult: CommandResult {
         package var expectations: Expectations
         /// The earlier date of the stated figures, if they were projected from there to `asOf`.
         @OmittedIfNil package var grownSince: String?
+        /// The requests at the peak, as a multiple of the rates above. All other figures are for that peak.
+        @OmittedIfNil package var peak: Double?
 
         package init(
             asOf: String? = nil, keys: Double, readsPerSecond: Double, writesPerSecond: Double,
-            connectionsPerServer: Double, pipelining: Double, expectations: Expectations, grownSince: String? = nil
+            connectionsPerServer: Double, pipelining: Double, expectations: Expectations, grownSince: String? = nil,
+            peak: Double? = nil
         ) {
             self.asOf = asOf
             self.keys = keys
@@ -75,6 +78,7 @@ package struct CapacityResult: CommandResult {
             self.pipelining = pipelining
             self.expectations = expectations
             self.grownSince = grownSince
+            self.peak = peak
         }
     }
 

@@ -5,7 +5,7 @@
 extension DiffResult {
     /// A row of the table that shows both versions side by side.
     package struct Figure: Codable, Sendable {
-        package enum Kind: String, CaseIterable, Codable, Sendable { case event, year, limit, tradeOff, resource }
+        package enum Kind: String, CaseIterable, Codable, Sendable { case load, event, year, limit, tradeOff, resource }
 
         /// The figure of one version.
         package struct Cell: Codable, Sendable {
@@ -20,24 +20,29 @@ extension DiffResult {
             @OmittedIfNil package var detail: String?
             /// Whether the overview calls the event DOWN.
             @OmittedIfNil package var isDown: Bool?
+            /// The time until the first limit is reached, if the workload grows.
+            @OmittedIfNil package var months: Double?
 
             package init(
-                text: String, value: Double? = nil, effect: String? = nil, detail: String? = nil, isDown: Bool? = nil
+                text: String, value: Double? = nil, effect: String? = nil, detail: String? = nil, isDown: Bool? = nil,
+                months: Double? = nil
             ) {
                 self.text = text
                 self.value = value
                 self.effect = effect
                 self.detail = detail
                 self.isDown = isDown
+                self.months = months
             }
         }
 
         package static let firstLimitID: String = "firstLimit"
 
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
-        /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`.
+        /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`, and for the load `latency` (ms),
+        /// `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months).
         package var id: String
-        /// The kind of figure. No gate judges a `tradeOff` or a `resource`.
+        /// The kind of figure. No gate judges a `tradeOff` or a `resource`, and of the `load` only a stated target.
         package var kind: Kind
         /// The display text.
         package var words: String

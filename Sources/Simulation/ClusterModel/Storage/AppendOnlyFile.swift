@@ -113,7 +113,7 @@ extension Storage {
         let window = Int64(min(100e6, 64e9 / load))
         if logs[p].appendDue < time - window { logs[p].appendDue = time - window + untilNextWrite(p) }
         while logs[p].appendDue <= time, isWritten {
-            let end = syncEnd(p, bytes: Int(ShardLoad().bytesPerWrite), at: logs[p].appendDue, now: now)
+            let end = syncEnd(p, bytes: bytesPerWrite, at: logs[p].appendDue, now: now)
             logs[p].appendDue = min(end, ClusterSimulation.never) + untilNextWrite(p)
             if end > time { return .blocks(until: end) }
         }

@@ -28,6 +28,8 @@ struct Storage {
     let nextWrite: Distribution
     /// The rate at which the AOF grows.
     let bytesPerNanosecond: Double
+    /// What one write adds to the AOF.
+    let bytesPerWrite: Int
     /// nodes.conf is replaced by a new file instead of being rewritten in place.
     let replacesNodesConf: Bool
     /// The main thread does not wait for saves of nodes.conf.
@@ -57,6 +59,7 @@ struct Storage {
         appends = affectsLatency && model.conf.appendOnly && load > 0
         nextWrite = appends ? .exponential(mean: 1e9 / load) : .constant(0)
         bytesPerNanosecond = model.writeBytesPerNanosecond
+        bytesPerWrite = Int(model.shardLoad.bytesPerWrite)
         replacesNodesConf = model.engine.rules.replacesNodesConf
         savesInBackground = model.engine.rules.savesInBackground && model.conf.configSaving == .bestEffort
         countsFromLastFsync = model.engine.rules.countsAppendMilliseconds

@@ -28,7 +28,7 @@ package struct CapacityLimit: Codable, Sendable {
     package var exceeded: Bool
     /// The multiple of today's keys, reads and writes that reaches the limit; nil above a million.
     package var factor: Double?
-    /// The 95 % confidence interval, if the value was simulated.
+    /// For throughput and latency: the range in which `factor` may lie, given how well the thread's speed is known.
     package var interval: Bounds?
     /// The percentage by which the workload can grow.
     package var headroomPercent: Double?

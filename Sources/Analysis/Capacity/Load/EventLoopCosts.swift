@@ -1,0 +1,19 @@
+/// How the CPU time of a server's event loop divides, apart from the time inside its commands.
+///
+/// The unit is the time to read one request from a socket and to write its reply. A measurement of a cluster gives the
+/// length of that unit, and these ratios are taken to be the same everywhere. Each is the median of what
+/// `Tests/Sizing/event_loop_costs.py` measures with Redis 7.2, Redis 8.8 and Valkey 9.1.
+package enum EventLoopCosts {
+    /// One turn of the loop: waking up, polling the sockets, and the work before it sleeps again.
+    package static let turn = 1.4
+    /// Parsing and dispatching one command, which `INFO commandstats` does not count.
+    package static let dispatch = 0.07
+    /// The fraction of the thread's CPU time that `eventloop_duration_sum` includes if each turn has one request.
+    package static let fractionInsideTurns = 0.73
+    /// The coefficient of variation of a thread's speed from one `speedWindow` to the next, on a virtual machine.
+    static let speedVariation = 0.2
+    /// In ns.
+    static let speedWindow: Int64 = 100_000_000
+    /// A server reads at most this many bytes from a client in one turn (server.h, PROTO_IOBUF_LEN).
+    static let bytesPerRead = 16_384.0
+}

@@ -1,0 +1,84 @@
+import DiscreteEvent
+import RedisCluster
+package import SystemModel
+
+/// The main thread of each server, and the input of the load simulation.
+extension CapacityModel {
+    /// The factor by which the real throughput may be higher or lower than the forecast. It is wider if the costs of
+    /// the thread are defaults, or come from servers that lack some counters.
+    package var throughputUncertainty: Double { hasMeasuredThread ? 1.3 : 2 }
+
+    package var hasMeasuredThread: Bool { demand.provenance.contains { $0.path == "server.turnTime" && !$0.isGuess } }
+
+    /// - Parameter connections: 0 if they are unknown.
+    func serverThread(connections: Double) -> ServerThread {
+        let server = demand.server
+        var thread = ServerThread(
+            turnTime: server.turnTime ?? EventLoopCosts.turn * server.requestTime,
+            // It grows linearly with the connections, and doubles at `connectionsAtHalf`.
+            requestTime: server.requestTime * (1 + connections / server.connectionsAtHalf),
+            readTime: server.commandTime + (bytes.readRequest + bytes.readReply) * server.byteTime,
+            writeTime: server.commandTime + bytes.write * server.byteTime)
+        thread.pipelining = demand.pipelining
+        thread.slowCommands = demand.slowCommands
+        if connections > 0 { thread.connections = max(1, connections.rounded()) }
+        if demand.sharesConnections {
+            let bytesPerTrip = demand.pipelining * max(1, bytes.readRequest)
+            thread.tripsPerConnection = max(1, (EventLoopCosts.bytesPerRead / bytesPerTrip).rounded(.down))
+        }
+        return thread
+    }
+
+    /// The cores that serverCron and the cluster bus take.
+    private var housekeeping: Double {
+        LoadSetup.housekeeping(in: model.environment, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond)
+    }
+
+    /// The mean duration of an fsync, in seconds.
+    private var fsyncTime: Double { demand.server.fsyncTime > 0 ? demand.server.fsyncTime : commitSeconds.whole }
+
+    func threadUse(_ server: ClusterSite.Server, reads: Double, writes: Double, connections: Double)
+        -> ServerUse.Thread
+    {
+        var thread = serverThread(connections: connections)
+        // A replica reads its master's stream in large pieces, so its writes have no round-trip cost.
+        let clientWrites = server.isMaster ? writes : 0
+        let otherCores = housekeeping + (writes - clientWrites) * thread.writeTime
+        if !server.isMaster { thread.slowCommands = [] }
+        let syncsEveryWrite = model.conf.appendOnly && model.conf.appendFsync == .always
+        return ServerUse.Thread(
+            leastCores: otherCores + thread.leastCores(reads: reads, writes: clientWrites),
+            cores: otherCores + thread.cores(reads: reads, writes: clientWrites),
+            waiting: syncsEveryWrite ? thread.leastWaiting(reads: reads, writes: clientWrites, fsyncTime: fsyncTime) : 0
+        )
+    }
+
+    /// The setup for a load simulation at the busiest master; nil if there is no master.
+    ///
+    /// - Parameter rewriting: the number of servers whose child process writes a snapshot throughout. With 0, the
+    ///   master's snapshots and rewrites count for the part of the time in which they run.
+    package func loadSetup(_ amounts: Demand, rewriting: Int = 0) -> LoadSetup? {
+        let serverUses = uses(amounts)
+        guard
+            let busiest = serverUses.filter(\.server.isMaster).max(by: { $0.reads + $0.writes < $1.reads + $1.writes })
+        else { return nil }
+        let loads = ([busiest] + serverUses.filter { $0.server != busiest.server }).map { use in
+            LoadSetup.Server(
+                reads: use.server.isMaster ? use.reads : 0, writes: use.writes, host: use.server.worker ?? 0)
+        }
+        var setup = LoadSetup(
+            servers: loads, thread: serverThread(connections: amounts.connections.value), bytesPerWrite: bytes.stream,
+            appendFsync: model.conf.appendFsync, appendOnly: model.conf.appendOnly, onNFS: site.onNFS,
+            environment: model.environment, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond,
+            rewriting: rewriting, snapshotRate: demand.server.snapshotRate, coreLimit: site.coreLimit)
+        setup.timesFromLastFsync = model.engine.rules.countsAppendMilliseconds
+        setup.fsyncTime = demand.server.fsyncTime
+        setup.speedVariation = demand.server.speedVariation ?? EventLoopCosts.speedVariation
+        if rewriting == 0 {
+            setup.children = LoadSetup.Children(
+                perSecond: (busiest.files.snapshotsPerDay + busiest.files.rewritesPerDay) / 86_400,
+                seconds: busiest.memory.childSeconds, forkPause: busiest.forkPause)
+        }
+        return setup
+    }
+}

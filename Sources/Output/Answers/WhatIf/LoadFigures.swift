@@ -1,0 +1,115 @@
+import Assessment
+import Capacity
+import DiscreteEvent
+import ModelFile
+import Results
+import Studies
+import SystemModel
+import Wording
+
+/// The rows of `what-if` about requests: the busiest thread, the latency, the highest traffic that meets the latency
+/// target, and the time at which a cache begins to evict.
+struct LoadFigures {
+    private typealias Figure = DiffResult.Figure
+
+    static let evictionID: String = "eviction"
+    static let latencyID: String = "latency"
+
+    /// Nil if the input shows no traffic.
+    private let requests: RequestForecast?
+    /// The median round trip between two workers, s.
+    private let roundTrip: Double
+    private let target: Demand.Expectations
+    /// Nil unless the servers evict.
+    private let eviction: LimitForecast?
+
+    init(_ side: WhatIfSide.Results) {
+        let model = side.report.loaded.model
+        let capacity = model.workload?.isSizeKnown == true ? CapacityModel(model) : nil
+        requests = capacity.flatMap { RequestForecast($0, seed: side.report.study.assessment.effort.seed) }
+        roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
+        target = model.workload?.demand.expectations ?? Demand.Expectations()
+        eviction = side.report.limits.first { $0.limit.kind == .eviction }
+    }
+
+    /// The regression if the user's own latency target is met here, but not in the alternative.
+    func missedTarget(in other: LoadFigures) -> DiffResult.Change? {
+        guard other.target.isStated, let before = requests, let after = other.requests, before.meetsTarget,
+            !after.meetsTarget
+        else { return nil }
+        return DiffResult.Change(
+            id: Self.latencyID, words: "latency target (\(other.target.quantileName))", verdict: .worse,
+            before: "met", after: "missed")
+    }
+
+    func figures(with other: LoadFigures) -> [DiffResult.Figure] {
+        requestFigures(with: other) + [evictionFigure(with: other)].compactMap(\.self)
+    }
+
+    private func requestFigures(with other: LoadFigures) -> [Figure] {
+        guard let before = requests, let after = other.requests else { return [] }
+        func differ(_ one: Double, _ other: Double, by ratio: Double, andAtLeast minimum: Double) -> Bool {
+            max(one, other) > ratio * min(one, other) && abs(one - other) >= minimum
+        }
+        let thread = Self.figure(
+            "busiestThread", "load of the busiest thread",
+            from: .init(text: Phrase.use(before.threadLoad), value: before.threadLoad.finite(decimals: 4)),
+            to: .init(text: Phrase.use(after.threadLoad), value: after.threadLoad.finite(decimals: 4)),
+            differs: differ(before.threadLoad, after.threadLoad, by: 1.1, andAtLeast: 0.01),
+            isWorse: after.threadLoad > before.threadLoad)
+        let latencyBefore = before.latency + roundTrip
+        let latencyAfter = after.latency + other.roundTrip
+        let isMissed = missedTarget(in: other) != nil
+        let latency = Self.figure(
+            Self.latencyID, "\(other.target.quantileName) latency with the network",
+            from: Self.cell(ofLatency: latencyBefore), to: Self.cell(ofLatency: latencyAfter),
+            differs: isMissed || differ(latencyBefore, latencyAfter, by: 1.25, andAtLeast: 0.0002),
+            isWorse: isMissed || latencyAfter > latencyBefore)
+        let traffic = Self.figure(
+            "highestTraffic", "traffic that meets \(Phrase.duration(other.target.latency * 1e9))",
+            from: Self.cell(ofTraffic: before.highestTraffic), to: Self.cell(ofTraffic: after.highestTraffic),
+            differs: differ(before.highestTraffic, after.highestTraffic, by: 1.2, andAtLeast: 1),
+            isWorse: after.highestTraffic < before.highestTraffic)
+        return [latency, thread, traffic]
+    }
+
+    private static func cell(ofLatency seconds: Double) -> Figure.Cell {
+        guard seconds.isFinite else { return .init(text: "overloaded") }
+        return .init(text: Phrase.duration(seconds * 1e9), value: (seconds * 1000).rounded(decimals: 3))
+    }
+
+    /// With two significant digits, because the search is coarse.
+    private static func cell(ofTraffic perSecond: Double) -> Figure.Cell {
+        var step = 1.0
+        while perSecond >= 100 * step { step *= 10 }
+        let rounded = (perSecond / step).rounded() * step
+        return .init(text: rounded > 0 ? "\(Phrase.amount(rounded))/s" : "none", value: rounded)
+    }
+
+    private func evictionFigure(with other: LoadFigures) -> Figure? {
+        guard eviction != nil || other.eviction != nil else { return nil }
+        func cell(_ limit: LimitForecast?) -> Figure.Cell {
+            guard let limit, limit.factor.isFinite else { return .init(text: "never") }
+            if limit.isExceeded { return .init(text: "now", value: 0) }
+            guard let months = limit.months else { return .init(text: "at \(Phrase.factor(limit.factor))x the load") }
+            return .init(text: Phrase.inMonths(months), value: months.rounded(decimals: 2))
+        }
+        func distance(_ limit: LimitForecast?) -> (months: Double, factor: Double) {
+            (limit?.months ?? .infinity, limit?.factor ?? .infinity)
+        }
+        let before = cell(eviction)
+        let after = cell(other.eviction)
+        return Self.figure(
+            Self.evictionID, "eviction begins", from: before, to: after, differs: before.text != after.text,
+            isWorse: distance(other.eviction) < distance(eviction))
+    }
+
+    private static func figure(
+        _ id: String, _ words: String, from before: Figure.Cell, to after: Figure.Cell, differs: Bool, isWorse: Bool
+    ) -> Figure {
+        let direction: DiffResult.Change.Direction = isWorse ? .worse : .better
+        return Figure(
+            id: id, kind: .load, words: words, before: before, after: after, differs: differs,
+            verdict: differs ? direction : nil)
+    }
+}
