@@ -18,6 +18,7 @@ from typing import Any
 
 import latency
 import matrix
+import throughput
 from failure_points import BUFFER, MIB, breaking_rate, fatal_limit, prepare_for_memory_trials
 from servers import own_cgroup, server_name
 from shard import Shard, Workload
@@ -31,6 +32,7 @@ WORKLOADS = {
 HEADERS = {
     "sizes": "| server, values | writes/s: in sync / aborted | forecast | MiB: OOM-killed | advised |",
     "latency": "| server | p99 in ms at 2x: measured | forecast | at 4x: measured | forecast |",
+    "throughput": throughput.HEADER,
 }
 
 
@@ -101,6 +103,15 @@ class Study:
                 cells += [f"{measured:.0f}", f"{forecast:.0f}"]
         return f"| {' | '.join(cells)} |"
 
+    def throughput(self) -> str:
+        rows = []
+        for name in throughput.SETUPS:
+            print(f"{self.name}, {name}", flush=True)
+            figures = throughput.trial(name, self.program, self.rehearse, FILES, self.forecast)
+            self.is_safe &= figures[1] <= 1.3 * figures[0] and figures[3] <= 1.3 * figures[2]
+            rows.append(f"| {self.name}, {name} | {' | '.join(f'{figure:,.0f}' for figure in figures)} |")
+        return "\n".join(rows)
+
 
 def run_studies(rehearse: str, programs: list[str], names: list[str]) -> bool:
     """Returns whether all forecasts are on the safe side."""
@@ -108,9 +119,9 @@ def run_studies(rehearse: str, programs: list[str], names: list[str]) -> bool:
     tables = {name: [header, "|---|---|---|---|---|"] for name, header in HEADERS.items()}
     for study in studies:
         for name in names:
-            row = study.latency() if name == "latency" else study.sizes(WORKLOADS[name])
+            row = study.sizes(WORKLOADS[name]) if name in WORKLOADS else getattr(study, name)()
             print(row, flush=True)
-            tables["latency" if name == "latency" else "sizes"].append(row)
+            tables["sizes" if name in WORKLOADS else name].append(row)
     for lines in tables.values():
         print("", *lines, sep="\n")
     return all(study.is_safe for study in studies)
@@ -120,7 +131,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rehearse", help="the program to ask")
     parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
-    shard_names = [*WORKLOADS, "latency"]
+    shard_names = [*WORKLOADS, "latency", "throughput"]
     names = [*shard_names, *matrix.NAMES, "clusters"]
     parser.add_argument(
         "--workloads", nargs="+", choices=names, default=names, help="'clusters' selects all trials with six servers")
