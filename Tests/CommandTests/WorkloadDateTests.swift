@@ -16,6 +16,13 @@ struct WorkloadDateTests {
         #expect(result.status == 2 && result.output.contains("as of 2026-12-30, projected from 2025-11-01"))
     }
 
+    @Test("A peak of an idle workload does not pass")
+    func idlePeak() throws {
+        let settings = ["demand.reads=0", "demand.writes=0", "environment.load=0", "demand.peak=4x"]
+        let result = try Tool.run(["capacity", Tool.twoNodes, "--runs", "2"] + settings.flatMap { ["--set", $0] })
+        #expect(result.status != 0 && "\(result)".contains("no requests at the peak"), "\(result)")
+    }
+
     @Test("Simulations use the grown workload, and the shipped example does not age")
     func simulation() throws {
         func changes(_ model: [String]) throws -> Bool {

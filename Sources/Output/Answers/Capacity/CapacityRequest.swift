@@ -46,6 +46,14 @@ package struct CapacityRequest {
                         + "--from HOST:PORT")
             ])
         }
+        guard model.demand.peak.factor == 1 || model.demand.reads.value + model.demand.writes.value > 0 else {
+            throw ModelError([
+                Diagnostic(
+                    at: loaded.demandLocation, "no requests at the peak",
+                    "a peak is a multiple of the normal load, and the workload has neither reads nor writes",
+                    instead: "measure while clients are active, or set demand.reads and demand.writes")
+            ])
+        }
         let plan = CapacityPlan(
             model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
         let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
