@@ -32,8 +32,8 @@ struct WorkBudgetTests {
         Budget("clients", "clients \(Tool.twoNodes)", runs: 299, events: 600_000),
         Budget(
             "a full cache",
-            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 255,
-            events: 870_000),
+            "capacity Tests/FixedModels/full-cache --set demand.keys=90M --set demand.writes=2k --runs 2", runs: 194,
+            events: 748_000),
         Budget(
             "a plan for a cache of 12 pods",
             "diff \(cache)/old.yaml \(cache)/new.yaml --on \(cache)/cluster.yaml --on \(cache)/nodes.txt "
