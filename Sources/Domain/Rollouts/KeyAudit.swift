@@ -10,7 +10,7 @@ package struct KeyAudit: Sendable, Equatable, Codable {
     struct Activity: Sendable, Equatable, Codable {
         /// The calls of commands that can delete a key.
         var deletions: Int64 = 0
-        /// Those of `deletions` that can name many keys.
+        /// The calls that can delete many keys at once, such as DEL. They are also counted in `deletions`.
         var batchDeletions: Int64 = 0
         /// The calls of commands that can overwrite a key with one that has a TTL.
         var overwrites: Int64 = 0
@@ -217,7 +217,7 @@ package struct KeySampleResult: Sendable {
         /// Without the keys whose TTL has run out since.
         package var lookedUp: Int64 = 0
         package var missing: Int64 = 0
-        /// An estimate of all keys that the missing ones stand for.
+        /// The estimated number of missing keys in the whole shard, extrapolated from the sample.
         package var missingInShard: Int64 = 0
 
         package init() {}

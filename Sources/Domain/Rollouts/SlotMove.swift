@@ -57,7 +57,7 @@ package struct ShardContents: Sendable {
     package var evictedKeys: Int64 = 0
     /// The calls of commands that can delete a key.
     package var removalCalls: Int64 = 0
-    /// Those of them that can name many keys, such as DEL.
+    /// The calls that can delete many keys at once, such as DEL. They are also counted in `removalCalls`.
     package var batchRemovalCalls: Int64 = 0
     /// The calls of commands that can overwrite a key with one that has a TTL.
     package var overwriteCalls: Int64 = 0

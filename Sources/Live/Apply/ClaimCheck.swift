@@ -176,7 +176,7 @@ struct ClaimCheck {
         )
         .persistentVolumes.filter { $0.phase == .available || $0.phase == .pending }
         let nodes = try list("nodes", for: "the workers of the free volumes").map { Self.decode($0).nodes } ?? []
-        // Nil stands for any worker.
+        // If no node is listed, nil makes the search ignore the volumes' node affinity.
         let workers: [KubernetesNode?] = nodes.isEmpty ? [nil] : nodes.filter { $0.ready && !$0.unschedulable }
         var unbound: [String] = []
         for claim in claims {

@@ -12,7 +12,7 @@ struct KeySample {
         let database: Int
         /// Nil if it has no TTL.
         let expiry: ContinuousClock.Instant?
-        /// The number of keys that it stands for.
+        /// The keys in its database divided by the keys that were scanned there.
         let weight: Double
     }
 

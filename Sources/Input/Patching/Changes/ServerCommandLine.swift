@@ -16,7 +16,7 @@ enum ServerCommandLine {
     /// Programs that run their arguments.
     private static let wrappers: [String] = ["docker-entrypoint.sh", "tini", "dumb-init"]
 
-    /// The values of `bind` that stand for all addresses of one family (anet.c, anetV6Only).
+    /// The values of `bind` that match all addresses of one family (anet.c, anetV6Only).
     private static let wildcards: [String: AddressFamily] = ["0.0.0.0": .ipv4, "*": .ipv4, "::": .ipv6, "::*": .ipv6]
 
     /// A server that uses another interface or another address family must not announce the pod's IP.

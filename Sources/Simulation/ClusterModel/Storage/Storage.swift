@@ -28,7 +28,7 @@ struct Storage {
     let nextWrite: Distribution
     /// The rate at which the AOF grows.
     let bytesPerNanosecond: Double
-    /// What one write adds to the AOF.
+    /// The bytes that one write adds to the AOF.
     let bytesPerWrite: Int
     /// nodes.conf is replaced by a new file instead of being rewritten in place.
     let replacesNodesConf: Bool
