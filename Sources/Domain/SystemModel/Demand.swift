@@ -45,6 +45,7 @@ package struct Demand: Sendable {
     package var server = Server()
     package var hardware = Hardware()
     package var expectations = Expectations()
+    package var purchasing = Purchasing()
     /// The date on which the amounts apply. Without it, the time until a limit is reached has no date.
     package var asOf: CivilDate?
     /// Where each number came from.

@@ -147,6 +147,7 @@ package enum DemandReader {
         readServer(spec.section("server", "the server section"), &demand, log)
         readHardware(spec.section("hardware", "the hardware section"), &demand, log)
         readExpectations(spec.section("expect", "the expect section"), &demand, log)
+        PurchasingReader.read(spec, into: &demand, log)
         spec.finish()
     }
 

@@ -52,6 +52,13 @@ package struct SettingGroup: Sendable {
                 "expect.latency.p99": "The latency objective at the server's socket.",
                 "expect.availability": "The fraction of requests to answer in time.",
                 "expect.timeout": "The time after which a request has failed.",
+                "leadTime": "The time from an order to its delivery, such as `6weeks`.",
+                "headroom": "The additional workload that an order must hold. The default is `10%`.",
+                "prices.core": "The cost of a core for a month.",
+                "prices.memory": "The same for a GiB of memory.",
+                "prices.volume": "The same for a GiB of volume.",
+                "prices.worker": "The same for a worker of today's size.",
+                "prices.currency": "The name of the currency, such as `EUR`.",
             ]),
         SettingGroup(
             title: "Server costs", prefix: "demand.server.",

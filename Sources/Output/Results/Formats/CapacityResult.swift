@@ -254,7 +254,9 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var breakingPoints: [EventLimit]?
     /// The IDs of the events that are not survived today, and so have no breaking point.
     @OmittedIfNil package var failingEvents: [String]?
-    /// More memory and more shards; nil unless the servers' memory is full by the requested time, or within a year.
+    /// What to buy, and when; nil if the workload is empty.
+    @OmittedIfNil package var order: CapacityOrder? = nil
+    /// Up to three options, each of which clears every limit, the recommended one first; nil if there is none.
     @OmittedIfNil package var cures: [CapacityCure]?
     /// The answers for a cache; nil if the servers evict no keys.
     @OmittedIfNil package var cache: CacheSummary?

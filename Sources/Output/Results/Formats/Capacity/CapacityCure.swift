@@ -1,8 +1,10 @@
-/// One way to give a cluster more room for its data.
+/// One option: a changed cluster that clears every limit.
 package struct CapacityCure: Codable, Sendable {
-    package enum Name: String, CaseIterable, Codable, Sendable { case moreMemory, moreShards }
+    package enum Name: String, CaseIterable, Codable, Sendable {
+        case moreMemory, moreShards, evenSlots, settings, moreCPU, largerVolumes, moreWorkers, largerWorkers, smaller
+    }
 
-    /// The kind of cure.
+    /// Its main change.
     package var id: Name
     /// The number of shards afterwards.
     package var shards: Int
@@ -10,16 +12,28 @@ package struct CapacityCure: Codable, Sendable {
     package var serverMemory: Double
     /// The memory to add to the cluster as a whole, in bytes.
     package var addedMemory: Double
-    /// The things to order, as text.
+    /// The whole change as text, such as `5 shards of 8Gi on 10 workers`.
     package var order: String
     /// An estimate of the time to carry it out with today's data, in seconds.
     package var seconds: Double
     /// The risk of carrying it out, as text.
     package var risk: String
-    /// The months until the servers are full again; nil beyond 50 years.
+    /// The months until a limit is reached again; nil beyond 50 years.
     package var months: Double?
     /// The date that `months` corresponds to.
     package var date: String?
+    /// The words for `--set` that make this cluster. They come after those of the result's own `set`.
+    @OmittedIfNil package var set: [String]? = nil
+    /// The number of workers or hosts afterwards.
+    @OmittedIfNil package var workers: Int? = nil
+    /// The percentage by which the workload at the end of the planning period could be larger.
+    @OmittedIfNil package var headroomPercent: Double? = nil
+    /// Whether it also holds the workload with a zone lost; omitted unless there are several zones.
+    @OmittedIfNil package var holdsWithoutZone: Bool? = nil
+    /// The cost of the changed cluster for a month; omitted without `demand.prices`.
+    @OmittedIfNil package var monthlyCost: Double? = nil
+    /// That cost less today's. It is negative for a saving.
+    @OmittedIfNil package var addedMonthlyCost: Double? = nil
 
     package init(
         id: Name, shards: Int, serverMemory: Double, addedMemory: Double, order: String, seconds: Double, risk: String,

@@ -1,0 +1,43 @@
+/// What to buy, and when. Its options are the `cures` of the result, the recommended one first.
+package struct CapacityOrder: Codable, Sendable {
+    package enum Outcome: String, CaseIterable, Codable, Sendable {
+        /// Today's cluster lasts for the planning period, and for a year.
+        case nothingNeeded
+        /// The first of the `cures` is needed within the planning period. `sizes` and `--patch` follow it.
+        case needed
+        /// Nothing is needed within the planning period. The `cures` are for a limit, or for the eviction of keys,
+        /// within a year. `sizes` and `--patch` don't follow them.
+        case later
+        /// No sizes clear every limit, as with one hot key. There are no `cures`.
+        case nothingHelps
+    }
+
+    /// Whether there is something to buy.
+    package var outcome: Outcome
+    /// The order, its date, how long it lasts and its cost, as plain sentences without IDs.
+    package var summary: String
+    /// Further plain sentences: the margin, the time that the date allows for, the loss of a zone, and the prices.
+    package var details: [String]
+    /// The months until the order must be placed; 0 if it is due now, and nil if there is none.
+    package var months: Double?
+    /// The date that `months` corresponds to.
+    package var date: String?
+    /// The margin of the options, as a fraction of the workload.
+    package var headroom: Double
+    /// The time from an order to its delivery, in seconds.
+    package var leadTime: Double
+    /// The cost of today's cluster for a month; nil without `demand.prices`.
+    package var monthlyCostToday: Double?
+    /// The currency of all costs, if `demand.prices` names one.
+    package var currency: String?
+    /// A smaller cluster that would do, if today's is much larger than it needs to be. `summary` describes it.
+    package var smaller: CapacityCure?
+
+    package init(outcome: Outcome, summary: String, details: [String], headroom: Double, leadTime: Double) {
+        self.outcome = outcome
+        self.summary = summary
+        self.details = details
+        self.headroom = headroom
+        self.leadTime = leadTime
+    }
+}
