@@ -42,6 +42,8 @@ package struct Demand: Sendable {
     package var replicaReads = 0.0
     /// The commands that take far longer than `server.commandTime`.
     package var slowCommands: [SlowCommand] = []
+    /// Nil unless the servers are a cache whose hit rate was measured.
+    package var hitRate: HitRateCurve?
     package var server = Server()
     package var hardware = Hardware()
     package var expectations = Expectations()
