@@ -24,6 +24,9 @@ package struct SizingDirectives: Sendable, Equatable {
     package var zsetListpackValue = 64.0
     /// `save`: empty if no snapshots are taken.
     package var savePoints = SavePoint.usual
+    package var maxClients = 10_000.0
+    /// Which of `maxmemory` and `maxclients` come from `--set`. These replace the values of single servers too.
+    package var overridden: Set<String> = []
 
     package init() {}
 
