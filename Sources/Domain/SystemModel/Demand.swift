@@ -44,6 +44,7 @@ package struct Demand: Sendable {
     package var slowCommands: [SlowCommand] = []
     /// Nil unless the servers are a cache whose hit rate was measured.
     package var hitRate: HitRateCurve?
+    package var observed = Observed()
     package var server = Server()
     package var hardware = Hardware()
     package var expectations = Expectations()
