@@ -31,6 +31,10 @@ package struct ServerStart {
     package var hasShell = true
     /// The calls of redis-cli in the container's scripts.
     package var clientCalls: [ClientCall] = []
+    /// The scripts of this container or of an earlier one have a condition that only the pod can evaluate.
+    package var hasUndecidedBranch = false
+    /// The server's commands in other branches, which may run in place of this one.
+    package var alternatives: [ServerCommandLine] = []
 
     package static func isServer(_ word: String) -> Bool {
         let name = word.split(separator: "/").last ?? ""
@@ -86,6 +90,7 @@ package struct ServerStartReader {
         var start = trace(container, &calls)
         start.writtenFile = { [files] in files[$0] }
         start.clientCalls = calls
+        start.hasUndecidedBranch = files.hasUndecidedBranch
         return start
     }
 
@@ -103,6 +108,7 @@ package struct ServerStartReader {
         var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
         calls = run.commands.compactMap(\.clientCall)
+        if run.hasUndecidedBranch { files.hasUndecidedBranch = true }
         // Commands inside `$(...)`, and those that run in another pod, can't start this container's server.
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
         let serverIndices = commands.indices.filter { Self.server(in: commands[$0]) != nil }
@@ -122,6 +128,10 @@ package struct ServerStartReader {
         start.runsInBackground =
             serverCommand.isInBackground
             && commands[serverIndex...].dropFirst().contains(where: Self.keepsRunning)
+        start.alternatives = commands[..<serverIndex].filter { $0.isConditional && !$0.isInBackground }.compactMap {
+            command in
+            Self.server(in: command).map { ServerCommandLine(command.words[($0 + 1)...].map(ShellText.plain)) }
+        }
         start.deleted = files.deletions
         start.directory = ShellText.plain(serverCommand.directory)
         return start

@@ -166,6 +166,8 @@ package struct ShellRun {
     var refusals = Refusals()
     /// A program such as gosu runs a command as another user.
     var switchesUser = false
+    /// Some statements may or may not run in the pod.
+    var hasUndecidedBranch = false
     var process = Process()
     var context = Context()
     /// Set while `exit`, `return`, `break` or `continue` skips the rest of its scope.
@@ -297,6 +299,7 @@ package struct ShellRun {
     /// Runs statements that may or may not run in the pod.
     mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let saved = context
+        hasUndecidedBranch = true
         context.isConditional = true
         context.uncertain = (process: true, function: true, loop: true)
         defer { context = saved }

@@ -24,6 +24,8 @@ package struct WrittenFiles {
     package init() {}
 
     private(set) var deletions = Deletions()
+    /// One of the scripts has a condition that only the pod can evaluate.
+    var hasUndecidedBranch = false
     /// The output of the last command; nil if it is unknown.
     private var lastOutput: WrittenFile?
     /// Bytes that may still be written: scripts could double a file again and again.

@@ -120,7 +120,12 @@ struct ProcessModelReader {
         warnOfUnknowns(listing)
         if file.hosts.isEmpty {
             resolvePlacement(byAddressesOf: listing)
-            notes.assume("hosts", "each address is a separate host: \(Self.abbreviatedList(deployment.hosts))")
+            let source = listing.pods == nil ? "each address is a separate host" : "the workers in the table of pods"
+            notes.assume("hosts", "\(source): \(Self.abbreviatedList(deployment.hosts))")
+        }
+        for case (let member, let pod?) in (listing.pods ?? []).enumerated() {
+            guard let trouble = pod.trouble, !listing.members[member].flags.has(.fail) else { continue }
+            structure.uncertainties.append(.init(servers: [member], clause: "pod \(pod.name) is \(trouble)"))
         }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if let storage = file.storage?.value {
@@ -150,6 +155,7 @@ struct ProcessModelReader {
 
     private mutating func resolvePlacement(byAddressesOf listing: ClusterListing) {
         switch file.addresses?.value {
+        case _ where listing.pods != nil: evidence.placement = .server
         case .hosts: evidence.placement = .file
         case .pods: evidence.placement = .unknown
         case nil: evidence.placement = listing.addresses.placement
@@ -161,7 +167,7 @@ struct ProcessModelReader {
             "CLUSTER NODES does not show which pods share a worker",
             instead:
                 "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml > cluster.yaml, "
-                + "and pass that file too; if each address is a host, add --set cluster.addresses=hosts"
+                + "and pass that file too, or the output of kubectl get pods -o wide; if each address is a host, add --set cluster.addresses=hosts"
         )
     }
 

@@ -38,6 +38,7 @@ struct ChosenFiles {
         reportChoice("demand", candidates.demands, log)
         chooseConfiguration(log)
         resolveListing(log)
+        found.usePodTable(for: &listing, &notes, log)
         manifests = found.manifests.inKustomizedNamespaces(log)
     }
 

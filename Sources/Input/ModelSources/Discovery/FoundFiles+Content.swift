@@ -11,12 +11,13 @@ extension FoundFiles {
     /// Takes CLUSTER NODES or a redis.conf from the directory; false if the text is neither.
     @discardableResult
     mutating func takeText(_ file: SourceFile) -> Bool {
+        let hasPods: Bool = takePodTable(file)
         if PastedListing.isOne(file) {
             candidates.listings.add(file, file.path, .found)
             reports += ServerReport.pasted(info: file)
             return true
         }
-        return takeConfiguration(file, .found)
+        return takeConfiguration(file, .found) || hasPods
     }
 
     /// Takes a redis.conf, or the output of CONFIG GET or INFO.

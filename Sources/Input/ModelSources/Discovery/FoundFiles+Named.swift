@@ -97,6 +97,7 @@ extension FoundFiles {
         guard let file = texts.source(at: path, isNamed: true, log) else { return }
         if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
         let firstObjectLine = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
+        let hasPods: Bool = firstObjectLine == nil && takePodTable(file)
         if PastedListing.isOne(file), firstObjectLine == nil || !PastedListing.isWithinText(file) {
             if let line = firstObjectLine {
                 log.error(
@@ -108,6 +109,8 @@ extension FoundFiles {
             // CLUSTER NODES and other input may arrive through one pipe.
             let rest = SourceFile(path: file.path, text: PastedListing.others(file).joined(separator: "\n"))
             _ = takeConfiguration(rest, .named)
+        } else if hasPods {
+            _ = takeConfiguration(file, .named)
         } else if firstObjectLine != nil, let (rest, configuration) = JoinedFiles.withoutConfiguration(file) {
             candidates.configurations.add(configuration, file.path, .named)
             addDocuments(of: rest, log)

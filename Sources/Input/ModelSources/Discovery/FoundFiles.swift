@@ -43,6 +43,8 @@ struct FoundFiles {
     var scenarios: [ScenarioFile] = []
     /// Pasted output of INFO and CONFIG GET.
     var reports: [ServerReport] = []
+    /// Pasted output of `kubectl get pods -o wide`.
+    var podTable: PodTable?
     /// ServerReport documents that have yet to be read.
     var reportDocuments: [YAMLNode] = []
 

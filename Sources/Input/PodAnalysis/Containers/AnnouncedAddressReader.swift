@@ -31,7 +31,8 @@ package struct AnnouncedAddressReader {
         announcedPort = pods.announcedPort
         busPort = pods.number("cluster-announce-bus-port") ?? pods.number("cluster-port") ?? port + Self.busPortOffset
         services = pods.finder.manifests.objects.services
-        mayHavePerPodPort = ["port", "cluster-announce-port"].contains(where: pods.conf.isUnknown)
+        mayHavePerPodPort = ["port", "cluster-announce-port", "cluster-announce-tls-port"].contains(
+            where: pods.conf.isUnknown)
         checkHostPortIsDeclared(&notes)
         guard let configuredAddress = Self.writtenAddress(pods), !configuredAddress.isEmpty else {
             if Self.hasAddressForEachPod(pods) { address = .fixed(nil) }
@@ -100,6 +101,7 @@ package struct AnnouncedAddressReader {
     /// The value as written in the manifests, possibly with variables; nil if they don't set it.
     private static func writtenAddress(_ pods: PodConfigurationReader) -> String? {
         guard let image = pods.bitnami else {
+            if pods.branches.contains(directive) { return nil }
             return pods.conf.others.last { $0.name == directive }?.arguments.first
                 ?? pods.start.value(ofOption: directive)
         }
@@ -110,7 +112,7 @@ package struct AnnouncedAddressReader {
     }
 
     /// Whether the start script selects a different literal IP address for each pod name.
-    private static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
+    static func hasAddressForEachPod(_ pods: PodConfigurationReader) -> Bool {
         let isWritten = pods.start.written?.lines.contains { $0.text.contains(directive) } ?? false
         guard isWritten || pods.start.value(ofOption: directive) != nil else { return false }
         // The first two pods serve as a sample.

@@ -20,6 +20,7 @@ package struct PodConfigurationReader {
     @Indirect package private(set) var container: Container
     @Indirect package private(set) var start: ServerStart
     let variables: ContainerVariables
+    let branches: BranchedDirectives
     /// The files show every directive, though maybe not its value.
     private(set) var showsAllSettings = false
     /// Some directives come from included files.
@@ -52,6 +53,9 @@ package struct PodConfigurationReader {
         bitnami = BitnamiImage(container, start, variables)
         release = ContainerServer(of: container, in: finder.manifests).release(under: engine)
         conf = RedisConfReader(engine: engine, release: release, log: finder.log)
+        branches = BranchedDirectives(start, pods: set.replicas, server: release ?? engine.version) { ordinal in
+            finder.start(of: container, in: set, hostname: set.podName(ordinal: ordinal))
+        }
     }
 
     /// The port that the other servers connect to.
@@ -66,7 +70,7 @@ package struct PodConfigurationReader {
     }
 
     /// The display name of the text that scripts write.
-    private static let scriptOrigin = "the start script"
+    static let scriptOrigin = "the start script"
 
     var location: InputLocation { finder.location(of: set) }
     /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
@@ -96,6 +100,7 @@ package struct PodConfigurationReader {
         let isConfigKnown = readConfiguration()
         if !isCommandKnown { apply(ImageConventions.overrides(variables)) }
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
+        readBranches()
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         // These two describe the files, so they come before the servers' replies, which can clear the unread marks.
         showsAllSettings = !conf.hasUnreadDirectives
@@ -180,7 +185,7 @@ package struct PodConfigurationReader {
         } else if let untracedCommand = unknownCommand {
             reportAssumption("what \(untracedCommand) does", "the lines that the start script writes")
         }
-        let literalLines = written.lines.filter(\.isKnown).map(\.text)
+        let literalLines = written.lines.filter { $0.isKnown && !branches.isSet(by: $0.text) }.map(\.text)
         read(
             RedisConfText(lines: literalLines, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "",
             from: "")
@@ -319,6 +324,7 @@ package struct PodConfigurationReader {
         options: [String], hasFile: Bool, at location: InputLocation, origin: String, isHidden: Bool = false
     ) {
         let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
+            .filter { !branches.isSet(by: $0) }
         var text = RedisConfText(
             lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: location, origin: origin)
         for index in text.lines.indices { text.lines[index].isHidden = isHidden }
@@ -350,7 +356,7 @@ package struct PodConfigurationReader {
     /// Handles a setting whose value has an unresolved variable. An unsimulated one goes into `conf.settings` as
     /// written, for the access checks. For a path, it is enough to know that each pod has its own. Any other value is
     /// read from a Secret in the input, or else reported as ignored.
-    private mutating func skipRuntimeSetting(_ setting: String) {
+    mutating func skipRuntimeSetting(_ setting: String) {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)

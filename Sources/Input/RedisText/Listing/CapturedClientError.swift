@@ -34,10 +34,12 @@ package struct CapturedClientError {
             what = "the output of CLUSTER SLOTS"
             why = "it lacks the servers' flags and epochs"
             instead = "use CLUSTER NODES: redis-cli cluster nodes | rehearse run -"
-        } else if first.hasPrefix("NAME "), first.contains(" AGE") || first.contains(" STATUS") {
+        } else if first.hasPrefix("NAME ") || first.hasPrefix("NAMESPACE "),
+            first.contains(" AGE") || first.contains(" STATUS")
+        {
             what = "kubectl's table output"
             why = "it omits most of the fields that Rehearse needs"
-            instead = "add -o yaml: \(Self.kubectl)"
+            instead = "pass kubectl get pods -o wide with CLUSTER NODES, or add -o yaml: \(Self.kubectl)"
         } else {
             return nil
         }

@@ -16,6 +16,8 @@ package struct ClusterListing {
     package let initialState: InitialClusterState
     /// The host of each member. By default there is one host per address, and one for all loopback addresses.
     package var hosts: [String]
+    /// The pod of each member, if a table of pods shows their workers.
+    package internal(set) var pods: [PodTable.Row?]?
     package let addresses: ListedAddresses
     /// The location where the listing begins.
     package let location: InputLocation

@@ -56,6 +56,7 @@ struct ClusterDiff {
     private var figures: DiffFigures
     private var findings: FindingChanges?
     private var fields: FieldAccount?
+    private var lostProtection: LostProtection?
     private var year: [DiffResult.YearFigure]
 
     init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
@@ -83,6 +84,8 @@ struct ClusterDiff {
         if keepsWorkloads, before.model.defect == nil { affectsServers = false }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
         addUnreadChanges(from: before, to: after)
+        let acceptsLostKeys: Bool = gate.reason(forAccepting: AcceptedRisk.lostKeys) != nil
+        lostProtection = LostProtection(old: before.model, new: after.model, acceptsLostKeys: acceptsLostKeys)
         if findings?.losesPDB == true { discountDrains() }
     }
 
@@ -187,6 +190,11 @@ struct ClusterDiff {
         cluster.notes = notes
         for (index, change) in cluster.changes.enumerated() where change.verdict == .worse {
             cluster.changes[index].accepted = gate.reason(forAccepting: change.id)
+        }
+        // A change that is known to be worse needs no dataset to fail a gate.
+        if !isDown, !cluster.changes.contains(where: { $0.verdict == .worse && $0.accepted == nil }) {
+            cluster.unknown = unknown + [lostProtection?.doubt].compactMap(\.self)
+            cluster.notes = notes + [lostProtection?.note].compactMap(\.self)
         }
         cluster.affectsServers = affectsServers
         cluster.rollout = rollout.map(gate.accepting)
