@@ -1,3 +1,4 @@
+import Alternatives
 import Assessment
 import Availability
 import Kubernetes
@@ -151,12 +152,15 @@ struct DriftAdviceTests {
 
     @Test("cluster.workers moves the pods of a running cluster")
     func fewerWorkers() throws {
-        let ring = Ring(workers: 5)
-        #expect(try ring.state(["cluster.workers=4"]).verdict(of: .loseWorker).isSurvival)
-        let two = try ring.state(["cluster.workers=2"])
+        let scratch = try Ring(workers: 5).files()
+        func state(_ overrides: [String]) throws -> ClusterState {
+            ClusterState(try AlternativeReader.read(ModelInput([scratch.path], overrides: overrides)).model)
+        }
+        #expect(try state(["cluster.workers=4"]).verdict(of: .loseWorker).isSurvival)
+        let two = try state(["cluster.workers=2"])
         #expect(two.servers.allSatisfy { $0.worker.value.map(two.workers.contains) == true })
         #expect(two.workers.count == 2 && two.verdict(of: .loseWorker).harm != nil)
-        #expect(throws: (any Error).self) { try ring.state(["cluster.workers=0"]) }
+        #expect(throws: (any Error).self) { try state(["cluster.workers=0"]) }
     }
 
     @Test("A lost node that is still in the cluster stops the failback job")

@@ -1,4 +1,6 @@
 import Dataset
+import InputFields
+import Manifests
 package import ModelFile
 package import ModelSources
 import RedisCluster
@@ -42,10 +44,19 @@ package enum AlternativeReader {
 
     /// - Parameter draft: the result of `draft(for:)` for the same paths and options.
     package static func read(_ input: ModelInput, with draft: InputDraft?) throws(ModelError) -> LoadedModel {
-        guard let draft else { return try ModelReader.read(input) }
         var edited = input
-        edited.overrides = overrides(input.overrides, with: draft)
-        edited.edits = draft.objects
+        if let draft {
+            edited.overrides = overrides(input.overrides, with: draft)
+            edited.edits = draft.objects
+        }
+        if let workers = try WorkerCount(edited.overrides) {
+            // Words change the cluster that the keys describe, so they come second.
+            edited.edits.arrange = { [words = edited.edits.arrange] model in
+                var notes = workers.apply(to: &model)
+                notes += words(&model)
+                return notes
+            }
+        }
         return try ModelReader.read(edited)
     }
 

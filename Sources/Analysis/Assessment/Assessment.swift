@@ -8,7 +8,8 @@ import Synchronization
 package import SystemModel
 
 /// The verdict and the durations of each fault of one cluster, simulated on first use and cached. The overview,
-/// `advise`, `maintenance`, `diff`, `watch` and gates (pass-or-fail requirements for CI; see `judge`) all use it.
+/// `advise`, `maintenance`, `diff`, `watch` and gates (pass-or-fail requirements for CI; see `judge`) all use it. Any
+/// scenario is a fault too: see `ClusterState.fault(of:)`.
 ///
 /// A result is made in three steps. `ClusterState` groups faults with the same expected result into a `FaultClass`.
 /// `sample` gets enough runs of the class from a `RunStore`. `separate` combines the runs with "the rules", the checks
@@ -60,6 +61,12 @@ package final class Assessment: Sendable {
     /// The downtime that an event may take unless a gate sets another limit, ns.
     package func defaultLimit(of kind: FaultKind) -> Double { kind.defaultLimit(in: model) }
 
+    /// A scenario has no limit of its own, because its steps decide how long it lasts. So it gets its whole length.
+    package func defaultLimit(of fault: Fault) -> Double {
+        guard case .scenario(let own) = fault else { return defaultLimit(of: fault.kind) }
+        return Double(max(own.scenario.horizon, own.end + model.standardHorizon))
+    }
+
     func classes(of kind: FaultKind) -> [FaultClass] { cachedClasses.value(for: kind) { state.classes(of: kind) } }
 
     func faultRuns(of faults: FaultClass, count: Int) throws(Interrupted) -> [FaultRun] {
@@ -78,10 +85,13 @@ package final class Assessment: Sendable {
             .flatMap(\.self)
     }
 
-    /// The result of one fault, sampled like those of its kind.
-    package func result(of fault: Fault) throws(Interrupted) -> FaultResult {
+    /// The result of one fault or scenario, sampled like those of its kind.
+    ///
+    /// - Parameter triesFullest: whether a dataset of unknown size is also tried with as much data as fits.
+    package func result(of fault: Fault, triesFullest: Bool = true) throws(Interrupted) -> FaultResult {
         let singleFaultClass = FaultClass(members: [fault], simulated: [fault])
-        return separate(singleFaultClass, try sample(singleFaultClass, of: fault.kind))[0]
+        let runs = try sample(singleFaultClass, of: fault.kind)
+        return try triesFullest ? separateWithFullest(singleFaultClass, runs)[0] : separate(singleFaultClass, runs)[0]
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.
@@ -142,7 +152,7 @@ package final class Assessment: Sendable {
         var runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, 2 * size.pilotRuns)))
         if isCertainFailure(faultClass, runs) { return runs }
         runs = try faultRuns(of: faultClass, count: max(minCount, min(maxCount, size.minRuns)))
-        if isPreciseEnough(runs, faultClass.members[0].kind) { return runs }
+        if isPreciseEnough(runs, faultClass.members[0]) { return runs }
         return try faultRuns(of: faultClass, count: max(minCount, maxCount))
     }
 
@@ -154,12 +164,12 @@ package final class Assessment: Sendable {
 
     /// Whether the runs agree on the harm, the downtime is not near the limit, and its median is known to 0.5 s or 5 %.
     /// For maintenance with several failovers, only the downtime of the worst shard counts.
-    private func isPreciseEnough(_ runs: [FaultRun], _ kind: FaultKind) -> Bool {
-        let downtimes = runs.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
+    private func isPreciseEnough(_ runs: [FaultRun], _ fault: Fault) -> Bool {
+        let downtimes = runs.map(fault.isStandard && fault.kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
         guard Set(runs.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
         let median = downtime.p50
         guard median.value.isFinite else { return true }
-        let limit = defaultLimit(of: kind)
+        let limit = defaultLimit(of: fault)
         let isNearLimit = downtime.p99.value > 0.8 * limit && median.value < 1.1 * limit
         let allowedHalfWidth = max(0.5e9, 0.05 * median.value)
         return !isNearLimit && median.interval.high - median.interval.low <= 2 * allowedHalfWidth
@@ -168,7 +178,7 @@ package final class Assessment: Sendable {
     // MARK: Verdicts
 
     /// The worst verdict of some faults, given their runs.
-    func verdict(of faults: [Fault], _ simulated: SimulatedResult) -> Verdict {
+    package func verdict(of faults: [Fault], _ simulated: SimulatedResult) -> Verdict {
         // A certain overload overrides any result of the runs. A possible overload overrides all but a failure.
         var simulated = simulated
         switch (simulated, overload) {
@@ -188,7 +198,7 @@ package final class Assessment: Sendable {
         var results = separate(faultClass, runs)
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
-            let test = LoadTest(result.runs, defaultLimit: defaultLimit(of: result.kind))
+            let test = LoadTest(result.runs, defaultLimit: defaultLimit(of: result.faults[0]))
             guard let failure = try failureIfFull(faultClass, test, runs: SampleSize(model).pilotRuns),
                 let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.runs)
             else { continue }

@@ -51,6 +51,7 @@ package struct FaultRun: Sendable {
     /// Maintenance pauses one shard after another for a manual failover, so only the worst shard counts, not the sum. A
     /// restart of all pods counts as 0, because no replica could take over.
     package var avoidableDowntime: Double {
+        guard fault.isStandard else { return downtime }
         if fault.kind == .restartAll { return 0 }
         return fault.kind.sumsHandovers ? outcome.worstSlotOutage : downtime
     }

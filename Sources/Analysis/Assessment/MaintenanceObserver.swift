@@ -22,6 +22,8 @@ package struct MaintenanceObserver: WorldObserver {
     /// watching when the work is done.
     private let stallTimeouts: (working: Int64, settling: Int64)?
     private var endsAtResyncLoop = false
+    /// The run goes on at least until then, ns.
+    var earliestEnd: Int64 = 0
 
     private struct PodView: Equatable {
         /// Changes whenever the pod's server stops or starts.
@@ -70,7 +72,7 @@ package struct MaintenanceObserver: WorldObserver {
         }
         if world.isMovingData, !world.isInResyncLoop { changedAt = time }
         if doneAt == nil, isWorkDone(at: time, world) { doneAt = time }
-        canStop = isOver(at: time, world)
+        canStop = time >= earliestEnd && isOver(at: time, world)
         return time + SettlingObserver.interval
     }
 

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import DiscreteEvent
 import Parallelism
 import Quantities
@@ -17,9 +17,6 @@ final class RunStore: Sendable {
     /// The runs so far, by the simulated faults of a class.
     private let series = Memo<[Fault], Guarded<[FaultRun]>>()
     private let knownFullest = Once<RunStore?>()
-
-    /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
-    private static let replacementTime: Int64 = 900_000_000_000
 
     init(_ model: SystemModel, _ effort: Effort, endsAtResyncLoop: Bool = false) {
         self.model = model
@@ -58,71 +55,127 @@ final class RunStore: Sendable {
     func simulation(repeating run: FaultRun) -> ClusterSimulation {
         let standardFaults = StandardFaults(model)
         // A cluster that stays down repeats the same failed elections until the end.
-        let staysDown = !run.downtime.isFinite && !run.fault.kind.isPlanned
+        let staysDown = !run.downtime.isFinite && !run.fault.kinds.contains(where: \.isPlanned)
         var scenario = standardFaults.scenario(of: run.fault, horizon: standardFaults.horizon)
         if !staysDown { scenario.horizon = run.length }
         let simulation = ClusterSimulation(model: model(for: run.fault), scenario: scenario, seed: effort.seed)
-        simulation.skipsIdleUpgradeTime = true
+        simulation.skipsIdleUpgradeTime = run.fault.isStandard
         return simulation
     }
 
-    private func model(for fault: Fault) -> SystemModel { fault.kind.needsWrites ? model.underLoad : model }
+    private func model(for fault: Fault) -> SystemModel {
+        fault.kinds.contains(where: \.needsWrites) ? model.underLoad : model
+    }
 
     /// - Parameter waits: whether a run continues after the cluster has settled, while Kubernetes may restart a server.
     private func simulate(_ faults: [Fault], runs: Range<Int>, waits: Bool) throws(Interrupted) -> [FaultRun] {
         guard !runs.isEmpty else { return [] }
-        let standardFaults = StandardFaults(model)
         let model = model(for: faults[0])
-        // By fault: the state in which its maintenance is complete; nil unless it is maintenance on Kubernetes.
-        let goals = faults.map { fault in
-            fault.maintenance.flatMap { work in
-                standardFaults.model.kubernetes.map { MaintenanceGoal(work: work, deployment: $0) }
-            }
-        }
-        let stallTimeout = 2 * standardFaults.horizon + (faults[0] == .restartAll ? model.addressRepairTime : 0)
-        let horizon: Int64
-        if let goal = goals[0] {
-            horizon = Maintenance.longestHorizon(model) + goal.work.waitingTime(model) + model.longestRecoveryOfData
-        } else {
-            horizon = stallTimeout + Self.replacementTime + model.longestRecoveryOfData
-        }
-        let scenarios = faults.map { standardFaults.scenario(of: $0, horizon: horizon) }
-        let maintenanceObservers = goals.map {
-            $0.map { MaintenanceObserver($0, settling: model, endsAtResyncLoop: endsAtResyncLoop) }
-        }
+        let plans = faults.map { RunPlan($0, model, endsAtResyncLoop: endsAtResyncLoop) }
         let jobs = runs.map { Effort.Job(scenario: $0 % faults.count, run: $0) }
-        let faultRuns = effort.map(model, scenarios, jobs: jobs) { simulation, run in
-            let faultIndex = run % faults.count
-            simulation.skipsIdleUpgradeTime = true
-            simulation.recorder.keepsServing = goals[faultIndex] != nil
-            if var observer = maintenanceObservers[faultIndex], let goal = goals[faultIndex] {
-                // The observer's first poll records the pods before the maintenance, which begins at time 0.
-                let outcome = simulation.replicate(run, observedBy: &observer, from: -1)
-                var result = FaultRun(faults[faultIndex], outcome, simulation, model, length: observer.lastPoll)
-                result.isDone = goal.replacesNoPod || goal.isReached(outcome, simulation)
-                result.work = FaultRun.Work(
-                    duration: observer.doneAt.map { Double($0 + simulation.skippedUpgradeTime) } ?? .infinity,
-                    hasEnded: observer.canStop, servingChanges: simulation.recorder.servingChanges)
-                return result
-            }
-            var observer = SettlingObserver(
-                scenarios[faultIndex], stallTimeout: stallTimeout, waitsForKubernetes: waits)
-            let outcome = simulation.replicate(run, observedBy: &observer, from: 0)
-            var result = FaultRun(faults[faultIndex], outcome, simulation, model, length: observer.lastPoll)
-            result.isFinal = waits || !simulation.mayRestartServers
-            result.restoredAt = observer.restoredAt
-            result.changedLate = observer.hasChangedLate(outcome)
-            return result
+        let faultRuns = effort.map(model, plans.map(\.scenario), jobs: jobs) { simulation, run in
+            plans[run % plans.count].run(run, in: simulation, waits: waits)
         }
         guard let faultRuns else { throw Interrupted() }
         return faultRuns
     }
 }
 
+/// How the runs of one fault are simulated, and when they end.
+private struct RunPlan: Sendable {
+    let scenario: Scenario
+    private let fault: Fault
+    private let model: SystemModel
+    /// Nil unless the fault has maintenance on Kubernetes.
+    private let maintenance: (goal: MaintenanceGoal, start: Int64, observer: MaintenanceObserver)?
+    /// The time in which the protocol recovers if it can, ns.
+    private let stallTimeout: Int64
+    /// No run ends before this time, ns.
+    private let earliestEnd: Int64
+
+    /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
+    private static let replacementTime: Int64 = 900_000_000_000
+
+    init(_ fault: Fault, _ model: SystemModel, endsAtResyncLoop: Bool) {
+        self.fault = fault
+        self.model = model
+        let standardFaults = StandardFaults(model)
+        var stallTimeout = 2 * standardFaults.horizon
+        if fault.kinds.contains(.restartAll) { stallTimeout += model.addressRepairTime }
+        var earliestEnd: Int64 = 0
+        var work = fault.maintenance.map { (work: $0, start: Int64(0)) }
+        if case .scenario(let own) = fault {
+            stallTimeout = max(stallTimeout, own.scenario.horizon - own.end)
+            // The cluster looks settled between the steps of maintenance.
+            let hasPauses = own.scenario.timeline.contains { [.maintenance, .creation].contains($0.action.kind) }
+            if hasPauses { earliestEnd = max(own.scenario.horizon, own.end + SettlingObserver.interval) }
+            work = own.scenario.maintenance
+        }
+        self.stallTimeout = stallTimeout
+        self.earliestEnd = earliestEnd
+        var horizon = stallTimeout + Self.replacementTime
+        if let work, let deployment = model.kubernetes {
+            let goal = MaintenanceGoal(work: work.work, deployment: deployment)
+            var observer = MaintenanceObserver(goal, settling: model, endsAtResyncLoop: endsAtResyncLoop)
+            observer.earliestEnd = earliestEnd
+            maintenance = (goal, work.start, observer)
+            horizon = Maintenance.longestHorizon(model) + goal.work.waitingTime(model)
+        } else {
+            maintenance = nil
+        }
+        scenario = standardFaults.scenario(of: fault, horizon: earliestEnd + horizon + model.longestRecoveryOfData)
+    }
+
+    func run(_ number: Int, in simulation: ClusterSimulation, waits: Bool) -> FaultRun {
+        simulation.skipsIdleUpgradeTime = fault.isStandard
+        simulation.recorder.keepsServing = maintenance != nil
+        if let maintenance {
+            let goal = maintenance.goal
+            var observer = maintenance.observer
+            // The observer's first poll records the pods before the maintenance begins.
+            let outcome = simulation.replicate(number, observedBy: &observer, from: maintenance.start - 1)
+            var result = FaultRun(fault, outcome, simulation, model, length: observer.lastPoll)
+            // A later step of a scenario may take away a pod that the maintenance has replaced.
+            let wasDone = !fault.isStandard && observer.doneAt != nil
+            result.isDone = goal.replacesNoPod || wasDone || goal.isReached(outcome, simulation)
+            let end = observer.doneAt.map { $0 + simulation.skippedUpgradeTime }
+            result.work = FaultRun.Work(
+                duration: end.map { Double($0 - maintenance.start) } ?? .infinity, hasEnded: observer.canStop,
+                servingChanges: simulation.recorder.servingChanges)
+            return result
+        }
+        var observer = SettlingObserver(
+            scenario, stallTimeout: stallTimeout, waitsForKubernetes: waits, earliestEnd: earliestEnd)
+        let outcome = simulation.replicate(number, observedBy: &observer, from: 0)
+        var result = FaultRun(fault, outcome, simulation, model, length: observer.lastPoll)
+        result.isFinal = waits || !simulation.mayRestartServers
+        result.restoredAt = observer.restoredAt
+        result.changedLate = observer.hasChangedLate(outcome)
+        return result
+    }
+}
+
 extension StandardFaults {
+    /// - Parameter horizon: the time after the fault's last step, ns. For a scenario, it counts from that step's end.
     package func scenario(of fault: Fault, horizon: Int64) -> Scenario {
         let steps: [Scenario.Step] = fault.steps(in: model)
-        return scenario(fault.kind.rawValue, fault.kind.rawValue, steps, horizon: horizon + (steps.last?.at ?? 0))
+        let end: Int64 = if case .scenario(let own) = fault { own.end } else { steps.last?.at ?? 0 }
+        return scenario(fault.kind.rawValue, fault.kind.rawValue, steps, horizon: horizon + end)
+    }
+}
+
+extension Scenario {
+    /// The last rolling restart or upgrade, or else all drains together, with the time at which it begins.
+    fileprivate var maintenance: (work: Maintenance, start: Int64)? {
+        for step in timeline.reversed() {
+            switch step.action {
+            case .rollingRestart(let inTurn): return (inTurn ? .restartInTurn : .rollingRestart, step.at)
+            case .upgradeWorkers(let target, _): return (.upgrade(workers: target.workers), step.at)
+            default: break
+            }
+        }
+        let drains = timeline.filter { !$0.action.drainedWorkers.isEmpty }
+        return drains.first.map { (.drain(workers: drains.flatMap(\.action.drainedWorkers)), $0.at) }
     }
 }
 
@@ -147,7 +200,7 @@ extension SystemModel {
     }
 
     /// The resync failure that a run had, or that a server which is still down would have on its return.
-    func resyncFailure(after outcome: Outcome) -> ResyncFailure? {
+    package func resyncFailure(after outcome: Outcome) -> ResyncFailure? {
         // A master that has too few replicas refuses writes, so nothing accumulates.
         let takesWrites = conf.minReplicasToWrite < max(1, shape.replicasPerMaster)
         let missesWrites = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites

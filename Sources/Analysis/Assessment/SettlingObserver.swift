@@ -23,8 +23,10 @@ package struct SettlingObserver: WorldObserver {
     /// - Parameters:
     ///   - stallTimeout: the time after the last fault in which the protocol recovers if it can, ns.
     ///   - waitsForKubernetes: the run goes on while Kubernetes may still restart a server.
-    package init(_ scenario: Scenario, stallTimeout: Int64, waitsForKubernetes: Bool) {
-        firstPoll = (scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0) + Self.interval
+    ///   - earliestEnd: the run goes on at least until then, ns.
+    package init(_ scenario: Scenario, stallTimeout: Int64, waitsForKubernetes: Bool, earliestEnd: Int64 = 0) {
+        let lastFaultEnd = scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0
+        firstPoll = max(earliestEnd, lastFaultEnd + Self.interval)
         stuckAt = firstPoll + stallTimeout
         self.stallTimeout = stallTimeout
         self.waitsForKubernetes = waitsForKubernetes

@@ -1,7 +1,7 @@
 package import Assessment
 package import ClusterModel
 import Experiments
-import Survival
+package import Survival
 import Synchronization
 package import SystemModel
 
@@ -23,6 +23,8 @@ package final class RunEndDetails: Sendable {
         var ends: [Int: End] = [:]
         /// The remaining problems of the first runs that end with one.
         var remains: [Int: String?] = [:]
+        /// The first run with each harm.
+        var harms: [Harm: Outcome] = [:]
     }
 
     private struct End {
@@ -51,6 +53,9 @@ package final class RunEndDetails: Sendable {
                 situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }
         }
+        if let harm = outcome.harm(in: model, isDone: true) {
+            observations.withLock { if index < $0.harms[harm]?.runNumber ?? .max { $0.harms[harm] = outcome } }
+        }
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
         // Runs finish out of order: later ones must not displace earlier ones.
         let earlierProblems = observations.withLock { $0.remains.keys.count { $0 < index } }
@@ -64,6 +69,7 @@ package final class RunEndDetails: Sendable {
         observations.withLock { known in
             known.ends = known.ends.filter { $0.key < count }
             known.remains = known.remains.filter { $0.key < count }
+            known.harms = known.harms.filter { $0.value.runNumber < count }
         }
     }
 
@@ -71,6 +77,12 @@ package final class RunEndDetails: Sendable {
     package var remains: EndState? {
         let found = observations.withLock { $0.remains }
         return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.inspectedRuns).map(\.value))
+    }
+
+    /// The most serious harm in any run, with the first run that has it.
+    package var harm: (harm: Harm, outcome: Outcome)? {
+        let found = observations.withLock { $0.harms }
+        return Harm.allCases.lazy.compactMap { harm in found[harm].map { (harm, $0) } }.first
     }
 
     package var endings: FinalStates? { FinalStates(ends.map(\.seen), model) }

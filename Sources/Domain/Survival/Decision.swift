@@ -131,7 +131,8 @@ extension ClusterState {
             return .keysLost
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
         case .loseNFS: return model.writesWaitForStorage ? .storageLost : nil
-        case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .restartInTurn, .storageStall:
+        case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .restartInTurn, .storageStall,
+            .scenario:
             return nil
         }
     }
@@ -172,7 +173,7 @@ extension ClusterState {
             return true
         case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone:
             return isCertain(harm, afterLossOfWorkers: fault)
-        case .drain, .upgrade, .spotInterruption, .rollingRestart, .restartInTurn, .storageStall:
+        case .drain, .upgrade, .spotInterruption, .rollingRestart, .restartInTurn, .storageStall, .scenario:
             // Only a simulation finds the harms of these: see `harm(of:in:)`.
             return false
         }
@@ -228,6 +229,12 @@ extension ClusterState {
     ///
     /// - Parameter isHarmExpected: the rules find a harm, so unknown roles and placement count in any case.
     private func missingStructure(for fault: Fault, isHarmExpected: Bool) -> [MissingEvidence] {
+        if case .scenario(let scenario) = fault {
+            let needs = parts(of: scenario).flatMap {
+                missingStructure(for: $0, isHarmExpected: likeliestHarm(of: $0) != nil)
+            }
+            return MissingEvidence.allCases.filter(needs.contains)
+        }
         var needs: [MissingEvidence] = []
         let structureMatters = isHarmExpected || dependsOnStructure(fault)
         if structureMatters, !knowsRoles { needs.append(.roles) }
@@ -254,7 +261,7 @@ extension ClusterState {
             // More masters at once take longer to replace, so the simulation must have covered as many.
             return !worst.isSafe || worst.masters > maxMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
-        case .rollingRestart, .restartInTurn, .upgrade: return true
+        case .rollingRestart, .restartInTurn, .upgrade, .scenario: return true
         case .master, .restartAll, .storageStall, .loseNFS: return !areServersAlike
         }
     }

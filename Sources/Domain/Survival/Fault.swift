@@ -26,11 +26,14 @@ package enum Fault: Sendable, Hashable {
     case storageStall
     /// The only NFS server stops permanently.
     case loseNFS
+    /// Any other timeline: see `ClusterState.fault(of:)`.
+    case scenario(ScenarioFault)
 
     package enum MasterFault: Sendable, Hashable {
         case deletePod, freeze, crash, outOfMemory
     }
 
+    /// A scenario has the first kind that one of its steps resembles.
     package var kind: FaultKind {
         switch self {
         case .loseWorker, .loseWorkerOfMaster: .loseWorker
@@ -46,6 +49,7 @@ package enum Fault: Sendable, Hashable {
         case .rollingRestart, .restartInTurn: .rollingRestart
         case .storageStall: .storageStall
         case .loseNFS: .loseNFS
+        case .scenario(let fault): fault.kinds[0]
         }
     }
 
@@ -56,7 +60,7 @@ package enum Fault: Sendable, Hashable {
             [worker]
         case .loseDomain(let domain): domain.workers
         case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .restartInTurn, .storageStall, .loseNFS,
-            .upgrade:
+            .upgrade, .scenario:
             nil
         }
     }

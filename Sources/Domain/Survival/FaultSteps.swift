@@ -2,7 +2,7 @@ package import SystemModel
 
 /// The scenario steps of each fault. Assessments simulate them, and the built-in scenarios are written from them.
 extension Fault {
-    /// The action that inflicts it. A spot interruption depends on the model: see `steps(in:)`.
+    /// The action that inflicts it. A spot interruption and a scenario have more: see `steps(in:)`.
     package var action: Action {
         switch self {
         case .loseWorker(let worker), .loseUnknownZone(let worker): .crashNode(.node(worker), duration: nil)
@@ -16,10 +16,12 @@ extension Fault {
         case .restartInTurn: .rollingRestart(inTurn: true)
         case .storageStall: .nfs(.stall, .all, duration: 30_000_000_000)
         case .loseNFS: .nfs(.restart, .all, duration: nil)
+        case .scenario(let fault): fault.scenario.timeline[0].action
         }
     }
 
     package func steps(in model: SystemModel) -> [Scenario.Step] {
+        if case .scenario(let fault) = self { return fault.scenario.timeline }
         guard case .spotInterruption(let worker) = self else { return [Scenario.Step(at: 0, action: action)] }
         let spot = SpotInterruption(model)
         let warning: Action = spot.warning == .nodeShutdown ? .shutDownNode(.node(worker)) : action

@@ -18,6 +18,7 @@ extension ClusterState {
         case .restartAll, .drain, .upgrade, .spotInterruption: return clusterOperator.repairsAddresses
         case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .master, .storageStall, .loseNFS:
             return false
+        case .scenario(let scenario): return parts(of: scenario).contains(where: dependsOnOperator)
         }
     }
 
@@ -26,6 +27,7 @@ extension ClusterState {
         guard let resource = kubernetes?.resource, !resource.release.isKnown else { return false }
         let isDeclaredHarmless = model.evidence.vouched[MissingEvidence.clusterOperator.rawValue] != nil
         if isDeclaredHarmless { return false }
+        if case .scenario(let scenario) = fault { return parts(of: scenario).contains(where: needsOperatorVersion) }
         // With `hasDerivedPods`, the input lacks the pods, so their hooks and probes are inferred from the release.
         if fault == .restartAll || fault.kind == .rollingRestart {
             return clusterOperator != nil || resource.hasDerivedPods

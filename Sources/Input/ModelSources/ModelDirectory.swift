@@ -139,11 +139,9 @@ package final class ModelDirectory {
     package var outcomes: [PatchOutcome] { patched.outcomes }
     package var edits: InputEdits { patched.edits }
 
-    /// The model with the workers, the placement and the roles that the patches and the edits leave.
-    package func arranged(_ model: SystemModel, in namespace: String?, _ log: DiagnosticLog) -> SystemModel {
-        var model: SystemModel = model
+    /// Gives a model the workers, the placement and the roles that the patches and the edits leave.
+    package func arrange(_ model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) -> Notes {
         patched.arrange(&model, in: namespace, log)
-        return model
     }
 
     /// The same files with an earlier revision of the manifests, and without the effects of the patches' commands.

@@ -1,3 +1,4 @@
+import InputFields
 import Kubernetes
 import Manifests
 package import ModelFile
@@ -142,6 +143,9 @@ package struct InputDraft: Sendable {
             throw SettingError(error.reason)
         }
         objects.location = location
-        objects.arrange = { [layout, old = today.model] model in layout.apply(to: &model, from: old) }
+        objects.arrange = { [layout, old = today.model] model in
+            layout.apply(to: &model, from: old)
+            return Notes()
+        }
     }
 }

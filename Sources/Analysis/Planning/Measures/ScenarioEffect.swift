@@ -2,7 +2,6 @@ package import Assessment
 package import ClusterModel
 import Statistics
 package import Studies
-package import Survival
 package import SystemModel
 
 /// The effect of a plan on one scenario, simulated with the forecast's random numbers.
@@ -63,32 +62,5 @@ package struct ScenarioEffect {
         example = BestChange.Example(
             model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
             runNumber: runsByDowntime[runsByDowntime.count / 2], outage: downtimeAfter.p50.value)
-    }
-}
-
-extension Scenario {
-    /// The events of the overview that this scenario is an instance of.
-    package func events(in model: SystemModel) -> Set<FaultKind> {
-        let isZonal = timeline.map(\.action).filter { $0.kind == .workerFault }.flatMap(\.workers).count > 1
-        return Set(timeline.compactMap { $0.action.event(isZonal: isZonal && !model.faultDomains.isEmpty) })
-    }
-}
-
-extension Action {
-    fileprivate func event(isZonal: Bool) -> FaultKind? {
-        switch self {
-        case .crashNode, .cutNode: isZonal ? .loseZone : .loseWorker
-        case .deletePod(.all, _): .restartAll
-        case .deletePod, .terminate: .deletePod
-        case .kill: .crash
-        case .outOfMemory: .outOfMemory
-        case .freeze: .freeze
-        case .rollingRestart: .rollingRestart
-        case .drain: .drain
-        case .upgradeWorkers: .upgradeWorkers
-        case .nfs(.restart, _, duration: nil): .loseNFS
-        case .nfs: .storageStall
-        default: nil
-        }
     }
 }

@@ -48,7 +48,7 @@ package struct EventGrouping {
                 phrase: phrase(faults, worst, total: total, isLast: isLast), result: worst,
                 otherResults: group.filter { $0.faults != worst.faults }, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
-                limit: assessment.defaultLimit(of: worst.kind),
+                limit: assessment.defaultLimit(of: worst.faults[0]),
                 drift: worst.isDown ? nil : Drift(group.flatMap(\.runs).map(\.situations), in: state))
         }
     }
@@ -69,6 +69,7 @@ package struct EventGrouping {
         case .restartAll: return "all pods restart at once"
         case .rollingRestart, .restartInTurn: return "rolling restart (total)"
         case .upgrade: return "workers are upgraded (total)"
+        case .scenario(let fault): return fault.scenario.name
         case .storageStall: return "NFS hangs for 30 s"
         case .loseNFS: return "the NFS server dies"
         case .master(let what, _): return phrase(what, faults, total: total, isLast: isLast)

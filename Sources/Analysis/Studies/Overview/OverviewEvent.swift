@@ -65,6 +65,9 @@ package struct OverviewEvent: Sendable {
 
     package var kind: FaultKind { result.kind }
 
+    /// The failed component stays away, and writes may resume when it returns.
+    package var isLasting: Bool { result.faults[0].isLasting }
+
     /// The reason why an event is DOWN or WARN, the worst first.
     package enum Problem: Sendable, Equatable {
         case stopsWrites, losesKeys, neverResyncs, neverRecovers, doesNotFit
@@ -135,9 +138,10 @@ package struct OverviewEvent: Sendable {
     private var leavesServerMissing: Bool {
         let lacksReplica = result.aftermath.withoutReplica.value > 0.5
         let lacksPod = result.aftermath.withoutPod.value > 0.5
-        if kind.takesServers { return false }
+        let kinds = result.faults[0].kinds
+        if kinds.contains(where: \.takesServers) { return false }
         // A pod may wait for its drained worker.
-        return kind == .drain ? lacksReplica && !lacksPod : lacksReplica || lacksPod
+        return kinds.contains(.drain) ? lacksReplica && !lacksPod : lacksReplica || lacksPod
     }
 
     package var status: Status {

@@ -1,3 +1,4 @@
+package import InputFields
 package import SavedText
 package import SystemModel
 
@@ -11,7 +12,7 @@ package struct InputEdits: Sendable {
     /// The number of servers changes, so the roles and the placement in a patch folder no longer fit.
     package var resizesCluster: Bool = false
     /// Changes the workers, the placement and the roles of the model that was read.
-    package var arrange: @Sendable (inout SystemModel) -> Void = { _ in }
+    package var arrange: @Sendable (inout SystemModel) -> Notes = { _ in Notes() }
     /// The location of the new values, for messages.
     package var location: InputLocation = .option("")
 

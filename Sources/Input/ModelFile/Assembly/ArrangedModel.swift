@@ -10,15 +10,16 @@ import SystemModel
 /// The last stage of reading a model. It applies the changes that patch folders and `--set` make to the workers, the
 /// placement and the roles. Unhealthy servers are reported only at this stage, because a patch may repair them.
 struct ArrangedModel {
-    let model: SystemModel
+    private(set) var model: SystemModel
     private(set) var notes: Notes
 
     /// A model without manifests.
     ///
     /// - Parameter location: the place in the files that describes the servers.
     init(_ account: InputAccount, _ input: ReaderInput, at location: InputLocation) {
-        model = input.directory.arranged(account.model, in: nil, input.log)
+        model = account.model
         notes = account.notes
+        notes += input.directory.arrange(&model, in: nil, input.log)
         notes += UnhealthyServers(of: model, at: location, isExplained: false).notes
     }
 
@@ -34,8 +35,8 @@ struct ArrangedModel {
             return KubernetesModelReader.read(older, readsRevisions: false)?.model
         }
         notes = account.notes
-        if let workers = WorkerCount(input.overrides, input.log) { notes += workers.apply(to: &unarranged) }
-        model = input.directory.arranged(unarranged, in: namespace, input.log)
+        notes += input.directory.arrange(&unarranged, in: namespace, input.log)
+        model = unarranged
         if model.evidence.hasStaleAddresses, let stale = pods.cluster.staleAddresses {
             notes += stale.notes(RedisCLI(model))
         }

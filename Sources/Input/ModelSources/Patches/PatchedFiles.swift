@@ -38,10 +38,11 @@ struct PatchedFiles {
     }
 
     /// Gives a model the workers, the placement and the roles that the patches and the edits leave.
-    func arrange(_ model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {
+    func arrange(_ model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) -> Notes {
         for outcome in outcomes.prefix(outcomesBeforeEdits) { outcome.apply(to: &model, in: namespace, log) }
-        if log.errors.isEmpty { edits.arrange(&model) }
+        let notes = log.errors.isEmpty ? edits.arrange(&model) : Notes()
         for outcome in outcomes.dropFirst(outcomesBeforeEdits) { outcome.apply(to: &model, in: namespace, log) }
+        return notes
     }
 
     private mutating func applyPatchFolder(_ folder: String, _ log: DiagnosticLog) {

@@ -8,7 +8,7 @@ import Wording
 /// Explanations of a forecast that answers another question than the user may expect.
 extension ForecastReport {
     var caveats: [String]? {
-        let sentences = [emptyWorkers].compactMap(\.self) + stepsNotSimulated
+        let sentences = [verdict?.caveat, emptyWorkers].compactMap(\.self) + stepsNotSimulated
         return sentences.isEmpty ? nil : sentences
     }
 

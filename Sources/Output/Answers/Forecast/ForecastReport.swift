@@ -38,6 +38,8 @@ package struct ForecastReport {
     /// The placement and roles at the end.
     var finalStates: FinalStates?
     var drift: Drift?
+    /// Nil unless the ends of the runs were examined.
+    var verdict: RunVerdict?
     var isInterrupted = false
     /// The IDs of the steps that `--with` adds to the best change.
     var forcedSteps: [String] = []

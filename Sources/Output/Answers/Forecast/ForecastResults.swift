@@ -1,12 +1,12 @@
 import Assessment
 import ClusterModel
 import Experiments
-import Planning
 import Quantities
 import RedisCluster
 package import Results
 import Statistics
 import Studies
+import Survival
 import SystemModel
 
 /// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.
@@ -23,7 +23,7 @@ extension ForecastReport {
         let outages = RunResult.Outages(
             anySlot: downtime(forecast.anySlotUnserved, \.anySlotUnserved),
             worstSlot: downtime(forecast.worstSlotUnserved, \.worstSlotUnserved))
-        return RunResult(
+        var result = RunResult(
             header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
             replications: forecast.runCount, engine: model.engine.rawValue, question: scenario.question,
             parameters: OrderedMap(scenario.parameters.map { ($0.name, $0.value) }), set: overrides,
@@ -46,6 +46,10 @@ extension ForecastReport {
             drawn: isPlacementDrawn ? true : nil,
             stagesMean: meaningOfStages, caveats: caveats, noFailover: reasonForNoFailover,
             interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
+        result.verdict = verdict?.value
+        result.status = verdict?.status
+        result.harm = verdict?.harm
+        return result
     }
 
     // MARK: Fields that only some results have

@@ -58,7 +58,10 @@ package struct RunRequest {
         report.keys = loaded.demand?.keys.value
         report.writes = loaded.demand?.writes.value
         report.forcedSteps = goal?.forced.map(\.traits.id).sorted() ?? []
-        if let details { examineRuns(&report, loaded, scenario, details) }
+        if let details {
+            examineRuns(&report, loaded, scenario, details)
+            report.verdict = RunVerdict(report, details, effort)
+        }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
         report.isInterrupted = input.host.isInterrupted
         return report

@@ -153,7 +153,7 @@ struct OverviewHeadline {
 
     /// Says what ends the downtime: the return of the lost resource, or a manual recovery.
     private func untilClause(_ event: OverviewEvent) -> String {
-        event.rescue == nil && event.kind.isLasting ? "until it is back" : "until you act"
+        event.rescue == nil && event.isLasting ? "until it is back" : "until you act"
     }
 
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
@@ -187,7 +187,10 @@ struct OverviewHeadline {
             if harm == .noRecovery, result.isDown { return nil }
             return failure(event, harm)
         }
-        if event.kind == .loseNFS { return "writes go on, but failovers and restarts hang until it is back" }
+        if case .scenario(let fault) = result.faults[0], let harm = state.harm(during: fault) {
+            return "meanwhile \(harm.phrase)"
+        }
+        if result.faults[0] == .loseNFS { return "writes go on, but failovers and restarts hang until it is back" }
         guard event.kind != .freeze else { return nil }
         if event.isSlowByNature, event.problem() == nil {
             return "over the limit, but unavoidable: \(event.kind.unavoidableDelay)"
@@ -195,7 +198,7 @@ struct OverviewHeadline {
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
         let minute: Double = 60e9
-        guard let restored = result.restoredAfter, restored > minute, event.kind.isLasting else { return nil }
+        guard let restored = result.restoredAfter, restored > minute, event.isLasting else { return nil }
         return "its pods are back in sync after \(Phrase.workingTime(restored))"
     }
 

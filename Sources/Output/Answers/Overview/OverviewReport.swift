@@ -315,7 +315,7 @@ extension ClusterOverview.Event.Ending {
             self = .never
         } else if !event.result.isDown {
             self = .alone
-        } else if event.rescue == nil, event.kind.isLasting {
+        } else if event.rescue == nil, event.isLasting {
             self = .withTheFault
         } else {
             self = .afterAction

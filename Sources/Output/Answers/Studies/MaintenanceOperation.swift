@@ -14,7 +14,7 @@ extension MaintenanceResult.Operation {
     /// - Parameter fixes: the steps that were applied to the assessed cluster.
     init?(_ fault: Fault, with fixes: Set<Proposal.Kind>, in cluster: Assessment) throws(Interrupted) {
         guard let work = fault.maintenance, let deployment = cluster.model.kubernetes else { return nil }
-        let result = try cluster.result(of: fault)
+        let result = try cluster.result(of: fault, triesFullest: false)
         let model = cluster.model
         let runs = result.runs
 

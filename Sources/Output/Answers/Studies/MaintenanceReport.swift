@@ -60,7 +60,7 @@ struct MaintenanceReport {
         let state = study.assessment.state
         // The overview divides its runs among similar workers. Here the drain of each worker gets a full set of runs,
         // which may find more problems.
-        let drainResults = try? drains.map(study.assessment.result(of:))
+        let drainResults = try? drains.map { try study.assessment.result(of: $0, triesFullest: false) }
         let eventsWorstFirst = (study.events + EventGrouping(assessment: study.assessment).events(drainResults ?? []))
             .worstFirst
         let sentences = Self.events.compactMap { kind -> String? in

@@ -19,6 +19,7 @@ struct ChainReader {
         case kind(FaultKind)
         /// An event of the overview, simulated for one worker or zone.
         case fault(Fault)
+        /// Any other chain, with the model whose layout it needs.
         case scenario(Scenario, on: SystemModel)
     }
 
@@ -63,8 +64,7 @@ struct ChainReader {
         let laidOutModel = chain.reduce(loaded) { model, event in
             model.withLayout(forScenario: event.derived?.scenario ?? event.name)
         }
-        let needsWrites = combined.timeline.contains { $0.action.kind == .storageFault }
-        return .scenario(combined, on: needsWrites ? laidOutModel.withWrites.model : laidOutModel.model)
+        return .scenario(combined, on: laidOutModel.model)
     }
 
     /// Nil unless the overview has the same event, whose runs can then be used.

@@ -99,14 +99,15 @@ struct TradeOffs {
     /// cluster does not always recover from are skipped, because lost writes are counted after recovery.
     private func lostWrites(with other: WhatIfSide.Results) -> Figure? {
         guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return nil }
-        let figures = today.outcomes.keys.sorted().compactMap { id -> Figure? in
+        let figures = today.events.keys.sorted().compactMap { id -> Figure? in
             func mean(_ side: WhatIfSide.Results) -> Estimate? {
-                guard let runs = side.outcomes[id], !runs.contains(where: \.unservedAtHorizon) else { return nil }
+                guard let runs = side.events[id]?.result.runs.map(\.outcome), !runs.contains(where: \.unservedAtHorizon)
+                else { return nil }
                 return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
             }
             guard let before = mean(today), let after = mean(other) else { return nil }
             return Self.figure(
-                "writesLost", today.outcomes.count == 1 ? "lost writes" : "lost writes in \(id)",
+                "writesLost", today.events.count == 1 ? "lost writes" : "lost writes in \(id)",
                 from: before.value.rounded(), to: after.value.rounded(),
                 differs: Self.differ(before, after, by: 1))
         }

@@ -92,11 +92,12 @@ package enum WhatIfFolder {
         // With a chart, its current rendering is the old side. All other paths describe the running cluster.
         let old = sharedInput.paths.filter(ChartSource.isWord)
         sharedInput.paths.removeAll(where: old.contains)
-        guard let change = try PlannedChange(on: sharedInput, old: old, new: [editedName], isPartial: chart == nil)
+        guard var change = try PlannedChange(on: sharedInput, old: old, new: [editedName], isPartial: chart == nil)
         else {
             throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
         }
 
+        change.reader = AlternativeReader.read(_:)
         // The alternative's settings are left out, because the edited files must have the effect by themselves. The
         // exception is `engine`, which environment.yaml may still set to the old version.
         let mergedOverrides = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)

@@ -19,19 +19,28 @@ struct WhatIfSide {
     let assumptions: [String]
     private let question: WhatIfQuestion
 
+    /// The worst result of an event, and the assessment that can repeat its runs.
+    struct Event {
+        let result: FaultResult
+        let assessment: Assessment
+    }
+
     struct Results {
         let report: OverviewReport
         var diffSide: DiffSide
-        /// The runs of each event, by its ID.
-        var outcomes: [String: [Outcome]] = [:]
+        /// By the event's ID.
+        var events: [String: Event] = [:]
         /// The most shards that refuse writes at once in a median run. The event is the question's only chain, or a
         /// hung master if it has no chains. Nil if it has several. If the event can hit different workers or zones,
         /// this is the maximum over them.
         var shardsDown: Int?
 
-        fileprivate mutating func countShards(in faults: [FaultResult]) {
-            let medians = faults.map { report.study.assessment.medianRun(of: $0) }
-            shardsDown = medians.map { $0.simulation.mostShardsDown(inRun: $0.run) }.max()
+        fileprivate mutating func countShards(in faults: [FaultResult], _ assessment: Assessment) {
+            shardsDown = faults.map { result in
+                let (simulation, run) = assessment.medianRun(of: result)
+                _ = simulation.replicate(run)
+                return Int(simulation.shardCounts.map(\.unwritable).max() ?? 0)
+            }.max()
         }
     }
 
@@ -71,10 +80,11 @@ struct WhatIfSide {
         var results = Results(report: report, diffSide: DiffSide(report))
         // Events are sorted worst first, so the worst of each kind is stored last.
         for event in report.study.events.reversed() {
-            results.outcomes[event.kind.rawValue] = event.result.runs.map(\.outcome)
+            results.events[event.kind.rawValue] = Event(result: event.result, assessment: report.study.assessment)
         }
         guard !question.chains.isEmpty else {
-            results.countShards(in: report.study.events.filter { $0.kind == .freeze }.map(\.result))
+            results.countShards(
+                in: report.study.events.filter { $0.kind == .freeze }.map(\.result), report.study.assessment)
             return results
         }
         results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
@@ -90,31 +100,25 @@ struct WhatIfSide {
     private func simulateChain(_ simulation: ChainReader.Simulation, id: String, to results: inout Results)
         throws(Interrupted)
     {
-        let assessment = results.report.study.assessment
-        var study = OverviewStudy(assessment)
+        var assessment = results.report.study.assessment
+        let faults: [FaultResult]
         switch simulation {
-        case .kind(let kind):
-            let faults = try assessment.results(of: kind)
-            if question.chains.count == 1 { results.countShards(in: faults) }
-            // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
-            guard results.outcomes[id] == nil else { return }
-            study.addEvents(of: faults)
-        case .fault(let fault):
-            let faults = [try assessment.result(of: fault)]
-            if question.chains.count == 1 { results.countShards(in: faults) }
-            study.addEvents(of: faults)
+        case .kind(let kind): faults = try assessment.results(of: kind)
+        case .fault(let fault): faults = [try assessment.result(of: fault)]
         case .scenario(let scenario, let model):
-            let runs = try ScenarioEvent(scenario, on: model, assessment)
-            results.diffSide.overview.events.append(runs.event)
-            results.outcomes[id] = runs.outcomes
-            if question.chains.count == 1 { results.shardsDown = runs.shardsDown }
+            assessment = assessment.assessing(model)
+            faults = [try assessment.result(of: assessment.state.fault(of: scenario))]
         }
+        if question.chains.count == 1 { results.countShards(in: faults, assessment) }
+        // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
+        guard results.events[id] == nil else { return }
+        var study = OverviewStudy(assessment)
+        study.addEvents(of: faults)
         try study.findInterventions()
-        // The study is empty for a scenario, whose event was added above.
         guard let worst = study.events.first else { return }
         var event = results.report.event(worst)
         event.id = id
         results.diffSide.overview.events.append(event)
-        results.outcomes[id] = worst.result.runs.map(\.outcome)
+        results.events[id] = Event(result: worst.result, assessment: assessment)
     }
 }

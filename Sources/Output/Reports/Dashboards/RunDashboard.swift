@@ -21,21 +21,32 @@ struct RunDashboard {
     private var contradictsIncident: Bool { result.observed?.values.contains { !$0.possible } ?? false }
     private var horizon: String { Amounts.setting(result.horizon) }
 
+    /// Older results have no status, and show only these two harms.
+    private var status: ClusterOverview.Status {
+        result.status ?? (unrecoveredFraction > 0 || keyLossFraction > 0 ? .down : .ok)
+    }
+
     var dashboard: Dashboard {
-        Dashboard(
+        var dashboard = Dashboard(
             tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
             cards: [RunLanes(result)?.card, distribution, Card(bestFix: result.advice)].compactMap(\.self)
         ).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
+        if status == .unknown, dashboard.tone < .unknown {
+            dashboard.tone = .unknown
+            dashboard.explanation.append("The input lacks facts that could change this. The overview names them.")
+        }
+        return dashboard
     }
 
+    /// The result's status, raised by missed limits and by the damage that the banner lists.
     private var tone: Tone {
         let expectationsTone = expectations.map { Tone($0.verdict) }.max() ?? .neutral
         // The user's expectations may allow some runs to fail.
-        if unrecoveredFraction > 0 || keyLossFraction > 0 { return expectationsTone == .ok ? .warn : .down }
+        if status == .down { return expectationsTone == .ok ? .warn : .down }
         let outcomes = result.probabilities
         let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
-        let needsAttention = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
-        return needsAttention || exceedsDefault ? max(expectationsTone, .warn) : expectationsTone
+        let hasRemark = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
+        return status == .warn || hasRemark || exceedsDefault ? max(expectationsTone, .warn) : expectationsTone
     }
 
     private var verdict: String {
@@ -43,6 +54,7 @@ struct RunDashboard {
             return "In \(Phrase.percent(unrecoveredFraction)) of runs, the cluster does not recover within \(horizon)"
         }
         if keyLossFraction > 0 { return "In \(Phrase.percent(keyLossFraction)) of runs, a shard loses keys" }
+        if status == .down, let harm = result.harm { return harm.capitalizedFirst }
         if let missed = expectations.first(where: { $0.verdict == .missed && DowntimeLimit($0) == nil }) {
             return "The expectation \(missed.expectation) is missed"
         }

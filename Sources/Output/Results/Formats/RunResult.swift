@@ -177,6 +177,12 @@ package struct RunResult: CommandResult {
     /// A gate's default limit on the p99 downtime of this kind of event, in ms. It does not affect the exit status. It
     /// is omitted if the scenario has no such event, or has events with different limits.
     @OmittedIfNil package var defaultLimit: Double?
+    /// Whether the cluster survives the scenario with the given workload, by the rules of the overview.
+    @OmittedIfNil package var verdict: VerdictValue?
+    /// The label for that verdict and for the harm in the runs. It disregards the limits on downtime.
+    @OmittedIfNil package var status: ClusterOverview.Status?
+    /// The harm as a clause; omitted if there is none.
+    @OmittedIfNil package var harm: String?
     /// The probability of each state at the horizon.
     package var probabilities: Probabilities
     /// The downtime, in ms.

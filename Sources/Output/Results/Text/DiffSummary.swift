@@ -138,33 +138,3 @@ extension DiffResult.YearFigure {
         id == .downtimeMinutes ? YearFormat.time(minutes: value) : YearFormat.percent(value)
     }
 }
-
-extension [DiffResult.Cluster] {
-    /// One sentence about the alternatives of one cluster.
-    package var summary: String {
-        guard count > 1 else { return first?.headline ?? "" }
-        var effects: [String] = []
-        for effect in map(Self.effect) where !effects.contains(effect) { effects.append(effect) }
-        let clauses = effects.map { effect in
-            let labels = filter { Self.effect(of: $0) == effect }.compactMap(\.alternative?.label)
-            return "\(effect) with \(Phrase.list(labels, "or"))"
-        }
-        let sharedSettings = self[0].alternative?.shared ?? []
-        let condition = sharedSettings.isEmpty ? "" : "given \(sharedSettings.joined(separator: " ")), "
-        return "\(self[0].name): \(condition)\(clauses.joined(separator: "; "))."
-    }
-
-    private static func effect(of cluster: DiffResult.Cluster) -> String {
-        if cluster.alternative?.obstacle != nil { return "it can't run" }
-        let verdicts = (cluster.figures ?? []).filter { $0.kind != .resource }.compactMap(\.verdict)
-        let isWorse =
-            verdicts.contains(.worse) || cluster.alternative?.otherRegressions.isEmpty == false
-            || cluster.newFindings?.contains { $0.severity != .note } == true
-        return switch (verdicts.contains(.better), isWorse) {
-        case (true, true): "it is a trade-off"
-        case (true, false): "it gets better"
-        case (false, true): "it gets worse"
-        case (false, false): cluster.unknown?.isEmpty == false ? "the effect is not known" : "no event changes"
-        }
-    }
-}

@@ -1,0 +1,47 @@
+import Assessment
+import Capacity
+import ClusterModel
+import Experiments
+import Results
+import Statistics
+import Studies
+import Survival
+import SystemModel
+
+/// The verdict on the runs of a forecast, from the judge of the overview's events.
+struct RunVerdict {
+    let value: VerdictValue
+    let status: ClusterOverview.Status
+    /// The harm as a clause; nil if there is none.
+    let harm: String?
+    /// The harm as a sentence, if the forecast's figures don't show it.
+    let caveat: String?
+
+    init(_ report: ForecastReport, _ details: RunEndDetails, _ effort: Effort) {
+        let model = report.model
+        let assessment = Assessment(ClusterState(model), effort)
+        let hangs = report.forecast.undrained.count > 0 || (report.maintenanceDuration?.length.unended ?? 0) > 0
+        let worstRun = details.harm
+        let simulatedHarm = worstRun?.harm ?? (hangs ? .hangs : nil)
+        let verdict = assessment.verdict(
+            of: [assessment.state.fault(of: report.scenario)], simulatedHarm.map(SimulatedResult.failed) ?? .passed)
+        value = VerdictValue(verdict)
+        guard let found = verdict.harm ?? simulatedHarm else {
+            status = verdict.isSurvival ? .ok : .unknown
+            harm = nil
+            caveat = nil
+            return
+        }
+        status = OverviewEvent.Problem(found, downtime: 0).isDown ? .down : .warn
+        switch found {
+        case .resyncFails: harm = worstRun.flatMap { model.resyncFailure(after: $0.outcome) }?.phrase ?? found.phrase
+        case .doesNotFit: harm = assessment.overload?.verdict ?? found.phrase
+        case _ where simulatedHarm == nil && found.stopsWrites: harm = "\(found.phrase) with some placements"
+        default: harm = found.phrase
+        }
+        // A resync that fails for a server which is still away leaves no trace in the runs.
+        let isHidden =
+            simulatedHarm == nil || (found == .resyncFails && worstRun?.outcome.obstacle.resyncFailure == nil)
+        caveat = isHidden ? harm.map { "The cluster does not survive this: \($0)." } : nil
+    }
+}
