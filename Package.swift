@@ -153,9 +153,6 @@ let package = Package(
         module(
             "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
-        // Required and available capacity: memory, files, traffic, threads, and simulated load.
-        optimised(
-            "Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
         optimised("SavedText", ["CCrypto", "CYAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
@@ -229,6 +226,19 @@ let package = Package(
                 "InputFields", "Kubernetes", "Manifests", "ModelFile", "PodAnalysis", "RedisCluster", "SavedText",
                 "SystemModel", "Wording",
             ]),
+        // The simulation of processes, network, storage and control plane.
+        optimised(
+            "ClusterModel",
+            [
+                "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
+                "SystemModel",
+            ]),
+        // Required and available capacity: memory, files, traffic, threads, and simulated load.
+        optimised(
+            "Capacity",
+            [
+                "ClusterModel", "DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel",
+            ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         module(
             "Dataset",
@@ -243,13 +253,6 @@ let package = Package(
                 "Capacity", "Dataset", "DiscreteEvent", "InputFields", "Kubernetes", "Manifests", "ModelFile",
                 "ModelSources", "Patching", "PodAnalysis", "RedisCluster", "Runbook", "SavedText", "Settings",
                 "SystemModel", "Wording",
-            ]),
-        // The simulation of processes, network, storage and control plane.
-        optimised(
-            "ClusterModel",
-            [
-                "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
-                "SystemModel",
             ]),
         // Runs on all cores, with summaries and forecasts.
         optimised(

@@ -150,7 +150,7 @@ struct HandEditTests {
             "volume": "\(workload.volumeBytes ?? 0)",
             "workload": "\([demand.keys, demand.newKeys, demand.reads, demand.writes])",
             "latencies": "\(model.environment.nfs.rtt) \(model.environment.network.betweenHosts)",
-            "resync": "\(model.shardLoad) \(model.environment.process.loading)",
+            "resync": "\(model.shardLoads) \(model.environment.process.loading)",
         ]
     }
 

@@ -1,3 +1,4 @@
+import ClusterModel
 import DiscreteEvent
 import RedisCluster
 import Statistics
@@ -20,12 +21,13 @@ struct LoadTests {
         environment.nfs.rtt = .constant(200_000)
         environment.nfs.service = .constant(30_000)
         environment.nfs.commit = commit
-        let server = LoadSetup.Server(reads: reads, writes: writes, host: 0)
+        let server = LoadSetup.Server(reads: reads, writes: writes)
         return LoadSetup(
             servers: [LoadSetup.Server](repeating: server, count: servers),
             thread: ServerThread(turnTime: 0, requestTime: 8e-6, readTime: 2e-6, writeTime: 2e-6), bytesPerWrite: 100,
-            appendFsync: appendFsync ?? .no,
-            appendOnly: appendFsync != nil, onNFS: true, environment: environment, hz: 10, packetsPerSecond: 0,
+            storage: StorageSettings(
+                onNFS: true, appendOnly: appendFsync != nil, appendFsync: appendFsync ?? .no, environment: environment),
+            process: environment.process, hz: 10, packetsPerSecond: 0,
             rewriting: 0, snapshotRate: 60e6)
     }
 
@@ -167,7 +169,7 @@ struct LoadTests {
     func pool(forksPerSecond: Double) throws {
         var setup = Self.setup(reads: 0, writes: 100, appendFsync: .always)
         setup.children = LoadSetup.Children(perSecond: forksPerSecond, seconds: 0.01, forkPause: 0.001)
-        setup.fsyncTime = 0.002
+        setup.storage.measuredSync = 2e6
         setup.thread.connections = 10
         let factor = try #require(Self.study(setup, latency: 0.05, runCount: 1).largestFactor()).value
         // Ten writes for each fsync are 5,000 a second at most.

@@ -23,7 +23,7 @@ struct ResyncFlowTests {
         let cluster = try LoadedCluster(LoadedCluster.sized + settings, directives: LoadedCluster.buffer(limits))
         let outcome = cluster.run([LoadedCluster.crash(3)]).outcome
         #expect(outcome.obstacle == (finishes ? .none : .resyncLoop))
-        #expect(cluster.model.shardLoad.resyncFailure == (finishes ? nil : .outputBuffer))
+        #expect(cluster.model.resyncFailure == (finishes ? nil : .outputBuffer))
         #expect(outcome.anySlotUnserved == 0)
     }
 
@@ -42,7 +42,7 @@ struct ResyncFlowTests {
 
     @Test func filesInMemoryCountAgainstTheLimit() throws {
         func failure(_ volume: String) throws -> ResyncFailure? {
-            try LoadedCluster(LoadedCluster.sized, memory: "500Mi", volume: volume).model.shardLoad.resyncFailure
+            try LoadedCluster(LoadedCluster.sized, memory: "500Mi", volume: volume).model.resyncFailure
         }
         #expect(try failure("emptyDir: {}") == nil)
         #expect(try failure("emptyDir: {medium: Memory}") == .masterMemory)

@@ -50,8 +50,8 @@ struct WorkloadVerdictTests {
         }.joined(separator: "---\n")
         let cluster = try LoadedCluster([], reports: reports)
         #expect(cluster.loaded.demand?.keys.value == 600_000)
-        #expect(cluster.model.environment.load == 500 && abs(cluster.model.shardLoad.bytesPerWrite - 1024) < 1)
-        #expect((180e6...200e6).contains(cluster.model.shardLoad.snapshotBytes))
+        #expect(cluster.model.environment.load == 500 && abs(cluster.model.load(ofShard: 0).bytesPerWrite - 1024) < 1)
+        #expect((180e6...200e6).contains(cluster.model.load(ofShard: 0).snapshotBytes))
         let busier = try LoadedCluster(["demand.writes=9000"], reports: reports)
         #expect(busier.model.environment.load == 3000 && busier.loaded.demand?.keys.value == 600_000)
     }

@@ -146,7 +146,7 @@ private struct BreakingPointSearch {
         let end = max(range.lowerBound, min(lastSimulable, limit ?? lastSimulable))
         // The breaking point is likely where the formulas say that a resync fails, so the range is split around there.
         var sectionEnds = [end]
-        let resyncLimit = firstPosition { model(at: $0).shardLoad.resyncFailure != nil }
+        let resyncLimit = firstPosition { model(at: $0).resyncFailure != nil }
         if let resyncLimit, resyncLimit * Self.resyncMargin < end {
             sectionEnds = [resyncLimit / Self.resyncMargin, resyncLimit * Self.resyncMargin, end]
                 .filter { $0 > range.lowerBound }

@@ -102,12 +102,21 @@ extension ClusterState {
     /// A grouping key, never shown: the facts that set a server apart from a healthy one with the common configuration.
     private func state(of server: Int) -> String {
         let record = model.servers[server]
-        let revision = model.outdatedRevision(of: server) == nil ? "" : "outdated"
+        let revision = (model.outdatedRevision(of: server) == nil ? "" : "outdated") + load(of: server)
         guard record.health.value != .ready || record.writeRefusal.value != nil || !record.directives.isEmpty else {
             return revision
         }
         let directives = record.directives.map { "\($0.key) \($0.value.value)" }.sorted()
         return "\(record.health.value) \(record.writeRefusal.value as Any) \(directives) \(revision)"
+    }
+
+    /// A grouping key for the load of a server's shard. Shards with more than half of the data and the writes of the
+    /// busiest one count as equal, unless their resyncs end differently.
+    private func load(of server: Int) -> String {
+        let load = model.load(ofShard: model.shape.master(of: server) ?? server)
+        let hasFewWrites = model.shardLoads.contains { $0.relativeWrites > 2 * load.relativeWrites }
+        let hasLittleData = model.shardLoads.contains { $0.snapshotBytes > 2 * load.snapshotBytes }
+        return " \(hasFewWrites) \(hasLittleData) \(load.resyncFailure?.rawValue ?? "")"
     }
 
     /// The single class of a cluster whose placement is unknown. Each run draws its own placement, so a fault on one

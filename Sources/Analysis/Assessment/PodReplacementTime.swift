@@ -49,7 +49,7 @@ package struct PodReplacementTime: Sendable {
         var time = overhead + kubernetes.reduce(0) { $0 + $1.quantile(quantile) }
         if timings.startRetryProbability > 1 - quantile { time += timings.startRetry.quantile(quantile) }
         time += process.startUp.quantile(quantile) + process.loading.quantile(quantile)
-        if model.conf.savePoints { time += model.shardLoad.saveSeconds * second }
+        if model.conf.savePoints { time += model.longestSave * second }
         time += min(
             Double(deployment.stop(of: pod).longestSleep), Double(set.template.spec.terminationGraceSeconds) * second)
         if let probe = deployment.container(of: pod).readinessProbe {

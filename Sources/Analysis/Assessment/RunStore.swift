@@ -196,7 +196,7 @@ extension SystemModel {
     fileprivate var longestRecoveryOfData: Int64 {
         let process = environment.process
         return Int64(
-            shardLoad.saveSeconds * 1e9 + 4 * process.loading.quantile(0.99) + 12 * process.fullCopy.quantile(0.99))
+            longestSave * 1e9 + 4 * process.loading.quantile(0.99) + 12 * process.fullCopy.quantile(0.99))
     }
 
     /// The resync failure that a run had, or that a server which is still down would have on its return.
@@ -204,7 +204,7 @@ extension SystemModel {
         // A master that has too few replicas refuses writes, so nothing accumulates.
         let takesWrites = conf.minReplicasToWrite < max(1, shape.replicasPerMaster)
         let missesWrites = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites
-        return outcome.obstacle.resyncFailure ?? (missesWrites ? shardLoad.resyncFailure : nil)
+        return outcome.obstacle.resyncFailure ?? (missesWrites ? resyncFailure : nil)
     }
 
     /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so

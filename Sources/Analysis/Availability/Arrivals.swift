@@ -26,7 +26,9 @@ struct Arrivals {
     /// Square roots of primes, so that the sequences are independent of each other.
     private static let steps: [Double] = primes.map { Double($0).squareRoot() }
     /// Three for each cause.
-    private static let primes: [Int] = [2, 3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73]
+    private static let primes: [Int] = Array(
+        (2...).lazy.filter { number in (2..<number).allSatisfy { number % $0 != 0 } }
+            .prefix(3 * EventRate.Cause.allCases.count))
 
     init(rates: [(cause: EventRate.Cause, perYear: Double)], seed: UInt64) {
         self.rates = rates

@@ -31,6 +31,8 @@ package enum CostedEvent: Sendable, Hashable {
     /// A failover of all masters in a zone.
     case zoneFailover
     case masterCrash
+    /// A command of the workload blocks a master for about the node timeout, or longer.
+    case longCommand
     /// One pod of a master is replaced.
     case podDeletion
     case rollingRestart

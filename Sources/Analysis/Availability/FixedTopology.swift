@@ -7,6 +7,9 @@ import SystemModel
 /// The facts about a cluster that stay the same throughout a `YearSimulation`; `Layout` has those that change. Workers
 /// are indices into `workerNames`, and servers are indices into `state.servers`.
 final class FixedTopology {
+    /// The most that are simulated.
+    private static let longCommandsPerYear: Double = 50
+
     let state: ClusterState
     /// All nodes of Kubernetes in the objects' order, or all hosts.
     let workerNames: [String]
@@ -41,6 +44,10 @@ final class FixedTopology {
     /// instead: the whole would take minutes, and without data the drains don't affect each other.
     let simulatesUpgrades: Bool
 
+    /// The calls of long commands that each simulated one stands for. There may be millions in a year.
+    let callsPerLongCommand: Int
+    private let hasLongCommands: Bool
+
     let operations: Operations
     let isKubernetes: Bool
     /// Whether the failback job, which periodically spreads the masters again, can act on this cluster.
@@ -55,6 +62,8 @@ final class FixedTopology {
         let model = state.model
         let servers = state.servers
         operations = model.environment.operations
+        hasLongCommands = !model.commandsNearNodeTimeout.isEmpty
+        callsPerLongCommand = 1 + Int(min(model.rate(of: .slowCommand).value, 1e12) / Self.longCommandsPerYear)
         isKubernetes = state.kubernetes != nil
         allowsFailback = state.allowsFailback
         let names = state.kubernetes?.objects.nodes.map(\.name) ?? state.workers
@@ -113,6 +122,7 @@ final class FixedTopology {
         case .spotInterruption: interruptibleWorkers.count
         // An NFS server that is also a worker fails as that worker.
         case .nfsFailure: state.model.hasSingleNFSServer && storageWorker == nil ? 1 : 0
+        case .slowCommand: hasLongCommands ? 1 : 0
         }
     }
 }

@@ -80,6 +80,7 @@ package final class SimulatedCosts: EventCosts {
         case .masterCrash where assessment.state.kubernetes == nil:
             return EventCost(survivable(try faultRuns(of: .crash)))
         case .masterCrash: return EventCost(try faultRuns(of: .crash))
+        case .longCommand: return try longCommands()
         case .podDeletion: return EventCost(try faultRuns(of: .deletePod))
         case .rollingRestart where assessment.state.kubernetes == nil: return try restartOfProcesses()
         case .rollingRestart: return EventCost(try faultRuns(of: .rollingRestart))
@@ -90,6 +91,30 @@ package final class SimulatedCosts: EventCosts {
             }
             return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: 1)
         }
+    }
+
+    /// Each run blocks a master for the time of one long command. A command's runs are in proportion to its calls.
+    private func longCommands() throws(Interrupted) -> EventCost {
+        let commands = model.commandsNearNodeTimeout
+        let total = commands.reduce(0) { $0 + $1.perSecond }
+        let count = runs.today(.freeze)
+        var outcomes: [Outcome] = []
+        var callsSoFar = 0.0
+        for command in commands {
+            callsSoFar += command.perSecond
+            let share = Int((callsSoFar / total * Double(count)).rounded()) - outcomes.count
+            guard share > 0 else { continue }
+            let duration = Int64(command.seconds * 1e9)
+            let faults = StandardFaults(model)
+            let scenario = faults.scenario(
+                "long command", .freeze(.masters(count: 1), duration: duration), horizon: duration + faults.horizon)
+            guard let own = assessment.effort.settledOutcomes(model, scenario, count: share) else {
+                throw Interrupted()
+            }
+            outcomes += own
+        }
+        let promotion = Double(outcomes.count(where: \.promoted)) / Double(max(1, outcomes.count))
+        return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: promotion)
     }
 
     /// Runs that show how long a failover takes: worker losses, or frozen masters if too few losses end in a failover.

@@ -87,6 +87,15 @@ extension YearSimulation {
         addDowntime(cost, to: .brief(.serverCrash))
     }
 
+    /// A long command blocks a shard's master. If a replica replaces it, it follows that replica afterwards.
+    func blockMaster(of shard: Int) throws(Interrupted) {
+        guard !isDown else { return }
+        let cost = try cost(of: .longCommand)
+        if random.chance(cost.promotion) { promoteReplica(of: shard) { topology.isElectable[$0] } }
+        layoutChanged(blaming: .lasting(.slowCommand))
+        addDowntime(cost, to: .brief(.slowCommand))
+    }
+
     /// Ends a worker's downtime, unless a later failure has extended it.
     func bringOnline(_ worker: Int) {
         guard layout.isAway[worker], awayUntil[worker] <= now else { return }

@@ -147,7 +147,8 @@ package final class YearForecaster {
                 case .expected: rate.value
                 case .high: rate.high
                 }
-            return (cause: cause, perYear: perUnit * Double(topology.units(of: cause)))
+            let repeats = cause == .slowCommand ? topology.callsPerLongCommand : 1
+            return (cause: cause, perYear: perUnit * Double(topology.units(of: cause)) / Double(repeats))
         }
         return Arrivals(rates: rates, seed: effort.seed)
     }

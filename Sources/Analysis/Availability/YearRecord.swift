@@ -19,9 +19,8 @@ package enum DowntimeCause: Sendable, Hashable {
         switch self {
         case .brief(let cause): 2 * cause.index
         case .lasting(let cause): 2 * cause.index + 1
-        // These follow the two entries of each of the seven causes.
-        case .secondFault: 14
-        case .failback: 15
+        case .secondFault: Self.all.count - 2
+        case .failback: Self.all.count - 1
         }
     }
 
@@ -43,6 +42,7 @@ extension EventRate.Cause {
         case .serverCrash: 4
         case .spotInterruption: 5
         case .nfsFailure: 6
+        case .slowCommand: 7
         }
     }
 }
@@ -65,13 +65,15 @@ struct YearRecord {
     var totalDowntime: Double { downtimeByMonth.reduce(0, +) }
 
     /// Records one interruption, cut off at the end of the year and divided among the months that it overlaps.
-    mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
-        let end = min(start + length, Arrivals.secondsPerYear)
+    ///
+    /// - Parameter repeats: the interruptions of this length that it stands for.
+    mutating func add(_ cause: DowntimeCause, from start: Double, for length: Double, repeats: Int) {
+        let end = min(start + length * Double(repeats), Arrivals.secondsPerYear)
         let monthLength = Arrivals.secondsPerYear / 12
         guard end > start else { return }
         downtime[cause.index] += end - start
-        interruptions[cause.index] += 1
-        if length >= 1 { outages += 1 }
+        interruptions[cause.index] += repeats
+        if length >= 1 { outages += repeats }
         if cause.isLasting { lastingOutages += 1 }
         for month in min(11, Int(start / monthLength))...min(11, Int(end / monthLength)) {
             let overlapStart = max(start, Double(month) * monthLength)

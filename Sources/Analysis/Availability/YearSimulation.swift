@@ -137,6 +137,7 @@ final class YearSimulation {
         case .serverCrash: try crash(Int(arrival.target * Double(topology.isAlive.count)))
         case .spotInterruption: try interrupt(pick(topology.interruptibleWorkers))
         case .nfsFailure: failNFS(for: length(topology.operations.repairTime))
+        case .slowCommand: try blockMaster(of: pick(Array(layout.masters.indices)))
         case .workerUpgrade: maintenance.upgrades += 1
         case .rollingRestart: maintenance.restarts += 1
         }
@@ -194,7 +195,8 @@ final class YearSimulation {
     }
 
     private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
-        record.add(cause, from: start, for: length)
+        let repeats = cause == .brief(.slowCommand) ? topology.callsPerLongCommand : 1
+        record.add(cause, from: start, for: length, repeats: repeats)
         if length >= 1 { story?.outages.append(YearHistory.Outage(time: start, length: length, cause: cause)) }
     }
 

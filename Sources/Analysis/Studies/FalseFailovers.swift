@@ -34,14 +34,8 @@ package enum Disturbance: String, Sendable, CaseIterable {
         case .copyOnWrite: lengths.copyOnWritePause
         case .storage: lengths.storageStall
         case .network: lengths.networkLoss
-        case .slowCommand: .constant(min(1e6, Self.longCommands(of: model).map(\.time).max() ?? 0) * 1e9)
+        case .slowCommand: .constant((model.commandsNearNodeTimeout.map(\.seconds).max() ?? 0) * 1e9)
         }
-    }
-
-    /// The commands that take long enough for their master to be flagged PFAIL.
-    private static func longCommands(of model: SystemModel) -> [Demand.SlowCommand] {
-        let shortest = FalseFailovers.edges[0] * Double(model.conf.nodeTimeout) / 1000
-        return (model.workload?.demand.slowCommands ?? []).filter { $0.time >= shortest }
     }
 
     /// The rate for the whole cluster: pauses are counted per master, packet losses per worker.
@@ -56,9 +50,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
             let workers = faults.workers.count
             return workers > 1 ? rates.networkLossesPerMonth * Double(workers) : 0
         case .slowCommand:
-            guard let normal = model.workload?.demand.atNormalLoad else { return 0 }
-            let fraction = Self.longCommands(of: model).reduce(0) { $0 + $1.share }
-            return fraction * (normal.reads.value + normal.writes.value) * 30 * 86_400
+            return model.commandsNearNodeTimeout.isEmpty ? 0 : model.rate(of: .slowCommand).value * 30 / 365.25
         }
     }
 }
@@ -96,10 +88,8 @@ package struct FalseFailovers: Sendable {
         return Estimate(value: value, interval: Interval(low: max(0, value - below), high: value + above))
     }
 
-    /// The edges of the strata, as multiples of the node timeout. A server that is unresponsive for less than 0.8 of it
-    /// is never flagged PFAIL, since a PONG must be missing for the whole timeout (clusterCron). The last stratum is
-    /// open.
-    static let edges = [0.8, 0.95, 1.05, 1.2, 1.4, 1.7, 2.2, 3.0]
+    /// The edges of the strata, as multiples of the node timeout. The last stratum is open.
+    static let edges = [SystemModel.shortestSuspiciousPause, 0.95, 1.05, 1.2, 1.4, 1.7, 2.2, 3.0]
     /// The number of evenly spaced lengths that are simulated in a stratum.
     static let lengths = 4
     /// About how many lengths are simulated to find the shortest one that ends in a promotion.

@@ -3,11 +3,13 @@ package struct EventRate: Sendable, Equatable {
     /// The raw values are the keys under `environment.rates`, and appear in JSON.
     package enum Cause: String, Sendable, CaseIterable {
         case workerFailure, zoneFailure, workerUpgrade, rollingRestart, serverCrash, spotInterruption, nfsFailure
+        /// A command of the workload blocks a master for about the node timeout, or longer.
+        case slowCommand
 
         package var isPlanned: Bool {
             switch self {
             case .workerUpgrade, .rollingRestart, .spotInterruption: true
-            case .workerFailure, .zoneFailure, .serverCrash, .nfsFailure: false
+            case .workerFailure, .zoneFailure, .serverCrash, .nfsFailure, .slowCommand: false
             }
         }
 
@@ -16,7 +18,7 @@ package struct EventRate: Sendable, Equatable {
             switch self {
             case .workerFailure, .spotInterruption: "worker"
             case .zoneFailure: "zone"
-            case .workerUpgrade, .rollingRestart: "cluster"
+            case .workerUpgrade, .rollingRestart, .slowCommand: "cluster"
             case .serverCrash: "server"
             case .nfsFailure: "NFS server"
             }
@@ -77,6 +79,10 @@ extension SystemModel {
             var rate: EventRate = self.rate(of: .workerFailure)
             rate.source = "the same as workerFailure"
             return rate
+        case .slowCommand:
+            let perYear = commandsNearNodeTimeout.reduce(0) { $0 + $1.perSecond } * 365.25 * 86_400
+            return EventRate(
+                perYear, low: perYear, high: perYear, .stated, source: "the workload's slow commands, at normal load")
         }
     }
 }

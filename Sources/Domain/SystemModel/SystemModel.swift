@@ -28,8 +28,8 @@ package struct SystemModel: Sendable {
     package var restartDirectives: [String: String] = [:]
     /// Nil if the user describes the dataset only by its loading time.
     @Indirect package var workload: Workload?
-    /// The data size and write rate with which each shard's replication is simulated.
-    package var shardLoad = ShardLoad()
+    /// By master: the data size and write rate with which its shard is simulated. Empty without a workload.
+    package var shardLoads: [ShardLoad] = []
 
     package init(
         name: String, engine: Engine, conf: RedisConf, shape: ClusterShape, deployment: Deployment,

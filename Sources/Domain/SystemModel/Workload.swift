@@ -1,4 +1,4 @@
-/// The data and the traffic of a model, from which `Capacity` derives its times and its `ShardLoad`.
+/// The data and the traffic of a model, from which `Capacity` derives its times and each shard's `ShardLoad`.
 package struct Workload: Sendable {
     /// The settings of the environment that can follow from a workload, by their paths in environment.yaml.
     package enum Setting: String, Sendable, CaseIterable {
@@ -6,6 +6,8 @@ package struct Workload: Sendable {
         case fullCopy = "process.fullCopy"
         case emptying = "process.emptying"
         case load
+        case forkPause = "disturbances.forkPause"
+        case forkPausesPerMonth = "disturbances.forkPausesPerMonth"
     }
 
     package var demand: Demand
@@ -36,8 +38,8 @@ package enum ResyncFailure: String, Sendable, BitwiseCopyable {
     case replicaMemory
 }
 
-/// The sizes that decide how a shard replicates. All shards are simulated with the most data and the most writes of
-/// any shard. Units are bytes and seconds. The defaults are those of an empty shard.
+/// The sizes that decide how one shard replicates. Units are bytes and seconds. The defaults are those of an empty shard
+/// with the average write rate.
 package struct ShardLoad: Sendable, Equatable {
     /// The amounts of the replication stream, since the fork, beyond which a full resync fails. A negative amount
     /// means that it fails even without writes.
@@ -54,7 +56,14 @@ package struct ShardLoad: Sendable, Equatable {
         package init() {}
     }
 
-    /// The bytes that each write of `Environment.load` adds to the replication stream.
+    /// Its writes, as a multiple of `Environment.load`, which is the average of all masters.
+    package var relativeWrites = 1.0
+    /// Its times to load, copy and free its data, as multiples of those in `Environment.process`, which are the busiest
+    /// shard's.
+    package var relativeLoading = 1.0
+    package var relativeFullCopy = 1.0
+    package var relativeEmptying = 1.0
+    /// The bytes that each write adds to the replication stream.
     package var bytesPerWrite = 100.0
     package var snapshotBytes = 0.0
     /// The time to write a snapshot to the volume.
@@ -76,4 +85,18 @@ package struct ShardLoad: Sendable, Equatable {
 extension SystemModel {
     /// The writes per second and master that are assumed if a question needs writes and the input has none.
     package static let defaultLoad = 60.0
+
+    /// - Parameter shard: the number of its master at the start.
+    package func load(ofShard shard: Int) -> ShardLoad {
+        shardLoads.indices.contains(shard) ? shardLoads[shard] : shardLoads.first ?? ShardLoad()
+    }
+
+    /// The longest time that a server takes to write a snapshot, in seconds.
+    package var longestSave: Double { shardLoads.map(\.saveSeconds).max() ?? 0 }
+
+    /// The way in which a full resync of some shard fails even if nothing else happens.
+    package var resyncFailure: ResyncFailure? {
+        let failures = shardLoads.compactMap(\.resyncFailure)
+        return failures.contains(.masterMemory) ? .masterMemory : failures.first
+    }
 }

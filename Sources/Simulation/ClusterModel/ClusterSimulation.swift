@@ -39,8 +39,11 @@ package final class ClusterSimulation {
     let firstMasters: [Int]
     /// Whether clients write, so that offsets grow and AOFs are written.
     let underLoad: Bool
-    let shardLoad: ShardLoad
-    let writeBytesPerNanosecond: Double
+    /// By shard: its sizes, and the bytes per ns by which its clients extend its stream.
+    let shardLoads: [ShardLoad]
+    let streamRates: [Double]
+    /// Whether the shards have data to save, load and copy.
+    let hasDatasets: Bool
     /// The recorded state from which a replay starts. If nil, a run starts at a random moment of a healthy cluster.
     package var beginning: ReplayStart?
     /// A worker upgrade continues as soon as the cluster has settled. The downtime is the same, but the run is shorter.
@@ -113,8 +116,9 @@ package final class ClusterSimulation {
         traits = initialTraits
         longestNodeTimeout = model.longestNodeTimeout
         underLoad = model.environment.load > 0
-        shardLoad = model.shardLoad
-        writeBytesPerNanosecond = model.writeBytesPerNanosecond
+        shardLoads = (0..<max(1, shape.masters)).map(model.load(ofShard:))
+        streamRates = shardLoads.map { $0.streamRate(averageWrites: model.environment.load) }
+        hasDatasets = shardLoads.contains { $0.snapshotBytes > 0 }
         events = EventList(minimumCapacity: 1024)
         cronPeriods = CronPeriods(hz: model.conf.hz)
         costs = Costs(model.environment, tickPeriod: cronPeriods.period, nodeTimeout: model.conf.nodeTimeout)

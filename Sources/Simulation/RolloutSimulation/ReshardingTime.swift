@@ -25,7 +25,7 @@ package struct ReshardingTime: Sendable {
         let slots = Double(SlotLayout.slotCount)
         demand = model.workload?.demand ?? Demand()
         keysPerSlot = model.workload?.isSizeKnown == true ? demand.keys.value / slots : 0
-        bytesPerSlot = model.shardLoad.snapshotBytes * Double(model.shape.masters) / slots
+        bytesPerSlot = model.shardLoads.reduce(0) { $0 + $1.snapshotBytes } / slots
         roundTrip = (2 * environment.network.betweenHosts.mean + environment.process.packetCost.mean) / 1e9
         // On NFS, a save opens, writes, closes and renames a file, and the close commits it.
         let onNFS = 4 * environment.nfs.rtt.mean + environment.nfs.commit.mean

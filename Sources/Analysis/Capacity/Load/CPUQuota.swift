@@ -26,6 +26,7 @@ struct CPUQuota {
     }
 
     /// The time at which the server's thread finishes `length` ns of work that starts at `time`.
+    @inline(__always)
     mutating func run(_ length: Int64, at time: Int64) -> Int64 {
         guard let quota else { return time + length }
         var now = max(time, lastStop)

@@ -1,15 +1,20 @@
-import Glibc
-
-/// Latencies in cells of 1.1 % of their value: quantiles of millions of requests in a few kilobytes.
+/// Latencies in cells of about 1 % of their value: quantiles of millions of requests in a few kilobytes.
 package struct LatencyHistogram: Sendable, Equatable {
-    private static let cellsPerDoubling = 64.0
+    /// A cell is identified by the exponent of a `Double` and the first six bits of its mantissa.
+    private static let ignoredBits: UInt64 = 46
     private var weights = [Double](repeating: 0, count: 4096)
     private var total = 0.0
 
     package init() {}
 
     private func cell(of nanoseconds: Double) -> Int {
-        nanoseconds < 1 ? 0 : Int(min(log2(nanoseconds) * Self.cellsPerDoubling + 1, Double(weights.count - 1)))
+        guard nanoseconds >= 1 else { return 0 }
+        let cell = (nanoseconds.bitPattern &- (1.0).bitPattern) >> Self.ignoredBits
+        return min(Int(truncatingIfNeeded: cell) &+ 1, weights.count &- 1)
+    }
+
+    private func middle(of cell: Int) -> Double {
+        cell == 0 ? 0 : Double(bitPattern: (1.0).bitPattern + UInt64(2 * cell - 1) << (Self.ignoredBits - 1))
     }
 
     /// In nanoseconds; negative values count as zero.
@@ -30,7 +35,7 @@ package struct LatencyHistogram: Sendable, Equatable {
         var seen = 0.0
         for (cell, weight) in weights.enumerated() where weight > 0 {
             seen += weight
-            if seen >= probability * total { return cell == 0 ? 0 : exp2((Double(cell) - 0.5) / Self.cellsPerDoubling) }
+            if seen >= probability * total { return middle(of: cell) }
         }
         return 0
     }

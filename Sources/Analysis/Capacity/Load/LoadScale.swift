@@ -1,11 +1,11 @@
 import Glibc
 
-/// A logarithmic scale of loads to try, from `highest` / 2048 to `highest`. Neighbouring loads differ by under 1 %.
+/// A logarithmic scale of loads to try, from `highest` / 2048 to `highest`. Neighbouring loads differ by 1.5 %.
 /// A step is the index of a load. It is "met" if the cluster meets its targets under that load.
 struct LoadScale {
     let highest: Double
 
-    private static let steps = 1024
+    private static let steps = 512
     private static let span = 2048.0
 
     private func load(_ step: Int) -> Double {

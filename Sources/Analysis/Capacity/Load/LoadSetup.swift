@@ -1,5 +1,6 @@
+package import ClusterModel
 import DiscreteEvent
-package import RedisCluster
+import RedisCluster
 package import SystemModel
 
 /// The input of a load simulation: the busiest master and all servers that share its storage. In seconds and bytes.
@@ -8,13 +9,10 @@ package struct LoadSetup: Sendable {
     package struct Server: Sendable, Equatable {
         package var reads: Double
         package var writes: Double
-        /// Servers with the same number share a disk if files are local.
-        package var host: Int
 
-        package init(reads: Double, writes: Double, host: Int) {
+        package init(reads: Double, writes: Double) {
             self.reads = reads
             self.writes = writes
-            self.host = host
         }
     }
 
@@ -40,17 +38,12 @@ package struct LoadSetup: Sendable {
     package var thread: ServerThread
     /// Bytes of the AOF for a write; 0 without one.
     package var bytesPerWrite: Double
-    package var appendFsync: RedisConf.AppendFsync
-    package var appendOnly: Bool
-    package var onNFS: Bool
-    /// `everysec` counts from each server's last fsync instead of in wall-clock seconds.
-    package var timesFromLastFsync = false
-    /// The measured time of an fsync of the AOF; 0 if the storage is simulated.
-    package var fsyncTime = 0.0
+    /// Its loads are set for each run, from `servers`.
+    package var storage: StorageSettings
     /// The coefficient of variation of the threads' speed.
     package var speedVariation = 0.0
     package var children = Children()
-    package var environment: Environment
+    package var process: Environment.Process
     package var hz: Double
     /// Bus messages that a server reads in a second.
     package var packetsPerSecond: Double
@@ -62,18 +55,15 @@ package struct LoadSetup: Sendable {
     package var coreLimit: Double?
 
     package init(
-        servers: [Server], thread: ServerThread, bytesPerWrite: Double, appendFsync: RedisConf.AppendFsync,
-        appendOnly: Bool, onNFS: Bool,
-        environment: Environment, hz: Double, packetsPerSecond: Double, rewriting: Int, snapshotRate: Double,
+        servers: [Server], thread: ServerThread, bytesPerWrite: Double, storage: StorageSettings,
+        process: Environment.Process, hz: Double, packetsPerSecond: Double, rewriting: Int, snapshotRate: Double,
         coreLimit: Double? = nil
     ) {
         self.servers = servers
         self.thread = thread
         self.bytesPerWrite = bytesPerWrite
-        self.appendFsync = appendFsync
-        self.appendOnly = appendOnly
-        self.onNFS = onNFS
-        self.environment = environment
+        self.storage = storage
+        self.process = process
         self.hz = hz
         self.packetsPerSecond = packetsPerSecond
         self.rewriting = rewriting
@@ -85,8 +75,8 @@ package struct LoadSetup: Sendable {
     static let shortestPause = 0.1
 
     /// The cores that serverCron and the cluster bus take.
-    static func housekeeping(in environment: Environment, hz: Double, packetsPerSecond: Double) -> Double {
-        (hz * environment.process.tickCost.mean + packetsPerSecond * environment.process.packetCost.mean) / 1e9
+    static func housekeeping(of process: Environment.Process, hz: Double, packetsPerSecond: Double) -> Double {
+        (hz * process.tickCost.mean + packetsPerSecond * process.packetCost.mean) / 1e9
     }
 
     /// The multiple of its load at which the first server's thread uses all the CPU time that it can get; nil without
@@ -94,12 +84,14 @@ package struct LoadSetup: Sendable {
     var saturatingFactor: Double? {
         let requestCores = thread.leastCores(reads: servers[0].reads, writes: servers[0].writes)
         let cores = min(1, coreLimit ?? 1)
-        let housekeeping = Self.housekeeping(in: environment, hz: hz, packetsPerSecond: packetsPerSecond)
+        let housekeeping = Self.housekeeping(of: process, hz: hz, packetsPerSecond: packetsPerSecond)
         return requestCores > 0 ? max(cores / 100, cores - housekeeping) / requestCores : nil
     }
 
     /// Whether a child can delay the server after its fork: through the CPU limit, or through the storage.
-    var sharesResourcesWithChild: Bool { (coreLimit ?? .infinity) < 2 || (appendOnly && appendFsync != .no) }
+    var sharesResourcesWithChild: Bool {
+        (coreLimit ?? .infinity) < 2 || (storage.onNFS && storage.appendOnly && storage.appendFsync != .no)
+    }
 
     /// The forks, and the long commands at `factor` times the load.
     func pauses(factor: Double) -> [Pause] {

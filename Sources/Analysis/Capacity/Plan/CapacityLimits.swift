@@ -1,3 +1,4 @@
+import ClusterModel
 import DiscreteEvent
 import RedisCluster
 package import SystemModel
@@ -246,7 +247,7 @@ extension CapacityModel {
             LimitUse(
                 name: "storage.bandwidth", subject: "network link of the NFS server, all servers together",
                 consequence: "disk I/O slows down on every server", kind: .hard, unit: .bytesPerSecond, use: written,
-                capacity: min(demand.hardware.storageBandwidth, 1e9 / SharedStorage.nanosecondsPerByte))
+                capacity: min(demand.hardware.storageBandwidth, AppendOnlyStorage.nfsBytesPerSecond))
         ]
         // With `always`, waiting writes share a commit. That raises latency instead, which the simulation finds.
         if nfs.export == .sync, model.conf.appendOnly, model.conf.appendFsync == .everysec {

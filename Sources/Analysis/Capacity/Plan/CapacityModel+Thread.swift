@@ -1,3 +1,4 @@
+import ClusterModel
 import DiscreteEvent
 import RedisCluster
 package import SystemModel
@@ -31,7 +32,8 @@ extension CapacityModel {
 
     /// The cores that serverCron and the cluster bus take.
     private var housekeeping: Double {
-        LoadSetup.housekeeping(in: model.environment, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond)
+        LoadSetup.housekeeping(
+            of: model.environment.process, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond)
     }
 
     /// The mean duration of an fsync, in seconds.
@@ -62,23 +64,30 @@ extension CapacityModel {
         guard
             let busiest = serverUses.filter(\.server.isMaster).max(by: { $0.reads + $0.writes < $1.reads + $1.writes })
         else { return nil }
-        let loads = ([busiest] + serverUses.filter { $0.server != busiest.server }).map { use in
-            LoadSetup.Server(
-                reads: use.server.isMaster ? use.reads : 0, writes: use.writes, host: use.server.worker ?? 0)
+        return loadSetup(of: busiest, among: serverUses, connections: amounts.connections.value, rewriting: rewriting)
+    }
+
+    func loadSetup(of master: ServerUse, among uses: [ServerUse], connections: Double, rewriting: Int) -> LoadSetup {
+        let loads = ([master] + uses.filter { $0.server != master.server }).map { use in
+            LoadSetup.Server(reads: use.server.isMaster ? use.reads : 0, writes: use.writes)
         }
+        var storage = StorageSettings(model)
+        if demand.server.fsyncTime > 0 { storage.measuredSync = demand.server.fsyncTime * 1e9 }
         var setup = LoadSetup(
-            servers: loads, thread: serverThread(connections: amounts.connections.value), bytesPerWrite: bytes.stream,
-            appendFsync: model.conf.appendFsync, appendOnly: model.conf.appendOnly, onNFS: site.onNFS,
-            environment: model.environment, hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond,
-            rewriting: rewriting, snapshotRate: demand.server.snapshotRate, coreLimit: site.coreLimit)
-        setup.timesFromLastFsync = model.engine.rules.countsAppendMilliseconds
-        setup.fsyncTime = demand.server.fsyncTime
+            servers: loads, thread: serverThread(connections: connections), bytesPerWrite: bytes.stream,
+            storage: storage, process: model.environment.process, hz: Double(model.conf.hz),
+            packetsPerSecond: bus.packetsPerSecond, rewriting: rewriting, snapshotRate: demand.server.snapshotRate,
+            coreLimit: site.coreLimit)
         setup.speedVariation = demand.server.speedVariation ?? EventLoopCosts.speedVariation
         if rewriting == 0 {
             setup.children = LoadSetup.Children(
-                perSecond: (busiest.files.snapshotsPerDay + busiest.files.rewritesPerDay) / 86_400,
-                seconds: busiest.memory.childSeconds, forkPause: busiest.forkPause)
+                perSecond: master.forksPerSecond, seconds: master.memory.childSeconds, forkPause: master.forkPause)
         }
         return setup
     }
+}
+
+extension ServerUse {
+    /// The forks for snapshots and rewrites of the AOF.
+    var forksPerSecond: Double { (files.snapshotsPerDay + files.rewritesPerDay) / 86_400 }
 }

@@ -17,8 +17,7 @@ package struct CapacityModel: Sendable {
     package let costs: KeyCosts
     /// The keys at which a server begins to evict; nil if it never does.
     package private(set) var keysOfFullCache: Double?
-    /// By shard: its fractions of the cluster's slots, data and requests.
-    let shards: [ShardFractions]
+    let profile: LoadProfile
     /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
     package let speeds: Demand
     /// The time to free one key with its elements, ns.
@@ -42,7 +41,7 @@ package struct CapacityModel: Sendable {
         self.volumeBytes = volumeBytes.map(Double.init)
         self.demand = demand
         site = ClusterSite(model, placesPods: placesPods)
-        shards = ShardFractions.all(of: demand, in: model, slots: site.shardShares)
+        profile = LoadProfile(demand, in: model)
         let work = SnapshotWork(demand, directives: directives, version: model.engine.version)
         speeds = work.applied(to: demand).throttled(to: site.coreShare)
         nanosecondsToFreeKey = model.engine.rules.nanosecondsToFreeKey + work.nanosecondsToFreeElements
@@ -110,18 +109,18 @@ package struct CapacityModel: Sendable {
     }
 
     /// Each shard's fraction of the data.
-    package var shardShares: [Double] { shards.map(\.memory) }
+    package var shardShares: [Double] { profile.shards.map(\.memory) }
 
     /// Every server's resource use at the given workload, without the workers that are lost.
     package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
         let servers = site.servers(without: lost)
-        var replicas = [Int](repeating: 0, count: shards.count)
+        var replicas = [Int](repeating: 0, count: profile.shards.count)
         for server in servers where !server.isMaster { replicas[server.shard] += 1 }
         // Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
         var usesByKind: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
-                shard: shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
+                shard: profile.shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
             if var cachedUse = usesByKind[kind] {
                 cachedUse.server = server
                 return cachedUse
@@ -133,16 +132,16 @@ package struct CapacityModel: Sendable {
     }
 
     /// A master with the most keys and the most requests of any shard.
-    func busiestMaster(_ amounts: Demand) -> ServerUse { master(of: ShardFractions(largestOf: shards), amounts) }
+    func busiestMaster(_ amounts: Demand) -> ServerUse { master(of: profile.busiest, amounts) }
 
-    func master(of shard: ShardFractions, _ amounts: Demand) -> ServerUse {
+    func master(of shard: LoadProfile.Shard, _ amounts: Demand) -> ServerUse {
         let kind = ServerKind(shard: shard, isMaster: true, replicas: model.shape.replicasPerMaster)
         return use(ClusterSite.Server(name: "", shard: 0, isMaster: true), kind, amounts)
     }
 
     /// Everything besides the workload that a server's resource use depends on.
     private struct ServerKind: Hashable {
-        var shard: ShardFractions
+        var shard: LoadProfile.Shard
         var isMaster: Bool
         /// The number of replicas in its shard.
         var replicas: Int

@@ -187,8 +187,3 @@ package struct ClusterSite: Sendable {
         return hasSurvivor.count { !$0 }
     }
 }
-
-extension KubernetesDeployment {
-    /// The smallest CPU limit of the servers' containers; nil if none has one.
-    package var coreLimit: Double? { containers.compactMap(\.limits.cpuMilli).min().map { Double($0) / 1000 } }
-}

@@ -53,61 +53,75 @@ package struct WorkloadModel: Sendable {
         if derived.contains(.load) { model.environment.load = amounts.writes.value / masters }
 
         amounts.writes.value = model.environment.load * masters
-        let master = capacity.busiestMaster(amounts)
-        // Every simulated shard is like the busiest one, so the times are those of a cluster with only that shard.
-        var busiest = capacity.speeds.holding(keys: master.keys)
-        busiest.writes = amounts.writes
-        if master.keys > 0 { busiest.server.snapshotPerKey = master.files.snapshot / master.keys }
-        let times = DatasetTimes(
-            busiest, masters: 1, conf: model.conf, directives: directives,
-            freeing: capacity.nanosecondsToFreeKey / min(1, max(capacity.site.coreShare, 0.001)))
-        if derived.contains(.loading) { model.environment.process.loading = times.loading }
-        if derived.contains(.emptying) { model.environment.process.emptying = times.emptying }
-        if derived.contains(.fullCopy) {
-            model.environment.process.fullCopy = .constant(
-                min((master.memory.resync.seconds - master.memory.resync.freeingSeconds) * 1e9, DatasetTimes.longest))
+        let busiest = capacity.busiestMaster(amounts)
+        let longest = times(of: busiest, amounts)
+        if derived.contains(.loading) { model.environment.process.loading = longest.loading }
+        if derived.contains(.emptying) { model.environment.process.emptying = longest.emptying }
+        if derived.contains(.fullCopy) { model.environment.process.fullCopy = .constant(fullCopyTime(of: busiest)) }
+        if derived.contains(.forkPause) {
+            model.environment.disturbances.forkPause = .constant(min(busiest.forkPause * 1e9, DatasetTimes.longest))
         }
-        model.shardLoad = shardLoad(of: master, limits: streamLimits(at: amounts, simulatedLike: master), in: model)
+        if derived.contains(.forkPausesPerMonth) {
+            model.environment.disturbances.forkPausesPerMonth = (busiest.forksPerSecond * 30 * 86_400).rounded()
+        }
+
+        func load(of shard: LoadProfile.Shard) -> ShardLoad {
+            var load = ShardLoad()
+            // A shard without writes counts as one with very few, because the simulation draws the time between two.
+            load.relativeWrites = max(1e-3, shard.fractionOfWrites(in: amounts) * masters)
+            guard shard != capacity.profile.busiest else { return sized(load, like: busiest, in: model) }
+            let master = capacity.master(of: shard, amounts)
+            let own = times(of: master, amounts)
+            // A time that the user has stated applies to every shard.
+            func ratio(_ setting: Workload.Setting, _ time: Double, _ longest: Double) -> Double {
+                derived.contains(setting) && longest > 0 ? min(1, time / longest) : 1
+            }
+            load.relativeLoading = ratio(.loading, own.loading.mean, longest.loading.mean)
+            load.relativeEmptying = ratio(.emptying, own.emptying.mean, longest.emptying.mean)
+            load.relativeFullCopy = ratio(.fullCopy, fullCopyTime(of: master), fullCopyTime(of: busiest))
+            return sized(load, like: master, in: model)
+        }
+        let shards = capacity.profile.shardsAtWorst
+        let loads = Dictionary(uniqueKeysWithValues: Set(shards).map { ($0, load(of: $0)) })
+        model.shardLoads = shards.compactMap { loads[$0] }
         return model
     }
 
-    /// The simulated shard has both the most data and the most writes, which no real one may have. Its limits are
-    /// scaled so that its resync fails just when that of some real shard does.
-    private func streamLimits(at amounts: Demand, simulatedLike busiest: ServerUse) -> ShardLoad.StreamLimits {
-        // Skip a shard if another has at least as much data and as many writes: its resync can't be the first to fail.
-        var hardestShards: [ShardFractions] = []
-        for shard in capacity.shards where !hardestShards.contains(where: { $0.dominates(shard) }) {
-            hardestShards = hardestShards.filter { !shard.dominates($0) } + [shard]
-        }
-        var limits = ShardLoad.StreamLimits()
-        for shard in hardestShards {
-            let memory = capacity.master(of: shard, amounts).memory
-            let shardLimits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
-            let scale = max(1, busiest.memory.resyncBuffer) / max(1, memory.resyncBuffer)
-            for limit in [\ShardLoad.StreamLimits.outputBuffer, \.masterWithChild, \.master, \.replica] {
-                limits[keyPath: limit] = min(limits[keyPath: limit], shardLimits[keyPath: limit] * scale)
-            }
-        }
-        return limits
+    /// The times of a cluster that has only this master's keys.
+    private func times(of master: ServerUse, _ amounts: Demand) -> DatasetTimes {
+        var shard = capacity.speeds.holding(keys: master.keys)
+        shard.writes = amounts.writes
+        if master.keys > 0 { shard.server.snapshotPerKey = master.files.snapshot / master.keys }
+        return DatasetTimes(
+            shard, masters: 1, conf: capacity.model.conf, directives: directives,
+            freeing: capacity.nanosecondsToFreeKey / min(1, max(capacity.site.coreShare, 0.001)))
     }
 
-    private func shardLoad(of master: ServerUse, limits: ShardLoad.StreamLimits, in model: SystemModel) -> ShardLoad {
+    /// The time to transfer and load a master's data, ns.
+    private func fullCopyTime(of master: ServerUse) -> Double {
+        min((master.memory.resync.seconds - master.memory.resync.freeingSeconds) * 1e9, DatasetTimes.longest)
+    }
+
+    /// Adds the sizes and limits of a master to its shard's relative writes and times.
+    private func sized(_ relative: ShardLoad, like master: ServerUse, in model: SystemModel) -> ShardLoad {
         let memory = master.memory
         let resync = master.memory.resync
         let hardware = workload.demand.hardware
-        var load = ShardLoad()
-        if model.environment.load > 0 { load.bytesPerWrite = max(1, memory.streamPerSecond / model.environment.load) }
+        var load = relative
+        let writes = model.environment.load * load.relativeWrites
+        if writes > 0 { load.bytesPerWrite = max(1, memory.streamPerSecond / writes) }
         load.snapshotBytes = master.files.snapshot
         load.workerBandwidth = hardware.workerBandwidth
         if model.isOnNFS { load.storageBandwidth = hardware.storageBandwidth }
         let saveSeconds = max(memory.childSeconds, load.snapshotBytes / load.storageBandwidth)
         load.saveSeconds = min(saveSeconds, DatasetTimes.longest / 1e9)
-        load.limits = limits
+        load.limits = memory.streamLimits(memoryLimit: isSizedByMemoryLimit ? nil : capacity.site.memoryLimit)
         load.unreadLimit = resync.bufferOnMaster
         guard resync.seconds > resync.freeingSeconds else { return load }
         let loadingFraction = resync.loadingSeconds / (resync.seconds - resync.freeingSeconds)
         load.loadingFraction = loadingFraction
-        let streamBytes = memory.streamPerSecond * model.environment.process.fullCopy.mean / 1e9
+        let copySeconds = load.relativeFullCopy * model.environment.process.fullCopy.mean / 1e9
+        let streamBytes = memory.streamPerSecond * copySeconds
         load.resyncFailure = load.limits.firstFailure(
             transferred: streamBytes * (1 - loadingFraction),
             loaded: streamBytes + memory.streamPerSecond * resync.freeingSeconds)

@@ -98,7 +98,7 @@ package enum FailoverHook {
         let handoverSeconds = 5
         let marginSeconds = 3
         // The cap keeps the conversion from overflowing.
-        let saveSeconds = Int(min(model.shardLoad.saveSeconds, 1e6))
+        let saveSeconds = Int(min(model.longestSave, 1e6))
         let reserve = handoverSeconds + marginSeconds + saveSeconds
         return availableSeconds(in: model) - reserve
     }

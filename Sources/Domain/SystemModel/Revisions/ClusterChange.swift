@@ -46,7 +46,7 @@ package struct ClusterChange: Sendable {
         // The load per shard depends on the number of shards, and no slots have moved yet.
         if after.shape.masters != today.shape.masters {
             model.environment = today.environment
-            model.shardLoad = today.shardLoad
+            model.shardLoads = today.shardLoads
         }
         // Each pod keeps its old revision until the rollout replaces it.
         model.outdatedPods = today.outdatedPods

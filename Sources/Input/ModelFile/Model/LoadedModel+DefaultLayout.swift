@@ -10,8 +10,9 @@ extension LoadedModel {
         var loaded = self
         loaded.model = spread
         loaded.model.workload = model.workload
-        loaded.model.shardLoad = model.shardLoad
+        loaded.model.shardLoads = model.shardLoads
         loaded.model.environment.process = model.environment.process
+        loaded.model.environment.disturbances = model.environment.disturbances
         loaded.model.environment.load = model.environment.load
         let layout = HostLayout.usual(model.shape)
         loaded.warnings.append(

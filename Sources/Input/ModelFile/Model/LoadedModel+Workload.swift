@@ -4,7 +4,7 @@ import Settings
 package import SystemModel
 
 /// Fills in the settings that depend on the dataset if environment.yaml omits them: the times to load, copy and flush
-/// the data, and the write rate. They are derived from the workload (`demand`).
+/// the data, the write rate and the forks. They are derived from the workload (`demand`).
 extension LoadedModel {
     /// The source given for times derived from the workload, whose numbers are rarely measured.
     static let workloadDatasetSource = "guess (the dataset of demand.yaml)"
@@ -40,9 +40,14 @@ extension LoadedModel {
             setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
         }
         if demand.peak.factor > 1 { derived.insert(.load) }
+        let isSizeKnown = demand.source(of: "keys") != nil
+        if isSizeKnown {
+            let notStated = [SettingsReader.builtIn, Environment.Provenance.defaultSource, Self.workloadDatasetSource]
+            derived.formUnion([.forkPause, .forkPausesPerMonth].filter { notStated.contains(source(of: $0) ?? "") })
+        }
         return Workload(
             demand: demand.atPeak, directives: acceptedSizingDirectives, volumeBytes: dataVolumeBytes,
-            isSizeKnown: demand.source(of: "keys") != nil, derived: derived)
+            isSizeKnown: isSizeKnown, derived: derived)
     }
 
     /// The writes per master outside the peak. A rate that was derived from a workload is that of its peak.
@@ -79,6 +84,8 @@ extension LoadedModel {
                 case .fullCopy: environment.process.fullCopy.description
                 case .emptying: environment.process.emptying.description
                 case .load: QuantityUnit.plain.text(environment.load)
+                case .forkPause: environment.disturbances.forkPause.description
+                case .forkPausesPerMonth: QuantityUnit.plain.text(environment.disturbances.forkPausesPerMonth)
                 }
             loaded.record(setting, value, from: Self.workloadDatasetSource)
         }

@@ -93,6 +93,8 @@ package struct SettingGroup: Sendable {
                 "rollingRestart": "Rolling restarts of the cluster.",
                 "serverCrash": "Crashes of each server.",
                 "nfsFailure": "Failures of a single NFS server. Unless it is set, it follows `workerFailure`.",
+                "slowCommand":
+                    "Calls of the commands that outlast the node timeout. It follows `demand.slowCommands` by default.",
                 "spotInterruption":
                     "Interruptions of each spot worker, or of every worker if none is labelled as spot.",
             ]),

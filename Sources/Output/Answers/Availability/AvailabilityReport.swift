@@ -110,7 +110,14 @@ struct AvailabilityReport {
     }
 
     private var rates: [YearlyRate] {
-        EventRate.Cause.allCases.filter { $0 != .nfsFailure || state.model.hasSingleNFSServer }.map { cause in
+        let applicable = EventRate.Cause.allCases.filter { cause in
+            switch cause {
+            case .nfsFailure: state.model.hasSingleNFSServer
+            case .slowCommand: !state.model.commandsNearNodeTimeout.isEmpty
+            default: true
+            }
+        }
+        return applicable.map { cause in
             let rate = state.model.rate(of: cause)
             let perYear = RateRange(
                 value: rate.value.rounded(decimals: 6), low: rate.low.rounded(decimals: 6),

@@ -19,7 +19,7 @@ struct AvailabilityText {
         // Exposure is the fraction of the year in which the loss of one worker would be fatal.
         let exposure = study.expected.workerExposure.value
         let isExposed = exposure >= 0.01
-        let resyncFailure = state.model.shardLoad.resyncFailure
+        let resyncFailure = state.model.resyncFailure
         // The opening ends in "but" if today's state and the yearly figure point in opposite directions.
         let opening =
             switch state.verdict(of: .loseWorker) {
@@ -53,6 +53,8 @@ struct AvailabilityText {
         case .brief(.spotInterruption): "spot \(workerNoun) is reclaimed"
         case .lasting(.spotInterruption): "spot \(workerNoun) is reclaimed, no failover"
         case .brief(.nfsFailure), .lasting(.nfsFailure): "NFS server fails"
+        case .brief(.slowCommand): "a long command blocks a master"
+        case .lasting(.slowCommand): "a long command blocks a master, no recovery"
         case .secondFault: "second fault during a repair or upgrade"
         case .failback: "failback job moves a master"
         }

@@ -12,9 +12,9 @@ enum SimulatorLimitations {
             + "slots change owner at once.",
         "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.",
         "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.",
-        "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses are simulated only in "
-            + "tradeoff and advise, with the durations in environment.disturbances.",
-        "Bursts of writes, and shards of different sizes: all are as large and as busy as the busiest.",
+        "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses count only for "
+            + "latency and false failovers.",
+        "Bursts of writes. Unless the workload lists its shards, each is as large and as busy as the busiest.",
         "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.",
         "The bandwidth that clients use, and packet loss other than a complete cut.",
         "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is "

@@ -20,7 +20,8 @@ struct AvailabilityCharts {
             .points(points(days("workerUpgrade", "spotInterruption"), row: 5), .first, name: nil),
             .points(points(days("rollingRestart"), row: 4), .first, name: nil),
             .points(
-                points(days("workerFailure", "zoneFailure", "serverCrash", "nfsFailure"), row: 3), .second, name: nil),
+                points(days("workerFailure", "zoneFailure", "serverCrash", "nfsFailure", "slowCommand"), row: 3),
+                .second, name: nil),
             .boxes(exposed, .alert, faint: true, name: nil),
             .points(points(year.outages.filter { !$0.lasting }.map(\.day), row: 1), .muted, name: "brief downtime"),
             .points(points(year.outages.filter(\.lasting).map(\.day), row: 1), .alert, name: "lasting outage"),

@@ -69,7 +69,7 @@ extension ClusterSimulation {
         }
         // If the child writes a file first, that takes as long as sending it.
         let process = model.environment.process
-        let writing = process.fullCopy.quantile(0.5) - process.loading.quantile(0.5)
+        let writing = load(of: p).relativeFullCopy * (process.fullCopy.quantile(0.5) - process.loading.quantile(0.5))
         let end = max(childEnds, events.now + Int64(max(0, writing)))
         let time = events.now + Int64(faults.rng.uniform() * Double(max(0, end - events.now)))
         events.schedule(.starved(Int16(p), generation: processes[p].generation), at: time)

@@ -108,7 +108,8 @@ extension ClusterSimulation {
         watch.note(.loading, p, events.now - faultTime)
         // This must precede `loadConfig`, which clears the record of lost files.
         let datasetLoading =
-            storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&rng[p].dataset)
+            storage.lost(of: p).contains(.dataset)
+            ? 0 : Int64(load(of: p).relativeLoading * Double(model.environment.process.loading.sample(&rng[p].dataset)))
         loadConfig(p)
         let filesOpenAt = storage.openEnd(p, at: events.now, now: events.now)
         let startupDuration =
@@ -220,7 +221,7 @@ extension ClusterSimulation {
             if time - processes[p].shutdownWaitSince < shutdownTimeout { return false }
         }
         // The AOF is fsynced and an RDB written on the main thread, then every descriptor is closed.
-        if nodes[p].conf.savePoints, shardLoad.saveSeconds > 0 {
+        if nodes[p].conf.savePoints, load(of: p).saveSeconds > 0 {
             processes[p].writesPausedUntil = ClusterSimulation.never
             servingChanged(at: time)
         }

@@ -83,7 +83,7 @@ extension ClusterSimulation {
     private func wholeWrites(in bytes: Int64, of p: Int) -> Double {
         guard bytes > 0 else { return 0 }
         var rng = stream(.workload, p)
-        return (Double(bytes) / shardLoad.bytesPerWrite + rng.uniform()).rounded(.down)
+        return (Double(bytes) / load(of: p).bytesPerWrite + rng.uniform()).rounded(.down)
     }
 
     // MARK: Losses at a crash
@@ -112,20 +112,21 @@ extension ClusterSimulation {
         if isCleanShutdown, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
         guard nodes[p].conf.appendOnly else { return bytesSinceSnapshot(of: p) }
         let persistedUntil = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
-        return Int64(Double(max(0, time - persistedUntil)) * writeBytesPerNanosecond)
+        return Int64(Double(max(0, time - persistedUntil)) * streamRate(of: p))
     }
 
     /// The crash falls anywhere between two save points. Without save points, all writes of the run are lost.
     private func bytesSinceSnapshot(of p: Int) -> Int64 {
-        let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: model.environment.load) }
+        let periods = nodes[p].conf.snapshotRules.compactMap { $0.period(writes: writeRate(of: p)) }
         guard let period = periods.min() else { return bytesWrittenInRun(of: p) }
         // The streams below `count` belong to `wholeWrites`.
         var rng = stream(.workload, count + p)
         // A snapshot is as old as its save once it is complete. The next one takes a period and another save.
-        let snapshotAgeSeconds = shardLoad.saveSeconds + rng.uniform() * (period + shardLoad.saveSeconds)
+        let saveSeconds = load(of: p).saveSeconds
+        let snapshotAgeSeconds = saveSeconds + rng.uniform() * (period + saveSeconds)
         // With very few writes, the period has no practical bound, so the age is limited.
         let secondsPerDay: Double = 86_400
-        return Int64(min(snapshotAgeSeconds, secondsPerDay) * 1e9 * writeBytesPerNanosecond)
+        return Int64(min(snapshotAgeSeconds, secondsPerDay) * 1e9 * streamRate(of: p))
     }
 
     /// Counts the writes that a restarted master's files lack as lost. Call it when the master accepts writes again,

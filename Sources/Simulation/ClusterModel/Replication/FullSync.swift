@@ -128,10 +128,12 @@ extension ClusterSimulation {
         links[r].since = time
         links[r].copies.datasetOffset = links[Int(links[r].source)].copies.childOffset
         // `resyncTime` covers both transfer and loading. The loading part is split off and simulated afterwards.
-        let resyncTime = model.environment.process.fullCopy.sample(&rng[r].dataset)
+        let load = load(of: Int(links[r].source))
+        let resyncTime = Int64(
+            load.relativeFullCopy * Double(model.environment.process.fullCopy.sample(&rng[r].dataset)))
         let estimatedLoadingTime = Int64(
-            shardLoad.loadingFraction.map { $0 * Double(resyncTime) } ?? model.environment.process.loading.quantile(0.5)
-        )
+            load.loadingFraction.map { $0 * Double(resyncTime) }
+                ?? load.relativeLoading * model.environment.process.loading.quantile(0.5))
         links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(resyncTime, estimatedLoadingTime)
         let end =
             time + model.environment.process.startUp.sample(&rng[r].replication) + resyncTime
@@ -184,7 +186,7 @@ extension ClusterSimulation {
         guard !links[r].isEmpty, !nodes[r].conf.replicaLazyFlush, nodes[r].conf.disklessLoad != .swapDatabase else {
             return 0
         }
-        return Int64(model.environment.process.emptying.quantile(0.5))
+        return Int64(load(of: r).relativeEmptying * model.environment.process.emptying.quantile(0.5))
     }
 
     /// Only now does the replica read what the source sent meanwhile, or notice that it is gone. Its link counts as
@@ -221,6 +223,7 @@ extension ClusterSimulation {
         if !loadsFromSocket(r) { keepFile(r, of: links[q].history, upTo: links[r].copies.datasetOffset) }
         links[r].isEmpty = false
         links[r].dataset = links[q].dataset
+        links[r].shard = links[q].shard
     }
 
     /// useDisklessLoad: it loads the data as they arrive, and needs the source to the end.

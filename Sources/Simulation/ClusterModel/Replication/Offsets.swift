@@ -8,6 +8,15 @@ import SystemModel
 ///
 /// `p` is any process and `r` a replica. `links[p]` is its replication state. Offsets are bytes, and times are ns.
 extension ClusterSimulation {
+    /// The sizes of the shard that a process belongs to.
+    func load(of p: Int) -> ShardLoad { shardLoads[Int(links[p].shard)] }
+
+    /// The bytes per ns by which clients extend the stream of that shard.
+    func streamRate(of p: Int) -> Double { streamRates[Int(links[p].shard)] }
+
+    /// The writes per second of that shard.
+    func writeRate(of p: Int) -> Double { model.environment.load * load(of: p).relativeWrites }
+
     /// A master's produced or a replica's processed offset.
     func offset(of p: Int, at time: Int64) -> Int64 {
         if links[p].state == .connected, links[p].source >= 0 {
@@ -15,7 +24,7 @@ extension ClusterSimulation {
         }
         guard availability.acceptsWrites(p) else { return links[p].offset }
         let elapsed = max(0, time - links[p].offsetTime)
-        return links[p].offset + Int64(Double(elapsed) * writeBytesPerNanosecond)
+        return links[p].offset + Int64(Double(elapsed) * streamRate(of: p))
     }
 
     /// The offset up to which the replication stream has reached a replica's kernel.
@@ -90,8 +99,8 @@ extension ClusterSimulation {
 
     /// A write that a master executes just before it stalls reaches no replica until the master resumes.
     func leaveWriteUnsent(_ p: Int, at time: Int64) {
-        advanceOffset(p, by: Int64(shardLoad.bytesPerWrite), at: time)
-        links[p].unsent = Int64(shardLoad.bytesPerWrite)
+        links[p].unsent = Int64(load(of: p).bytesPerWrite)
+        advanceOffset(p, by: links[p].unsent, at: time)
     }
 
     func sendUnsentWrite(_ p: Int) { links[p].unsent = 0 }
@@ -116,7 +125,7 @@ extension ClusterSimulation {
     }
 }
 
-extension SystemModel {
-    /// The rate at which clients' writes extend a master's stream. The bound keeps offsets within 64 bits.
-    var writeBytesPerNanosecond: Double { min(environment.load * shardLoad.bytesPerWrite / 1e9, 1000) }
+extension ShardLoad {
+    /// The bytes per ns by which clients' writes extend the master's stream. The bound keeps offsets within 64 bits.
+    func streamRate(averageWrites: Double) -> Double { min(averageWrites * relativeWrites * bytesPerWrite / 1e9, 1000) }
 }

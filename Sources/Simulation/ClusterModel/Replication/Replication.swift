@@ -33,6 +33,7 @@ extension ClusterSimulation {
         nodes[p].replication.offset = links[p].offset
         links[p].history.begin(UInt32((master ?? p) + 1))
         links[p].dataset = Int16(master ?? p)
+        links[p].shard = Int16(min(master ?? p, shardLoads.count - 1))
         links[p].hadDataset = true
         keepFirstDataset(p, isReplica: master != nil)
         guard let master else { return }

@@ -26,9 +26,10 @@ extension ClusterSimulation {
 
     /// Starts an RDB transfer at the rate that finishes it at `end`. `shareBandwidth` may slow it down later.
     func beginFlow(to r: Int, from time: Int64, until end: Int64) {
-        guard shardLoad.snapshotBytes > 0 else { return }
-        let rate = shardLoad.snapshotBytes / Double(max(1, end - time)) * 1e9
-        links[r].flow.remaining = shardLoad.snapshotBytes
+        guard hasDatasets else { return }
+        let snapshotBytes = max(1, load(of: Int(links[r].source)).snapshotBytes)
+        let rate = snapshotBytes / Double(max(1, end - time)) * 1e9
+        links[r].flow.remaining = snapshotBytes
         links[r].flow.time = time
         links[r].flow.rate = rate
         links[r].flow.fullRate = rate
@@ -37,7 +38,7 @@ extension ClusterSimulation {
 
     /// Divides each worker's link, in each direction, and the NFS server's link evenly among their transfers.
     func shareBandwidth(at time: Int64) {
-        guard shardLoad.snapshotBytes > 0 else { return }
+        guard hasDatasets else { return }
         // Each transfer is identified by the replica that receives it.
         let transfers = (0..<count).filter { links[$0].state == .transfer && hasSource($0) }
         let active = transfers.filter { isRunningUnblocked($0, at: time) && isReceivingRDB($0, at: time) }
@@ -48,9 +49,9 @@ extension ClusterSimulation {
             let incoming = betweenHosts.count { network.areOnOneHost($0, r) }
             let outgoing = betweenHosts.count { network.areOnOneHost(Int(links[$0].source), Int(links[r].source)) }
             let transfersOnLink = betweenHosts.contains(r) ? max(incoming, outgoing) : 1
-            if transfersOnLink > 1 { rate = min(rate, shardLoad.workerBandwidth / Double(transfersOnLink)) }
+            if transfersOnLink > 1 { rate = min(rate, load(of: r).workerBandwidth / Double(transfersOnLink)) }
             if diskWriterCount > 1, !loadsFromSocket(r) {
-                rate = min(rate, shardLoad.storageBandwidth / Double(diskWriterCount))
+                rate = min(rate, load(of: r).storageBandwidth / Double(diskWriterCount))
             }
             if rate != links[r].flow.rate { setRate(rate, of: r, at: max(time, links[r].flow.time)) }
         }
@@ -108,7 +109,7 @@ extension ClusterSimulation {
     /// is exceeded, it aborts the resync and returns false.
     func survivesLimits(_ r: Int, from q: Int, at time: Int64) -> Bool {
         let bufferedBytes = pendingStream(of: r, from: q, at: time)
-        let limits = shardLoad.limits
+        let limits = load(of: q).limits
         let memoryHeadroom = links[r].state == .transfer ? limits.masterWithChild : limits.master
         if min(bufferedBytes, limits.outputBuffer) > memoryHeadroom {
             recordFailure(r, .masterMemory)
@@ -128,7 +129,7 @@ extension ClusterSimulation {
     func survivesLoading(_ r: Int) -> Bool {
         let q = Int(links[r].source)
         guard q >= 0, hasSource(r), survivesLimits(r, from: q, at: events.now),
-            pendingStream(of: r, from: q, at: events.now) > shardLoad.limits.replica
+            pendingStream(of: r, from: q, at: events.now) > load(of: q).limits.replica
         else { return true }
         recordFailure(r, .replicaMemory)
         killForMemory(r)
@@ -151,7 +152,7 @@ extension ClusterSimulation {
 
     /// Some server is saving, loading or copying its data, so a cluster that has not settled may still do so.
     package var isMovingData: Bool {
-        shardLoad.snapshotBytes > 0
+        hasDatasets
             && (0..<count).contains { p in
                 let isCopying = processes[p].state == .running && links[p].state.awaitsDataset
                 return isCopying || processes[p].state == .loading || processes[p].shutdownRequested

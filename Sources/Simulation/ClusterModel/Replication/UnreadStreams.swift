@@ -45,7 +45,7 @@ extension ClusterSimulation {
     func readStream(_ r: Int) {
         let time = max(events.now, processes[r].busyUntil)
         guard time < ClusterSimulation.never else { return }
-        if links[r].hasUnread, Double(links[r].unreadOffset - links[r].offset) > shardLoad.unreadLimit {
+        if links[r].hasUnread, Double(links[r].unreadOffset - links[r].offset) > load(of: r).unreadLimit {
             // The source has dropped these bytes with the connection (client-output-buffer-limit).
             links[r].hasUnread = false
             links[r].state = .ended

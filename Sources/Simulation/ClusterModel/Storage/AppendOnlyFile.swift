@@ -110,10 +110,10 @@ extension Storage {
     /// simulated.
     private mutating func flushAlways(_ p: Int, isWritten: Bool, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
         // Look back by about 64 writes, and by 100 ms at most.
-        let window = Int64(min(100e6, 64e9 / load))
+        let window = Int64(min(100e6, 64e9 / loads[p].writes))
         if logs[p].appendDue < time - window { logs[p].appendDue = time - window + untilNextWrite(p) }
         while logs[p].appendDue <= time, isWritten {
-            let end = syncEnd(p, bytes: bytesPerWrite, at: logs[p].appendDue, now: now)
+            let end = syncEnd(p, bytes: Int(loads[p].bytesPerWrite), at: logs[p].appendDue, now: now)
             logs[p].appendDue = min(end, ClusterSimulation.never) + untilNextWrite(p)
             if end > time { return .blocks(until: end) }
         }
@@ -172,7 +172,8 @@ extension Storage {
         logs[p].previousFsyncBegan = logs[p].fsyncBegan
         logs[p].fsyncBegan = start
         logs[p].dirtySince = start
-        logs[p].fsyncEnds = syncEnd(p, bytes: max(1, Int(Double(dirtyTime) * bytesPerNanosecond)), at: start, now: now)
+        let bytes = max(1, Int(Double(dirtyTime) * loads[p].bytesPerNanosecond))
+        logs[p].fsyncEnds = syncEnd(p, bytes: bytes, at: start, now: now)
         volumes[p].noteAppend()
     }
 
@@ -183,7 +184,9 @@ extension Storage {
     }
 
     /// Writes arrive as a Poisson process: the time to the next is exponential.
-    private mutating func untilNextWrite(_ p: Int) -> Int64 { nextWrite.sample(&rng[p]) }
+    private mutating func untilNextWrite(_ p: Int) -> Int64 {
+        Int64(min(Double(Self.gapAtOneWrite.sample(&rng[p])) / max(loads[p].writes, 1e-9), 1e16))
+    }
 
     // MARK: Unsaved writes at a crash
 
@@ -191,7 +194,7 @@ extension Storage {
     func dirtyBytes(_ p: Int, at time: Int64) -> Int {
         guard appends, appendFsync != .always else { return 0 }
         let dirtyTime = min(max(time - logs[p].dirtySince, 0), Self.maxDirtyTime)
-        return Int(Double(dirtyTime) * bytesPerNanosecond)
+        return Int(Double(dirtyTime) * loads[p].bytesPerNanosecond)
     }
 
     /// The time up to which all writes have reached the kernel, which keeps what a killed process has written; only a
@@ -217,7 +220,7 @@ extension Storage {
             let secondStart =
                 countsFromLastFsync
                 ? time - Int64(rng[p].uniform() * Double(Self.second)) : clock.start(ofSecond: clock.second(at: time))
-            let firstWrite = secondStart + Distribution.exponential(mean: 1e9 / load).sample(&rng[p])
+            let firstWrite = secondStart + Distribution.exponential(mean: 1e9 / loads[p].writes).sample(&rng[p])
             let fsyncEnd = syncEnd(p, bytes: 1, at: firstWrite, now: time)
             return time >= fsyncEnd ? min(firstWrite, time) : secondStart - Self.second
         }

@@ -12,6 +12,9 @@ struct BusyPeriods {
     /// Ascending and disjoint. Past periods are dropped, so there are rarely more than a few.
     private var periods: [Period] = []
 
+    /// When its last work ends.
+    var end: Int64 { periods.last?.end ?? 0 }
+
     mutating func removeAll() { periods.removeAll(keepingCapacity: true) }
 
     /// When `service` ns of work that arrives at `arrival` is done. No request may arrive before `now`.

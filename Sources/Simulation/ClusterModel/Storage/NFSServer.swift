@@ -17,6 +17,11 @@ struct NFSServer {
     private(set) var outages: [Storage.Outage] = []
     private var processor = BusyPeriods()
     private var disk = BusyPeriods()
+    /// The time that its disk has spent on commits.
+    private(set) var commitTime: Int64 = 0
+
+    /// When it has done all requests so far.
+    var busyUntil: Int64 { max(processor.end, disk.end) }
 
     init(settings: Environment.NFS) { self.settings = settings }
 
@@ -61,6 +66,7 @@ struct NFSServer {
             }
         }
         var done = processor.serve(arrival: arrival, service: service, now: now)
+        self.commitTime &+= commitTime
         done = disk.serve(arrival: done, service: commitTime, now: now)
         return done + inward + slowdown
     }

@@ -22,18 +22,14 @@ struct Storage {
     /// takes a second or more, if that happens more than once in a million times.
     let appendsSlowly: Bool
     let appendFsync: RedisConf.AppendFsync
-    /// Writes per second.
-    let load: Double
-    /// The time from any instant to a process's next write.
-    let nextWrite: Distribution
-    /// The rate at which the AOF grows.
-    let bytesPerNanosecond: Double
-    /// The bytes that one write adds to the AOF.
-    let bytesPerWrite: Int
+    /// The writes that reach each process.
+    let loads: [StorageSettings.Load]
+    /// The time from any instant to the next write, at one write a second.
+    static let gapAtOneWrite: Distribution = .exponential(mean: 1e9)
     /// nodes.conf is replaced by a new file instead of being rewritten in place.
-    let replacesNodesConf: Bool
+    private(set) var replacesNodesConf: Bool = false
     /// The main thread does not wait for saves of nodes.conf.
-    let savesInBackground: Bool
+    private(set) var savesInBackground: Bool = false
     /// `everysec` counts from each server's last fsync on.
     let countsFromLastFsync: Bool
     /// nodes.conf of each process; nodes write it themselves.
@@ -47,29 +43,33 @@ struct Storage {
     private(set) var server: NFSServer
     private var outageRNG = RandomStream(key: 0)
     private let disk: Environment.Disk
+    private let measuredSync: Double?
+    /// The fsyncs of data so far, and the time that local disks have spent on them.
+    private(set) var syncCount: Int = 0
+    private(set) var localSyncTime: Int64 = 0
 
     init(model: SystemModel) {
-        switch model.deployment {
-        case .processes(let deployment): onNFS = deployment.storage == .nfs
-        case .kubernetes(let deployment): onNFS = deployment.dataOnNFS
-        }
-        appendFsync = model.conf.appendFsync
-        load = model.environment.load
-        let affectsLatency = onNFS || appendFsync == .always
-        appends = affectsLatency && model.conf.appendOnly && load > 0
-        nextWrite = appends ? .exponential(mean: 1e9 / load) : .constant(0)
-        bytesPerNanosecond = model.writeBytesPerNanosecond
-        bytesPerWrite = Int(model.shardLoad.bytesPerWrite)
+        self.init(StorageSettings(model))
         replacesNodesConf = model.engine.rules.replacesNodesConf
         savesInBackground = model.engine.rules.savesInBackground && model.conf.configSaving == .bestEffort
-        countsFromLastFsync = model.engine.rules.countsAppendMilliseconds
-        server = NFSServer(settings: model.environment.nfs)
-        disk = model.environment.disk
-        let count = model.shape.nodes
-        let nfs = model.environment.nfs
+    }
+
+    init(_ settings: StorageSettings) {
+        onNFS = settings.onNFS
+        appendFsync = settings.appendFsync
+        loads = settings.loads
+        measuredSync = settings.measuredSync
+        let affectsLatency = onNFS || appendFsync == .always || measuredSync != nil
+        appends = affectsLatency && settings.appendOnly && loads.contains { $0.writes > 0 }
+        countsFromLastFsync = settings.countsFromLastFsync
+        server = NFSServer(settings: settings.nfs)
+        disk = settings.disk
+        let count = loads.count
+        let nfs = settings.nfs
+        let bytesPerSecond = (loads.map(\.bytesPerNanosecond).max() ?? 0) * 1e9
         // A pessimistic fsync of one second's writes, ns: it queues behind those of all servers, and is slow itself.
-        let queueingTime = Double(count) * (nfs.commit.mean + bytesPerNanosecond * 1e9 * NFSServer.nanosecondsPerByte)
-        let roundTrips = 2 + bytesPerNanosecond * 1e9 / Double(NFSServer.windowBytes)
+        let queueingTime = Double(count) * (nfs.commit.mean + bytesPerSecond * NFSServer.nanosecondsPerByte)
+        let roundTrips = 2 + bytesPerSecond / Double(NFSServer.windowBytes)
         let slowestFsync = nfs.commit.quantile(1 - 1e-6) + roundTrips * (nfs.rtt.quantile(1 - 1e-6) + nfs.service.mean)
         appendsSlowly = appends && (appendFsync == .always || queueingTime + slowestFsync >= 1e9)
         nodesConf = Array(repeating: SavedConfig(), count: count)
@@ -162,7 +162,20 @@ struct Storage {
 
     /// When an fsync of `bytes` dirty bytes of the AOF is done.
     mutating func syncEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
-        onNFS ? flushEnd(p, bytes: bytes, at: time, now: now) : time + disk.sync.sample(&rng[p])
+        guard let measuredSync else { return simulatedSyncEnd(p, bytes: bytes, at: time, now: now) }
+        // A measured time includes the wait for the other servers' AOFs. It varies as the fsyncs of a disk do.
+        syncCount &+= 1
+        let relative = disk.sync.mean > 0 ? Double(disk.sync.sample(&rng[p])) / disk.sync.mean : 1
+        return max(time, server.busyUntil) + Int64(min(relative * measuredSync, 1e13))
+    }
+
+    /// The same by the latencies of the disk or the NFS server, for any file.
+    mutating func simulatedSyncEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
+        syncCount &+= 1
+        if onNFS { return flushEnd(p, bytes: bytes, at: time, now: now) }
+        let duration = disk.sync.sample(&rng[p])
+        localSyncTime &+= duration
+        return time + duration
     }
 
     /// When the close of a file's last descriptor is done: dirty pages are flushed first (close-to-open).

@@ -39,7 +39,7 @@ extension ClusterSimulation {
         }
         if nodes[p].conf.savePoints {
             end = storage.fileEnd(p, bytes: Storage.pageBytes, at: end, now: events.now)
-            if holdsShard(p), end < ClusterSimulation.never { end += Int64(shardLoad.saveSeconds * 1e9) }
+            if holdsShard(p), end < ClusterSimulation.never { end += Int64(load(of: p).saveSeconds * 1e9) }
         }
         if nodes[p].rules.savesAtShutdown { end = writeConfig(p, fsync: true, at: end) }
         storage.noteShutdown(of: p, at: end)

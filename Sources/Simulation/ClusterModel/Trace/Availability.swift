@@ -182,7 +182,7 @@ extension ClusterSimulation {
 
     /// Clients can read from a master, or from a replica after READONLY (getNodeByQuery). processCommand has the rules
     /// for a server that is loading or has no link to its master.
-    private func answersReads(_ p: Int, at time: Int64) -> Bool {
+    func answersReads(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
             processes[p].stalledUntil <= time, !isLoadingDuringSync(p)
         else { return false }
