@@ -50,6 +50,7 @@ package struct ForecastReport {
     var exampleRuns: [RunResult.Example] = []
     /// The picture of the typical run.
     var picture: Scene?
+    var requests: EventRequests?
 
     /// Nil if no two shards are ever down at the same time.
     var shards: ShardDowntime? {

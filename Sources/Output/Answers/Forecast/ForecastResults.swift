@@ -49,6 +49,7 @@ extension ForecastReport {
         result.verdict = verdict?.value
         result.status = verdict?.status
         result.harm = verdict?.harm
+        result.requests = requests
         return result
     }
 

@@ -24,6 +24,7 @@ struct TradeOffs {
     private let falseFailoversToday = Once<Estimate>()
 
     private let loadToday = Once<LoadFigures>()
+    private let survivorsToday = Once<SurvivorFigures>()
 
     init(today: WhatIfSide.Results) { self.today = today }
 
@@ -43,7 +44,8 @@ struct TradeOffs {
             countFigure("workers", .resource, "workers to run", \.workerCount),
             countFigure("servers", .resource, "servers to run", \.shape.nodes),
         ]
-        return figures.compactMap(\.self)
+        let survivors = survivorsToday.value { SurvivorFigures(today.onlyEvent) }
+        return survivors.figures(with: SurvivorFigures(other.onlyEvent)) + figures.compactMap(\.self)
     }
 
     /// A figure for which higher is worse.

@@ -34,6 +34,8 @@ struct WhatIfSide {
         /// hung master if it has no chains. Nil if it has several. If the event can hit different workers or zones,
         /// this is the maximum over them.
         var shardsDown: Int?
+        /// The event of a question that has exactly one.
+        var onlyEvent: Event?
 
         fileprivate mutating func countShards(in faults: [FaultResult], _ assessment: Assessment) {
             shardsDown = faults.map { result in
@@ -93,6 +95,7 @@ struct WhatIfSide {
                 try simulateChain(simulation, id: chain.text, to: &results)
             }
         }
+        if question.chains.count == 1 { results.onlyEvent = results.events[question.chains[0].text] }
         return results
     }
 

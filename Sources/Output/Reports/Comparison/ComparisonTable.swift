@@ -47,7 +47,7 @@ struct ComparisonTable {
             case .year: row.differs || row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
             case .limit: isDiff || row.figures.contains { $0?.verdict != nil }
-            case .tradeOff: row.differs || (isNarrowed && ["writesLost", "shardsDown"].contains(row.first.id))
+            case .tradeOff: row.differs || (isNarrowed && Figure.costsOfEvent.contains(row.first.id))
             case .load, .resource: row.differs
             }
         }

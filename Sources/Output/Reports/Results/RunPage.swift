@@ -46,6 +46,7 @@ struct RunPage {
         report.opensWithSettings = true
         let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
         let details: [Report.Section?] = [
+            result.requests.map { RequestsSection(requests: $0).section },
             shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,
             stages(Milestone.allCases), observed, Report.Section("Server placement", [figures.placement].compact),
             sensitivity,

@@ -7,7 +7,8 @@ import Wording
 struct RunScreen {
     /// The optional parts of the screen, the most important first.
     private enum Detail: CaseIterable {
-        case causes, assumptions, mainStages, nextLoss, worstShard, estimates, storage, shards, reads, allStages
+        case causes, assumptions, requests, mainStages, nextLoss, worstShard, estimates, storage, shards, reads,
+            allStages
     }
 
     private static let maxLines = 24
@@ -61,6 +62,7 @@ struct RunScreen {
         if details.contains(.causes) { linesAboveOutcomes.append(mainCause) }
         linesAboveOutcomes += [page.workText, costs.dataLoss]
         var sideEffects: [String?] = []
+        if details.contains(.requests) { sideEffects.append(result.requests.map(RequestsSection.init)?.summary) }
         if details.contains(.nextLoss), let end = result.end { sideEffects.append(EndSection(end: end).nextLoss) }
         if details.contains(.storage) { sideEffects += [costs.stalls, costs.falseFailovers] }
         if details.contains(.reads) { sideEffects.append(costs.reads) }

@@ -37,10 +37,18 @@ extension DiffResult {
         }
 
         package static let firstLimitID: String = "firstLimit"
+        package static let failedRequestsID: String = "failedRequests"
+        package static let survivorsID: String = "survivors"
+        package static let resyncSurvivorsID: String = "survivorsInResync"
+        /// The costs that are shown for an event that the user has asked about, even if they don't change.
+        package static let costsOfEvent: [String] = [
+            "writesLost", "shardsDown", failedRequestsID, survivorsID, resyncSurvivorsID,
+        ]
 
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
         /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`, and for the load `latency` (ms),
-        /// `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months).
+        /// `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months). A question about one
+        /// event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync` (ms).
         package var id: String
         /// The kind of figure. No gate judges a `tradeOff` or a `resource`, and of the `load` only a stated target.
         package var kind: Kind

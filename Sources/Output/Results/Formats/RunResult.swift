@@ -226,6 +226,8 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var minReplicas: Int?
     /// The workload, if the model has one.
     @OmittedIfNil package var keys: Keys?
+    /// The workload's requests during the typical run, if the input shows any.
+    @OmittedIfNil package var requests: EventRequests?
     /// True if the scheduler places the pods anew in each run.
     @OmittedIfNil package var drawn: Bool?
     /// The meaning of the milestones if the fault hits no server.

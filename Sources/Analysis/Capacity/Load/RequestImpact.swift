@@ -1,0 +1,82 @@
+package import ClusterModel
+package import SystemModel
+
+/// What happens to the requests of a workload's peak during one run of an event, before any client retries them.
+///
+/// The cluster's simulation has no single requests. `RequestObserver` samples who serves each slot, and treats the
+/// requests as a flow. Times are seconds after the fault.
+package struct RequestImpact: Sendable {
+    package enum Phase: String, Sendable {
+        case before
+        /// Some slots refuse writes.
+        case downtime
+        /// All slots are served, and some replica is in a full resync.
+        case resync
+        /// All slots are served, but some server is missing or not in sync.
+        case degraded
+        case recovered
+    }
+
+    /// The busiest of the servers that serve.
+    package struct Survivors: Sendable {
+        /// As a fraction of the load that saturates its thread.
+        package var threadLoad: Double = 0
+        /// The quantile of the latency target at its socket. Clients' timeout is its upper bound.
+        package var latency: Double = 0
+
+        mutating func raise(to other: Survivors) {
+            threadLoad = max(threadLoad, other.threadLoad)
+            latency = max(latency, other.latency)
+        }
+    }
+
+    /// A time in which the figures hardly change.
+    package struct Period: Sendable {
+        package let start: Double
+        package var end: Double
+        package let phase: Phase
+        package var survivors: Survivors
+        /// The requests that get an error, and those that get no reply within the clients' timeout.
+        package var failed: Double
+        package var timedOut: Double
+    }
+
+    /// In order; the first one is `before`.
+    package let periods: [Period]
+    /// The requests per second that still fail or time out when the run ends.
+    package let lastingPerSecond: Double
+    /// The survivors during the full resyncs that follow once the missing servers return. It is nil if the run ends
+    /// without missing servers or with downtime.
+    package let onReturn: Survivors?
+    package let requestsPerSecond: Double
+    package let target: Demand.Expectations
+
+    package var failed: Double { periods.reduce(0) { $0 + $1.failed } }
+    package var timedOut: Double { periods.reduce(0) { $0 + $1.timedOut } }
+
+    /// The worst figures of a phase; nil if the run has none.
+    package func survivors(in phase: Phase) -> Survivors? {
+        var worst: Survivors?
+        for period in periods where period.phase == phase {
+            worst = worst ?? Survivors()
+            worst?.raise(to: period.survivors)
+        }
+        return worst
+    }
+
+    /// Repeats a run. Nil if the input shows no requests.
+    package init?(ofRun run: Int, in simulation: ClusterSimulation) {
+        guard let demand = simulation.model.workload?.demand, demand.reads.value + demand.writes.value > 0,
+            demand.source(of: "reads") != nil || demand.source(of: "writes") != nil,
+            let capacity = CapacityModel(simulation.model)
+        else { return nil }
+        var observer = RequestObserver(capacity, horizon: simulation.scenario?.horizon ?? 0, seed: simulation.seed)
+        _ = simulation.replicate(run, observedBy: &observer, from: RequestObserver.start)
+        guard !simulation.isAbandoned, !observer.periods.isEmpty else { return nil }
+        periods = observer.periods
+        lastingPerSecond = observer.lostPerSecond
+        onReturn = periods.last?.phase == .degraded ? observer.survivorsOnReturn() : nil
+        requestsPerSecond = demand.reads.value + demand.writes.value
+        target = demand.expectations
+    }
+}

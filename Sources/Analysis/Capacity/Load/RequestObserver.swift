@@ -1,0 +1,198 @@
+import ClusterModel
+import RedisCluster
+import SystemModel
+
+/// Follows a workload's requests through a run of the cluster's simulation, as a flow to each piece of the slots.
+///
+/// Requests that get no reply, or that come faster than their master can serve them, form a queue. Its length is
+/// measured in seconds of arrivals. Those that wait longer than the clients' timeout have timed out.
+struct RequestObserver: WorldObserver {
+    private typealias Master = SurvivorLoad.Master
+    private typealias Period = RequestImpact.Period
+
+    /// The first sample shows the cluster before the fault, ns.
+    static let start: Int64 = -1
+    private static let shortestInterval: Int64 = 50_000_000
+    private static let maxSamples: Int64 = 4000
+
+    private let demand: Demand
+    private let shards: [LoadProfile.Shard]
+    private let shardsAtWorst: [LoadProfile.Shard]
+    private let horizon: Int64
+    private var survivorLoad: SurvivorLoad
+
+    private var lastTime: Int64 = RequestObserver.start
+    /// By piece: its service at the last sample, and its queue.
+    private var services: [SlotService] = []
+    private var queues: [Double] = []
+    /// The masters that serve, by server.
+    private var masters: [Int: Master] = [:]
+    /// The masters that have fewer replicas than before the fault.
+    private var mastersLackingReplicas: Set<Int> = []
+    private var replicasBefore: [Int] = []
+    private(set) var periods: [RequestImpact.Period] = []
+    /// The requests per second that failed or timed out in the last interval.
+    private(set) var lostPerSecond: Double = 0
+
+    init(_ capacity: CapacityModel, horizon: Int64, seed: UInt64) {
+        demand = capacity.demand
+        shards = capacity.profile.shards
+        shardsAtWorst = capacity.profile.shardsAtWorst
+        self.horizon = horizon
+        survivorLoad = SurvivorLoad(capacity, seed: seed)
+    }
+
+    mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        let previous = services
+        let previousMasters = masters
+        let seconds = Double(time - lastTime) / 1e9
+        services = (0..<world.slotPieceCount).map { world.service(ofPiece: $0, at: time) }
+        queues += services.dropFirst(queues.count).map { _ in 0 }
+        if previous.isEmpty { replicasBefore = services.map(\.readingReplicas) }
+        findMasters()
+        let loads = threadLoads(in: world)
+        var period = Period(
+            start: Double(max(0, lastTime)) / 1e9, end: Double(max(0, time)) / 1e9, phase: phase(at: time, world),
+            survivors: survivors(among: masters, loads), failed: 0, timedOut: 0)
+        for (piece, service) in services.enumerated() where piece < previous.count {
+            let server = service.master ?? -1
+            if let master = masters[server], master.hasChild, previousMasters[server]?.hasChild != true {
+                queues[piece] += survivorLoad.forkPause(of: master)
+            }
+            // Requests that wait for a master are redirected if it replies again, and are lost otherwise.
+            let waitedInVain = previous[piece].master.map { $0 != server && !world.answersClusterSlots($0, at: time) }
+            flow(piece, from: previous[piece], for: seconds, loads[server] ?? 0, waitedInVain ?? false, into: &period)
+        }
+        period.survivors.latency = min(period.survivors.latency, demand.expectations.timeout)
+        lostPerSecond = seconds > 0 ? (period.failed + period.timedOut) / seconds : 0
+        append(period)
+        lastTime = time
+        guard time < horizon else { return nil }
+        return min(horizon, max(0, time) + max(Self.shortestInterval, horizon / Self.maxSamples))
+    }
+
+    private func phase(at time: Int64, _ world: ClusterSimulation) -> RequestImpact.Phase {
+        if time < 0 { return .before }
+        if services.contains(where: { $0.writes != .served }) { return .downtime }
+        if services.contains(where: \.isResyncing) { return .resync }
+        return world.isHealthy ? .recovered : .degraded
+    }
+
+    // MARK: The servers that serve
+
+    /// A piece's part of its shard.
+    private func fraction(of service: SlotService) -> Double {
+        Double(service.slotCount) / max(1, shards[service.shard].slots * Double(SlotLayout.slotCount))
+    }
+
+    private mutating func findMasters() {
+        masters = [:]
+        mastersLackingReplicas = []
+        for (piece, service) in services.enumerated() {
+            guard let server = service.master, service.reads == .served else { continue }
+            let shard = shardsAtWorst[service.shard]
+            var master =
+                masters[server]
+                ?? Master(shard: shard, readingReplicas: service.readingReplicas, hasChild: service.masterHasChild)
+            master.reads += fraction(of: service) * shard.reads(of: demand)
+            master.writes += fraction(of: service) * shard.writes(of: demand)
+            masters[server] = master
+            if piece < replicasBefore.count, service.readingReplicas < replicasBefore[piece] {
+                mastersLackingReplicas.insert(server)
+            }
+        }
+    }
+
+    /// By server. Masters that need more cores than their worker has are all overloaded.
+    private mutating func threadLoads(in world: ClusterSimulation) -> [Int: Double] {
+        var coresByWorker: [Int: Double] = [:]
+        var loads: [Int: Double] = [:]
+        let servers = masters.sorted { $0.key < $1.key }
+        for (server, master) in servers {
+            let (load, cores) = survivorLoad.load(of: master)
+            loads[server] = load
+            coresByWorker[world.worker(of: server), default: 0] += cores
+        }
+        for (server, _) in servers {
+            let workerLoad = (coresByWorker[world.worker(of: server)] ?? 0) / survivorLoad.workerCores
+            if workerLoad > 1 { loads[server] = max(loads[server] ?? 0, workerLoad) }
+        }
+        return loads
+    }
+
+    /// Only the busiest master with a child and the busiest without one are simulated.
+    private mutating func survivors(among masters: [Int: Master], _ loads: [Int: Double]) -> RequestImpact.Survivors {
+        var worst = RequestImpact.Survivors()
+        for hasChild in [false, true] {
+            let candidates = masters.filter { $0.value.hasChild == hasChild }
+            guard
+                let (server, master) = candidates.max(by: {
+                    (loads[$0.key] ?? 0, $1.key) < (loads[$1.key] ?? 0, $0.key)
+                })
+            else { continue }
+            let load = loads[server] ?? 0
+            // The latency of an overloaded master follows from its queue alone.
+            worst.raise(to: .init(threadLoad: load, latency: load < 1 ? survivorLoad.latency(of: master) : 0))
+        }
+        return worst
+    }
+
+    /// The survivors while each master that lacks a replica serves a full resync; nil if none lacks one.
+    mutating func survivorsOnReturn() -> RequestImpact.Survivors? {
+        guard !mastersLackingReplicas.isEmpty else { return nil }
+        var resyncing = masters
+        for server in mastersLackingReplicas { resyncing[server]?.hasChild = true }
+        var worst = survivors(among: resyncing, resyncing.mapValues { survivorLoad.load(of: $0).load })
+        let timeout = demand.expectations.timeout
+        worst.latency = worst.threadLoad < 1 ? min(worst.latency, timeout) : timeout
+        return worst
+    }
+
+    // MARK: The flow of requests
+
+    /// Adds one piece's requests of the last interval to a period.
+    private mutating func flow(
+        _ piece: Int, from previous: SlotService, for seconds: Double, _ load: Double, _ waitedInVain: Bool,
+        into period: inout Period
+    ) {
+        let service = services[piece]
+        let reads = fraction(of: service) * shards[service.shard].reads(of: demand)
+        let writes = fraction(of: service) * shards[service.shard].writes(of: demand)
+        let downtime = min(seconds, max(0, Double(service.downtime - previous.downtime) / 1e9))
+        // Downtime that neither sample shows is the pause of a manual failover, which holds back only writes.
+        let failing = service.writes == .served ? previous : service
+        let readsAtMaster = reads * (failing.readingReplicas > 0 ? 1 - demand.replicaReads : 1)
+        let affected = writes + (failing.reads == .served ? 0 : readsAtMaster)
+        let timeout = demand.expectations.timeout
+        if failing.writes == .refused {
+            period.failed += affected * (downtime + (service.writes == .refused ? queues[piece] : 0))
+            if service.writes == .refused { queues[piece] = 0 }
+        } else if downtime > 0 {
+            let expired = waitedInVain ? queues[piece] + downtime : max(0, queues[piece] + downtime - timeout)
+            queues[piece] += downtime - expired
+            period.timedOut += affected * expired
+        }
+        guard service.writes == .served, load > 0 else { return }
+        period.survivors.latency = max(period.survivors.latency, downtime == 0 ? queues[piece] * load : 0)
+        queues[piece] = max(0, queues[piece] + (seconds - downtime) * (1 - 1 / load))
+        let expired = max(0, queues[piece] - timeout / load)
+        queues[piece] -= expired
+        period.timedOut += (reads + writes) * expired
+    }
+
+    /// Extends the last period instead if the figures differ by less than a fifth.
+    private mutating func append(_ period: Period) {
+        func isNear(_ one: Double, _ other: Double) -> Bool { max(one, other) <= 1.2 * min(one, other) }
+        guard var last = periods.last, last.phase == period.phase, last.end > last.start,
+            isNear(last.survivors.threadLoad, period.survivors.threadLoad),
+            isNear(last.survivors.latency, period.survivors.latency),
+            isNear(last.failed / (last.end - last.start), period.failed / (period.end - period.start)),
+            isNear(last.timedOut / (last.end - last.start), period.timedOut / (period.end - period.start))
+        else { return periods.append(period) }
+        last.end = period.end
+        last.survivors.raise(to: period.survivors)
+        last.failed += period.failed
+        last.timedOut += period.timedOut
+        periods[periods.count - 1] = last
+    }
+}

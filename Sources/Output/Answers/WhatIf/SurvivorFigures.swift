@@ -1,0 +1,62 @@
+import Assessment
+import Results
+import Wording
+
+/// The rows of `what-if` about the requests during one event: how many are lost, and how the survivors cope.
+struct SurvivorFigures {
+    private typealias Figure = DiffResult.Figure
+
+    /// Of the run with the median downtime. It is nil if the input shows no requests.
+    private let requests: EventRequests?
+
+    init(_ event: WhatIfSide.Event?) {
+        requests = event.flatMap { event in
+            let (simulation, run) = event.assessment.medianRun(of: event.result)
+            return EventRequests(ofRun: run, in: simulation)
+        }
+    }
+
+    func figures(with other: SurvivorFigures) -> [DiffResult.Figure] {
+        guard let before = requests, let after = other.requests else { return [] }
+        let lost = Self.figure(
+            Figure.failedRequestsID, "requests that fail or time out", Self.lost(in: before), Self.lost(in: after))
+        let phases: [(id: String, words: String, survivors: KeyPath<EventRequests, EventRequests.Survivors?>)] = [
+            (Figure.survivorsID, "survivors, while servers are away", \.degraded),
+            (Figure.resyncSurvivorsID, "survivors, during the resync", \.resync),
+        ]
+        return [lost]
+            + phases.filter { (before[keyPath: $0.survivors] ?? after[keyPath: $0.survivors]) != nil }.map { phase in
+                Self.figure(
+                    phase.id, phase.words, Self.cell(of: before[keyPath: phase.survivors], in: before),
+                    Self.cell(of: after[keyPath: phase.survivors], in: after))
+            }
+    }
+
+    private static func lost(in requests: EventRequests) -> Figure.Cell {
+        guard requests.lastingPerSecond == 0 else {
+            return .init(text: "\(Phrase.amount(requests.lastingPerSecond.rounded(.up)))/s, no end", isDown: true)
+        }
+        let count = requests.failed + requests.timedOut
+        return .init(text: Phrase.amount(count), value: count)
+    }
+
+    private static func cell(of survivors: EventRequests.Survivors?, in requests: EventRequests) -> Figure.Cell {
+        guard let survivors else { return .init(text: "-") }
+        let load = "\(Phrase.use(survivors.threadLoad)) load"
+        guard survivors.threadLoad < 1 else { return .init(text: "\(load), overloaded", isDown: true) }
+        return .init(
+            text: "\(load), \(requests.quantile) \(Phrase.duration(survivors.latency * 1e6))", value: survivors.latency)
+    }
+
+    /// One run is compared with one, so only a difference of more than a half counts.
+    private static func figure(_ id: String, _ words: String, _ before: Figure.Cell, _ after: Figure.Cell) -> Figure {
+        func size(_ cell: Figure.Cell) -> Double? { cell.isDown == true ? .infinity : cell.value }
+        var verdict: DiffResult.Change.Direction?
+        if let old = size(before), let new = size(after), max(old, new) > 1.5 * min(old, new), abs(new - old) >= 0.2 {
+            verdict = new > old ? .worse : .better
+        }
+        return Figure(
+            id: id, kind: .tradeOff, words: words, before: before, after: after, differs: verdict != nil,
+            verdict: verdict)
+    }
+}
