@@ -65,7 +65,11 @@ struct PinnedAnswerTests {
     @Test(arguments: commands)
     func answer(_ command: (name: String, line: String)) throws {
         let words = command.line.split(separator: " ").map { String($0).replacing("_", with: " ") }
-        func printed(as format: String) throws -> String { try output(of: Tool.run(words + ["-o", format])) }
+        // A sizing records the day from which its months count.
+        let date: [String: String] = words[0] == "capacity" ? ["SOURCE_DATE_EPOCH": "1798588800"] : [:]
+        func printed(as format: String) throws -> String {
+            try output(of: Tool.run(words + ["-o", format], environment: date))
+        }
         let result = try SavedResult(printed(as: "json"))
         let writesMarkdown = ["overview", "diff"].contains(words[0])
         try hold(result, markdown: writesMarkdown ? printed(as: "markdown") : result.markdown(), as: command.name)

@@ -56,30 +56,6 @@ struct DashboardTests {
         #expect(abs(histogram.fractions.reduce(0, +) - 0.95) < 1e-9)
     }
 
-    @Test("A sizing's colour follows its limits within the period, and unknown sizes are not green")
-    func capacity() throws {
-        var result = try Samples.pinned("capacity", as: CapacityResult.self)
-        result.limits[0].months = 6
-        for (kind, tone) in [(CapacityLimit.Kind.agreed, Tone.warn), (.hard, .down)] {
-            result.limits[0].kind = kind
-            #expect(try dashboard(result).tone == tone)
-        }
-        result.later?.months = 3
-        #expect(try dashboard(result).tone == .ok)
-        result.fits = nil
-        #expect(try dashboard(result).tone == .unknown && dashboard(result).tiles.allSatisfy { $0.tone != .ok })
-    }
-
-    @Test("A resource whose use does not change has no chart")
-    func flatTrend() throws {
-        var result = try Samples.pinned("capacity", as: CapacityResult.self)
-        #expect(try html(result).contains("It grows from"))
-        var trend = try #require(result.trends?.first)
-        for index in trend.points.indices { trend.points[index].use = 1 }
-        result.trends = [trend]
-        #expect(try !html(result).contains("It grows from"))
-    }
-
     @Test("A comparison is green only if it agrees and is complete, and a page of several has the worst colour")
     func replay() throws {
         let agreeing = try Samples.result(Samples.replay, as: ReplayResult.self)
@@ -126,29 +102,6 @@ struct DashboardTests {
         let page = try HTMLPage([forecast(verdict: nil).report(in: .file)], gnuplot: nil, date: "2027-01-02").text()
         let top = try #require(page.firstMatch(of: /(?s)<main>(.*?)<article/)).1
         #expect(top.contains("Rehearse") && top.contains("small: kill") && top.contains("2027-01-02"))
-    }
-
-    @Test("A sizing opens with its growth and its options, and folds the rest by topic")
-    func growth() throws {
-        var result = try Samples.pinned("capacity", as: CapacityResult.self)
-        (result.limits[0].months, result.limits[0].date) = (0.5, "2031-02-03")
-        let volume = try #require(result.sizes?.firstIndex { $0.resource == "volume" })
-        result.sizes?[volume].today = 0x1p30
-        result.sizes?[volume].needed = 0x1p31
-        let page = try html(result)
-        for part in ["<polyline", "solid\">2031-02-03<", ">+6.00Gi<"] {
-            #expect(unfolded(page).contains(part), "\(part)")
-        }
-        let folds = page.matches(of: /<summary><h2>([^<]*)/).map(\.1)
-        #expect(folds.count <= 7 && Set(folds).count == folds.count)
-    }
-
-    @Test("The nearest limit has the fullest bar, and a row of sizes has one kind of unit")
-    func limitsAndSizes() throws {
-        let cards = try dashboard(Samples.pinned("capacity", as: CapacityResult.self)).cards.map { $0.content.joined() }
-        let widths = cards[2].matches(of: /width:([\d.]+)%/).compactMap { match in Double(match.1) }
-        #expect(widths.count > 1 && widths.first == widths.max())
-        #expect(cards[1].contains(">191Mi<") && !cards[1].contains("200M"))
     }
 
     @Test("A model that differs from the cluster is never green, and its differences come first")

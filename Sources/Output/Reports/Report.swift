@@ -133,6 +133,13 @@ package struct Report: Sendable, Equatable {
             return section
         }
 
+        /// The section, for all outputs but an HTML page whose dashboard has the same information.
+        func onDashboard(if isOnDashboard: Bool = true) -> Section {
+            var section = self
+            section.isOnDashboard = isOnDashboard
+            return section
+        }
+
         func under(_ topic: String) -> Section {
             var section = self
             section.topic = topic

@@ -86,14 +86,18 @@ package struct LoadStudy {
 
     /// The largest multiple of today's reads and writes that meets the expectations. Each run searches over loads with
     /// common random numbers, and the result is the mean of the runs with Student's interval. Nil without load.
-    package func largestFactor() -> Estimate? {
+    ///
+    /// - Parameter observe: gets each load that the first run tries, and its latency at the target's quantile in ns.
+    package func largestFactor(observe: (Double, Double) -> Void = { _, _ in }) -> Estimate? {
         guard let saturatingFactor = setup.saturatingFactor else { return nil }
         let loads = LoadScale(highest: saturatingFactor)
         // Runs differ little, so each search starts from the previous result.
         var lastPassingStep: Int?
         let factors: [Double]? = resultsOfRuns { runNumber in
-            lastPassingStep = loads.last(near: lastPassingStep) {
-                meetsExpectations(outcome(factor: $0, runNumber: runNumber))
+            lastPassingStep = loads.last(near: lastPassingStep) { factor in
+                let outcome = outcome(factor: factor, runNumber: runNumber)
+                if runNumber == 0 { observe(factor, outcome.latency.quantile(expectations.quantile)) }
+                return meetsExpectations(outcome)
             }
             return lastPassingStep.map(loads.between) ?? 0
         }

@@ -11,6 +11,8 @@ package struct CapacityPlan: Sendable {
     package let limits: [LimitForecast]
     /// Latencies today, while one child writes a snapshot, and while all do; nil without load.
     package let answers: [(situation: String, answers: LoadStudy.Answers)]
+    /// The latency at the target's quantile for the multiples of today's requests that were simulated, lowest first.
+    package private(set) var latencyByLoad: [(factor: Double, nanoseconds: Double)] = []
     /// How many pods of this kind fit on the workers; empty without Kubernetes.
     package let fits: [PodFit]
     /// Commits and bytes per second that all servers together send to the storage.
@@ -42,7 +44,9 @@ package struct CapacityPlan: Sendable {
                 setup, expectations: demand.expectations, seed: seed, runCount: runCount,
                 shouldStop: shouldStop)
             guard var result = study.answers() else { continue }
-            if rewriting == 0, let factor = study.largestFactor() {
+            var tried: [(factor: Double, nanoseconds: Double)] = [(1, result.expected.value)]
+            if rewriting == 0, let factor = study.largestFactor(observe: { tried.append(($0, $1)) }) {
+                latencyByLoad = tried.sorted { $0.factor < $1.factor }
                 let uncertainty = model.throughputUncertainty
                 let range = Interval(low: factor.interval.low / uncertainty, high: factor.interval.high * uncertainty)
                 forecasts.append(

@@ -31,6 +31,16 @@ struct CapacityHeadline {
 
     var text: String { answer + rangeText + assumptionsText }
 
+    /// The first words of `text`, from which a page takes its colour.
+    var outcome: CapacitySummary.Outcome {
+        if reachedLimits.contains(where: { $0.limit.kind == .hard }) { return .doesNotFit }
+        if !unknownResources.isEmpty { return .unknown }
+        return reachedLimits.isEmpty ? .fits : .atRisk
+    }
+
+    /// The sentences of `text` that qualify the answer.
+    var caveats: [String] { [rangeText, assumptionsText].filter { !$0.isEmpty }.map { String($0.dropFirst()) } }
+
     /// A sentence, with a leading space, if the latency target is met at one end of its range and missed at the other.
     private var rangeText: String {
         let later = demand.largest(within: months)

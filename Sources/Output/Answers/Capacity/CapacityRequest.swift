@@ -70,6 +70,7 @@ package struct CapacityRequest {
         var result = report.result
         result.breakingPoints = report.eventLimits
         result.notes = report.notes
+        result.summary = report.summary
         result.failingEvents = report.failingEvents
         // A measured workload is today's, so it has not grown since a stated date.
         if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }

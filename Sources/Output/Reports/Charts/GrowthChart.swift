@@ -1,71 +1,70 @@
 import Results
 import Wording
 
-/// The use of the fullest resources over time, as percentages of their limits. It needs no gnuplot.
+/// The use of the fullest resources over time, as percentages of their limits.
 struct GrowthChart {
-    struct Curve {
+    private struct Curve {
         var size: ResourceSize
         var points: [ResourceTrend.Point]
-        var last: ResourceTrend.Point
+
+        func line(_ use: (ResourceTrend.Point) -> Double) -> [Chart.Point] {
+            points.map { Chart.Point($0.months, use($0) / ($0.limit ?? 1)) }
+        }
     }
 
     /// Sorted by the time at which each resource is full.
-    let curves: [Curve]
-    /// The date of the workload, where the time axis begins.
-    private let start: String
+    private let curves: [Curve]
+    private let calendar: PlanCalendar
+    /// The end of the planning period; nil without one.
+    private let plannedMonths: Double?
 
     init(_ result: CapacityResult) {
-        start = result.demand.asOf ?? "today"
-        curves = (result.sizes ?? []).compactMap { size -> Curve? in
+        calendar = PlanCalendar(result)
+        plannedMonths = result.later?.months
+        let sizes: [ResourceSize] = result.sizes ?? []
+        let memoryLimit: Double? = sizes.first { $0.resource == "memory.limit" }?.today
+        let all = sizes.compactMap { size -> Curve? in
             // The same peak memory counts against the request and the limit.
             let isRequest = size.resource == "memory.request"
+            if isRequest, size.today == memoryLimit { return nil }
             var points =
                 result.trends?.first { $0.resource == (isRequest ? "memory.limit" : size.resource) }?.points ?? []
             for index in points.indices where isRequest { points[index].limit = size.today }
             guard let last = points.last, last.months > 0, points.allSatisfy({ ($0.limit ?? 0) > 0 }) else {
                 return nil
             }
-            return Curve(size: size, points: points, last: last)
-        }.sorted { ($0.size.months ?? .infinity) < ($1.size.months ?? .infinity) }
+            return Curve(size: size, points: points)
+        }
+        let sorted = all.sorted { ($0.size.months ?? .infinity) < ($1.size.months ?? .infinity) }
+        curves = Array(sorted.prefix(Chart.Ink.impartial.count))
     }
 
-    /// Empty if nothing grows towards a known limit.
+    /// Whether nothing grows towards a known limit.
+    var isEmpty: Bool { curves.isEmpty }
+
+    /// - Parameter limit: the first limit, whose date is marked.
     func markup(marking limit: CapacityLimit?) -> String {
-        guard let first = curves.first else { return "" }
+        guard let first = curves.first, let span = first.points.last?.months else { return "" }
         let shown = Array(zip(curves, Chart.Ink.impartial))
-        let span = first.last.months
         // The top edge as a multiple of the limit: 40 % above the limit, or above today's highest use.
-        let usesToday = curves.map { $0.points[0].use / ($0.points[0].limit ?? 1) }
-        let top = 1.4 * usesToday.reduce(1, max)
-        /// SVG coordinates in a unit square, whose y axis points down.
-        func path(_ points: [ResourceTrend.Point], _ use: (ResourceTrend.Point) -> Double) -> String {
-            points.map { point in
-                let x = point.months / span
-                let y = 1 - use(point) / (point.limit ?? 1) / top
-                return "\(Digits.fixed(x, 4)),\(Digits.fixed(y, 4))"
-            }.joined(separator: " ")
-        }
-        var parts = [
-            #"<svg viewBox="0 0 1 1" preserveAspectRatio="none" role="img" aria-label="Use over time">"#,
-            "<polygon points=\"\(path(first.points, \.low)) \(path(first.points.reversed(), \.high))\"/>",
-        ]
-        parts += shown.map { curve, ink in "<polyline data-ink=\"\(ink)\" points=\"\(path(curve.points, \.use))\"/>" }
-        parts.append("</svg><span class=\"down\" style=\"bottom:\(Markup.percent(1 / top))\">limit, 100 %</span>")
+        let top: Double = 1.4 * curves.map { $0.line(\.use)[0].y }.reduce(1, max)
+        var chart = LineChart(title: "Use over time", end: Chart.Point(span, top))
+        chart.lines = shown.map { curve, ink in (ink, curve.line(\.use)) }
+        chart.band = first.line(\.low) + first.line(\.high).reversed()
+        chart.horizontalRules = [LineChart.Mark(at: 1, text: "limit, 100 %", tone: .down)]
         // On a taller scale, the line at 50 % would be too close to the limit's.
-        if top < 5 { parts.append("<span class=\"none\" style=\"bottom:\(Markup.percent(0.5 / top))\">50 %</span>") }
-        if let months = limit?.months, months <= span {
-            // A vertical line marks the date of the limit. Its label is on the side that has more space.
-            let side = months > span / 2 ? "right" : "left"
-            let style = "\(side):\(Markup.percent(min(months, span - months) / span));border-\(side):2px solid"
-            parts.append("<b style=\"\(style)\">\(Markup.escaped(SizeSections.when(months, date: limit?.date)))</b>")
+        if top < 4 { chart.horizontalRules.append(LineChart.Mark(at: 0.5, text: "50 %")) }
+        if let months = limit?.months, months > 0 {
+            chart.verticalRules.append(
+                LineChart.Mark(at: months, text: "first limit: \(calendar.label(months))", tone: .down))
         }
-        let legend = shown.map { curve, ink in
-            let name = curve.size.unit == .cores ? "main thread" : curve.size.name
-            let whenFull = curve.size.months.map { ": full \(SizeSections.when($0, date: curve.size.date))" } ?? ""
-            return (ink, name + whenFull)
+        if let plannedMonths {
+            chart.verticalRules.append(
+                LineChart.Mark(at: plannedMonths, text: "plan: \(calendar.label(plannedMonths))"))
         }
-        return Markup.element("div", class: "growth", parts) + BarChart.axis(to: span)
-            + Markup.note("Months from \(start). The band is for 0.5 to 1.5 times the stated growth rate.")
-            + Markup.legend(legend)
+        chart.ticks = calendar.ticks(upTo: span)
+        let legend = shown.map { curve, ink in (ink, curve.size.unit == .cores ? "main thread" : curve.size.name) }
+        return chart.markup + Markup.legend(legend)
+            + Markup.note("Today's cluster. The band is for 0.5 to 1.5 times the stated growth rate.")
     }
 }

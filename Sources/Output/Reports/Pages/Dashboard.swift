@@ -9,6 +9,8 @@ struct Dashboard: Sendable, Equatable {
     var explanation: [String] = []
     var tiles: [Tile] = []
     var cards: [Card] = []
+    /// What to do, in large type directly below the verdict.
+    var lead: String?
     /// The line above the verdict.
     var subject: String?
     /// A warning on which the whole answer depends, such as assumed roles. If it is nil, `Report.notice` is shown.

@@ -44,6 +44,7 @@ struct HTMLArticle {
         let verdict = [
             dashboard.subject.map { Markup.text("p", class: "subject", $0) } ?? "",
             Markup.text("h1", dashboard.verdict.replacing(" %", with: "\u{A0}%")),
+            dashboard.lead.map { Markup.text("p", class: "lead", $0) } ?? "",
             explanation.isEmpty ? "" : Markup.text("p", explanation),
         ]
         return Markup.element("header", class: "verdict \(dashboard.tone.rawValue)", verdict)

@@ -64,6 +64,13 @@ enum Stylesheet {
         @media (max-width:40rem){.masthead b+span{order:1;width:100%}}
         .verdict{background:var(--tone);color:var(--background);border-radius:14px;padding:1.1rem 1.4rem}
         .verdict h1{margin:.2rem 0 .4rem;font-size:clamp(1.3rem,1rem + 1.2vw,1.8rem)}
+        .verdict p.lead{font-size:clamp(1.05rem,.9rem + .6vw,1.3rem);font-weight:600;line-height:1.35}
+        .options{list-style:none;margin:0 0 .6rem;padding:0;display:grid;gap:.75rem;\
+        grid-template-columns:repeat(auto-fit,minmax(min(100%,17rem),1fr))}
+        .options li{background:var(--background);border:1px solid var(--grid);border-radius:10px;padding:.6rem .9rem}
+        .options li:first-child{border:2px solid var(--first)}.options small{color:var(--muted)}
+        .options b{display:block;margin-bottom:.3rem}.options dl{font-size:.9rem}
+        .options li:not(:only-child) dl{display:block}
         .notice{border-left:4px solid var(--tone);padding:.1rem 1rem;margin:1rem 0}
         .tiles,.events,.worker ul{list-style:none;margin:0;padding:0}
         .tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(9rem,1fr));gap:.75rem;margin:1rem 0}
@@ -129,7 +136,7 @@ enum Stylesheet {
     /// not fit wraps out of sight, so that it is never cut.
     ///
     /// A `.track` is one row of a `BarChart`, in which `<i>` is a bar or dot and `<u>` a vertical line. In a track with
-    /// 25 or more marks, the dots are smaller and staggered. `.growth` and `.histogram` style the charts of those
+    /// 25 or more marks, the dots are smaller and staggered. `.plot` and `.histogram` style the charts of those
     /// names.
     private static let charts = """
         .track{display:block;position:relative;height:.8rem;border-radius:4px;background:var(--grid)}
@@ -159,12 +166,16 @@ enum Stylesheet {
         .bars b{text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums}
         @container (max-width:36rem){.bars.long{grid-template-columns:1fr}.long .axis{grid-column:1/3}\
         .bars.long li{grid-template-columns:1fr auto;column-gap:.8rem}.bars.long .track{grid-area:2/1/3/3}}
-        .growth{position:relative;height:14rem;font-size:.8rem}
-        .growth>*{position:absolute}.growth svg{width:100%;height:100%}.growth b{height:100%;padding:0 .4rem}
-        .growth polyline{fill:none;stroke:var(--ink);stroke-width:3;vector-effect:non-scaling-stroke}
-        .growth polyline:nth-of-type(even){stroke-dasharray:8 4}.growth .none{text-align:right}
-        .growth polygon{fill:var(--first);opacity:.13}
-        .growth span{width:100%;color:var(--tone);border-bottom:1px dashed}.growth .down{border-bottom:2px solid}
+        .plot{position:relative;height:13rem;font-size:.8rem}
+        .plot>*{position:absolute}.plot svg{width:100%;height:100%}
+        .plot b{bottom:0;padding:0 .4rem;color:var(--tone);font-weight:600;white-space:nowrap}
+        .plot b.unknown{color:var(--text)}
+        .plot polyline{fill:none;stroke:var(--ink);stroke-width:3;vector-effect:non-scaling-stroke}
+        .plot polyline:nth-of-type(even){stroke-dasharray:8 4}
+        .plot polygon{fill:var(--first);opacity:.13}.plot rect{fill:var(--alert);opacity:.1}
+        .plot span{width:100%;color:var(--tone);border-bottom:1px dashed}.plot span.down{border-bottom:2px solid}
+        .plot i{position:relative;z-index:1;font-style:normal;padding-right:.2rem;\
+        background:color-mix(in srgb,var(--panel) 85%,transparent)}
         @container (min-width:60rem){.bars:has(small){grid-template-columns:fit-content(36%) 1fr auto}}
         .bars small{display:inline-block;font-size:.75rem}
         .histogram{position:relative;display:flex;align-items:end;gap:2px;height:6rem;\

@@ -29,7 +29,7 @@ struct CapacityPage {
         let sizes = SizeSections(result: result)
         let events = BreakingPointSection(result.breakingPoints, failing: result.failingEvents).section(
             withChart: room == .file)
-        let cacheLines = (result.cache?.sentences ?? []).filter { !result.verdict.contains($0) }
+        let cacheLines = (result.cache?.allSentences ?? []).filter { !result.verdict.contains($0) }
         let cache = Report.Section("The cache", cacheLines.isEmpty ? [] : [.list(cacheLines)])
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
         guard room != .narrow else {
@@ -42,8 +42,10 @@ struct CapacityPage {
             return report
         }
         let workersTopic = isOnHosts ? "Hosts" : "Workers"
-        var sections = [cache.prominent()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
-        sections += [notes, unsolved.prominent()] + (room == .file ? [sizes.trends] : [])
+        var sections = [cache.onDashboard()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
+        sections +=
+            [notes, unsolved.prominent()]
+            + (room == .file ? [sizes.trends.onDashboard(if: !GrowthChart(result).isEmpty)] : [])
         sections += sizes.losses.map { $0.under(workersTopic) } + [limitsSection.under("Sizes and limits")]
         sections += [memory.under("Memory"), peakMemory.under("Memory"), workers.under(workersTopic)]
         sections += [files, responseTimes, network].map { $0.under("Disks, response times and network") }

@@ -204,27 +204,15 @@ struct SizeSections {
 }
 
 extension SizeSections {
-    /// Compares the two ways to hold more data: more memory for each server, or more shards.
+    /// The options with their facts, and the arguments that try each.
     var cures: Report.Section {
-        let cures = result.cures ?? []
-        // A cache that only evicts earlier needs no other size, so capacity has no patch for it.
-        let needsMoreMemory = sizes.contains { $0.isShort && ["memory.limit", "maxmemory"].contains($0.resource) }
-        let resizing = needsMoreMemory ? "capacity --in TIME --patch" : "edit sizes, then diff --patch"
-        func row(_ name: String, _ cell: (CapacityCure) -> String) -> [String] { [name] + cures.map(cell) }
-        func fullAgain(_ cure: CapacityCure) -> String {
-            if let date = cure.date { return date }
-            return cure.months.map { "in \(Phrase.months($0))" } ?? "not at this growth"
+        let options: [CapacityCure] = (result.cures ?? []) + [result.order?.smaller].compactMap(\.self)
+        let blocks = options.enumerated().flatMap { index, option -> [Report.Block] in
+            let text = OptionText(option: option, result: result)
+            let facts = text.facts.map { "\($0.name): \($0.value)." }
+            let title: String = "\(index + 1). \(option.order.capitalizedFirst)."
+            return [.paragraph(([title] + facts).joined(separator: " "))] + (text.arguments.map { [.code([$0])] } ?? [])
         }
-        let rows = [
-            row("order", \.order),
-            row("added memory") { Phrase.bytes($0.addedMemory) },
-            row("time") { RolloutResult.time($0.seconds) },
-            row("risk", \.risk),
-            row("safe plan") { $0.id == .moreMemory ? resizing : "more pods, then diff --patch" },
-            row("full again", fullAgain),
-        ]
-        let columns = row("") { $0.id == .moreMemory ? "more memory" : "\($0.shards) shards" }
-        let table = Report.Block.table(columns, rows, left: [0, 1, 2])
-        return Report.Section("Two ways to make room", cures.isEmpty ? [] : [table])
+        return Report.Section("Options", blocks)
     }
 }

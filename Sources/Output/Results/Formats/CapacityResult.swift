@@ -217,6 +217,8 @@ package struct CapacityResult: CommandResult {
     package var replications: Int
     /// The result as text.
     package var verdict: String
+    /// The verdict as values, and the latency under other loads.
+    @OmittedIfNil package var summary: CapacitySummary? = nil
     /// True if today's workload is within all hard limits; nil if that depends on the sizes in `unknown`.
     package var fits: Bool?
     /// The workers' resources whose size the files don't state: `memory`, `cores` or `disk`.

@@ -1,0 +1,48 @@
+import Capacity
+import ModelFile
+import Results
+import Statistics
+import Studies
+import Survival
+import SystemModel
+import Wording
+
+extension CapacityReport {
+    var summary: CapacitySummary {
+        let requests: Double = demand.reads.value + demand.writes.value
+        let latency = plan.latencyByLoad.compactMap { factor, nanoseconds in
+            (nanoseconds / 1e9).finite(decimals: 9).map {
+                CapacitySummary.LatencyPoint(requestsPerSecond: (factor * requests).rounded(decimals: 1), seconds: $0)
+            }
+        }
+        return CapacitySummary(
+            outcome: headline.outcome, start: (demand.asOf ?? loaded.today)?.description,
+            caveats: headline.caveats + failures, latency: latency)
+    }
+
+    /// The events that stop writes today or within the planning period, in words.
+    private var failures: [String] {
+        func clause(_ ids: [String]) -> String {
+            let events = ids.compactMap(FaultKind.init).map { kind in
+                let subject = plan.model.site.isBare && kind == .loseWorker ? "a host" : kind.facts.subject
+                return "\(subject) \(kind.facts.verb)"
+            }
+            let maxEvents: Int = 3
+            return Phrase.list(Array(events.prefix(maxEvents)), "or")
+                + (events.count > maxEvents ? ", and in \(Phrase.count(events.count - maxEvents, "more case"))" : "")
+        }
+        var sentences: [String] = []
+        // If the workload does not fit, it is no news that it does not fit after a failure either.
+        let reached = eventLimits.filter { ($0.factor ?? 1) < 1 || ($0.months ?? .infinity) <= months }
+        if !reached.isEmpty, headline.outcome != .doesNotFit {
+            let when = reached.allSatisfy { ($0.factor ?? 1) < 1 } ? "is" : "becomes"
+            sentences.append("The workload \(when) too large for today's cluster if \(clause(reached.map(\.id))).")
+        }
+        if let failingEvents {
+            sentences.append(
+                "Regardless of its size, the cluster does not recover intact if \(clause(failingEvents)). "
+                    + "That needs a fix, and not more hardware.")
+        }
+        return sentences
+    }
+}

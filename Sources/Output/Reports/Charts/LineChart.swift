@@ -1,0 +1,75 @@
+import Wording
+
+/// Lines on two axes from zero. Its texts are HTML, so it is legible at any width and needs no gnuplot.
+struct LineChart {
+    /// A labelled position on one of the axes.
+    struct Mark {
+        var at: Double
+        var text: String
+        var tone = Tone.unknown
+    }
+
+    /// What the chart shows, for screen readers.
+    var title: String
+    /// The values at the right edge and at the top edge.
+    var end: Chart.Point
+    var lines: [(ink: Chart.Ink, points: [Chart.Point])] = []
+    /// The outline of a faint area.
+    var band: [Chart.Point] = []
+    /// The position from which the plot is shaded as beyond a limit.
+    var exceededFrom: Double?
+    var horizontalRules: [Mark] = []
+    /// Each has a row of its own above the plot, so that their labels never overlap.
+    var verticalRules: [Mark] = []
+    var ticks: [Chart.Tick] = []
+
+    /// Ticks end at this fraction of the axis, which leaves room for the last label.
+    private static let lastTickFraction: Double = 0.85
+    /// The height of a row of labels, in rem.
+    private static let rowHeight: Double = 1.25
+
+    var markup: String {
+        guard end.x > 0, end.y > 0, end.x.isFinite, end.y.isFinite else { return "" }
+        let rules = verticalRules.filter { $0.at <= end.x }
+        let labels = ticks.filter { $0.at < Self.lastTickFraction * end.x }.map { tick in
+            "<span style=\"left:\(Markup.percent(tick.at / end.x))\">\(Markup.escaped(tick.text))</span>"
+        }
+        let parts = [drawing] + horizontalRules.map(horizontal) + vertical(rules)
+        return "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
+            + Markup.element("div", class: "axis", labels)
+    }
+
+    private var drawing: String {
+        // The coordinates are those of a unit square, whose y axis points down.
+        func path(_ points: [Chart.Point]) -> String {
+            points.map { "\(Digits.fixed($0.x / end.x, 4)),\(Digits.fixed(max(-100, 1 - $0.y / end.y), 4))" }
+                .joined(separator: " ")
+        }
+        var shapes: [String] = band.isEmpty ? [] : ["<polygon points=\"\(path(band))\"/>"]
+        if let exceededFrom, exceededFrom < end.x {
+            shapes.append("<rect x=\"\(Digits.fixed(exceededFrom / end.x, 4))\" width=\"1\" height=\"1\"/>")
+        }
+        shapes += lines.map { "<polyline data-ink=\"\($0.ink)\" points=\"\(path($0.points))\"/>" }
+        return #"<svg viewBox="0 0 1 1" preserveAspectRatio="none" role="img" aria-label="\#(Markup.escaped(title))">"#
+            + shapes.joined() + "</svg>"
+    }
+
+    private func horizontal(_ rule: Mark) -> String {
+        "<span class=\"\(rule.tone.rawValue)\" style=\"bottom:\(Markup.percent(rule.at / end.y))\">"
+            + "\(Markup.text("i", rule.text))</span>"
+    }
+
+    /// A label is on the side of its rule that has more room. The outermost rules are the tallest, so that their labels
+    /// pass above the others.
+    private func vertical(_ rules: [Mark]) -> [String] {
+        func margin(_ rule: Mark) -> Double { min(rule.at, end.x - rule.at) / end.x }
+        return rules.sorted { margin($0) > margin($1) }.enumerated().map { row, rule in
+            let side = rule.at > end.x / 2 ? "right" : "left"
+            let style = "\(side):\(Markup.percent(margin(rule)));top:-\(Self.height(ofRows: row + 1))"
+            return "<b class=\"\(rule.tone.rawValue)\" style=\"\(style);border-\(side):2px solid\">"
+                + "\(Markup.escaped(rule.text))</b>"
+        }
+    }
+
+    private static func height(ofRows count: Int) -> String { "\(Digits.shortest(Double(count) * rowHeight, 2))rem" }
+}

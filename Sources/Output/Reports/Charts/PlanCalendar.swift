@@ -1,0 +1,66 @@
+import Results
+import SystemModel
+import Wording
+
+/// Turns the months of a sizing into calendar dates. Without a first day, as in older results, they stay months.
+struct PlanCalendar {
+    private let start: CivilDate?
+
+    private static let monthNames: [String] = [
+        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
+        "December",
+    ]
+    private static let daysPerMonth: Double = 30.436_875
+    /// No forecast goes further.
+    private static let maxMonths: Double = 1200
+
+    init(_ result: CapacityResult) { start = (result.summary?.start ?? result.demand.asOf).flatMap(CivilDate.init) }
+
+    /// `June 2027`, or `14 January 2027` within two months; nil without a first day.
+    func date(_ months: Double, isShort: Bool = false) -> String? {
+        guard let start, (0...Self.maxMonths).contains(months) else { return nil }
+        return Self.text(start.adding(months: months), withDay: months < 2, isShort: isShort)
+    }
+
+    /// `now`, `in June 2027`, `on 14 January 2027` or `in 5.5 months`.
+    func when(_ months: Double) -> String {
+        guard months > 0 else { return "now" }
+        return date(months).map { "\(months < 2 ? "on" : "in") \($0)" } ?? "in \(Phrase.months(months))"
+    }
+
+    /// `until June 2027`, or `for 5.5 months`.
+    func until(_ months: Double) -> String { date(months).map { "until \($0)" } ?? "for \(Phrase.months(months))" }
+
+    /// A short label: `Now`, `Jun 2027` or `5.5 months`.
+    func label(_ months: Double) -> String {
+        months > 0 ? date(months, isShort: true) ?? Phrase.months(months) : "Now"
+    }
+
+    /// At most five ticks of a time axis, each on the first day of a month.
+    func ticks(upTo span: Double) -> [Chart.Tick] {
+        let step: Int = [1, 2, 3, 6, 12, 24, 60, 120].first { span / Double($0) <= 4.7 } ?? 240
+        guard let start, let first = CivilDate("\(start.description.dropLast(2))01") else {
+            return stride(from: 0, to: min(span, Self.maxMonths), by: Double(step)).map {
+                Chart.Tick($0, $0 == 0 ? "today" : Phrase.months($0))
+            }
+        }
+        return (0...Int(min(span, Self.maxMonths)) + 1).compactMap { offset in
+            let date: CivilDate = first.adding(months: Double(offset))
+            let (year, month, _) = Self.parts(of: date)
+            guard date >= start, (12 * year + month - 1) % step == 0 else { return nil }
+            let months = Double(date.days - start.days) / Self.daysPerMonth
+            return Chart.Tick(months, Self.text(date, withDay: false, isShort: true))
+        }
+    }
+
+    private static func parts(of date: CivilDate) -> (year: Int, month: Int, day: Int) {
+        let numbers: [Int] = date.description.split(separator: "-").map { Int($0) ?? 1 }
+        return (numbers[0], numbers[1], numbers[2])
+    }
+
+    private static func text(_ date: CivilDate, withDay: Bool, isShort: Bool) -> String {
+        let (year, month, day) = parts(of: date)
+        let name: String = monthNames[min(max(month, 1), 12) - 1]
+        return "\(withDay ? "\(day) " : "")\(isShort ? String(name.prefix(3)) : name) \(year)"
+    }
+}

@@ -1,0 +1,150 @@
+import Results
+import SystemModel
+import Wording
+
+/// The cards below the verdict of `capacity`. A card is empty if the result has no data for it.
+struct CapacityCards {
+    let result: CapacityResult
+
+    private static let maxLimits: Int = 5
+    private static let maxShards: Int = 6
+    private static let mebibyte: Double = 1_048_576
+
+    private var calendar: PlanCalendar { PlanCalendar(result) }
+    private var plannedMonths: Double { result.later?.months ?? 0 }
+
+    // MARK: The order
+
+    /// The cures of earlier releases were not checked against every limit, so they stay among the details.
+    var options: Card {
+        guard let order = result.order else { return Card("", []) }
+        var named: [(label: String, option: CapacityCure)] = (result.cures ?? []).enumerated().map { index, option in
+            (index == 0 ? "Recommended" : "Alternative", option)
+        }
+        if let smaller = order.smaller { named.append(("Would be enough", smaller)) }
+        guard !named.isEmpty else { return Card("The basis of this answer", order.details.map(Markup.note)) }
+        let items = named.map { label, option in
+            let facts = OptionText(option: option, result: result).facts.map { name, value in
+                Markup.element("div", [Markup.text("dt", name), Markup.text("dd", value)])
+            }
+            let title = [Markup.text("small", label), Markup.text("b", option.order.capitalizedFirst)]
+            return Markup.element("li", title + [Markup.element("dl", facts)])
+        }
+        return Card(
+            order.smaller == nil ? "The order" : "A smaller cluster",
+            [Markup.element("ul", class: "options", items), Markup.note(order.details.joined(separator: " "))])
+    }
+
+    /// The sizes that are too small.
+    var sizes: Card {
+        let rows = SizeSections(result: result).sizes.filter(\.isShort).map { size in
+            [size.name, Self.text(size.today ?? 0, size.unit), Self.text(size.needed, size.unit), size.reason]
+        }
+        let table = Report.Table(header: ["", "today", "needed", "reason"], rows: rows, left: [0, 3])
+        return Card("Sizes to raise", [Markup.table(table)])
+    }
+
+    /// Bytes are in binary units even if the manifest says `200M`, so that the figures of a row can be compared.
+    private static func text(_ value: Double, _ unit: ResourceSize.Unit) -> String {
+        let needsRounding = unit == .bytes && value.truncatingRemainder(dividingBy: mebibyte) != 0
+        return needsRounding ? KubernetesUnits.approximate(value) : KubernetesUnits.text(value, unit)
+    }
+
+    // MARK: Limits
+
+    func growth(marking limit: CapacityLimit?) -> Card {
+        Card("Growth against the limits", width: .half, [GrowthChart(result).markup(marking: limit)])
+    }
+
+    var nearestLimits: Card {
+        // Limits that the same workload reaches, such as a request and an equal limit, get one row.
+        var distinct: [CapacityLimit] = []
+        for limit in result.limitsByDate {
+            let isRepeated = distinct.contains { $0.factor == limit.factor && $0.use?.value == limit.use?.value }
+            if !isRepeated { distinct.append(limit) }
+        }
+        let rows = distinct.prefix(Self.maxLimits).map { limit in
+            let factor: Double = limit.factor ?? .infinity
+            let used: Double = limit.exceeded ? 1 : 1 / max(1, factor)
+            let isEviction: Bool = limit.kind == .eviction
+            let when: String = limit.months.map(calendar.when) ?? "at \(Phrase.factor(factor)) times this workload"
+            return BarChart.Row(
+                label: limit.subject.capitalizedFirst,
+                value: limit.exceeded ? (isEviction ? "full" : "exceeded") : Phrase.use(used), tone: tone(of: limit),
+                marks: [.bar(used)],
+                detail: limit.exceeded && !isEviction ? "" : "\(isEviction ? "evicts" : "reached") \(when)")
+        }
+        let note = "A full bar is the workload that reaches the limit."
+        return Card("The nearest limits", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
+    }
+
+    /// A limit that is reached within the planning period is coloured by its kind.
+    private func tone(of limit: CapacityLimit) -> Tone {
+        guard limit.monthsLeft <= plannedMonths else { return .neutral }
+        return switch limit.kind {
+        case .hard: .down
+        case .agreed: .warn
+        case .eviction: .neutral
+        }
+    }
+
+    var latency: Card { Card("Latency against traffic", width: .half, [LatencyChart(result: result).markup]) }
+
+    // MARK: Shards
+
+    var shards: Card {
+        let byShard = Dictionary(grouping: result.servers, by: \.shard).sorted { $0.key < $1.key }.map(\.value)
+        guard byShard.count > 1 else { return Card("", []) }
+        let memory = shares(byShard) { servers in servers.first { $0.role == .master }?.memory.used ?? 0 }
+        // A replica repeats its master's writes.
+        let requests = shares(byShard) { servers in
+            servers.reduce(0) { $0 + $1.readsPerSecond + ($1.role == .master ? $1.writesPerSecond : 0) }
+        }
+        let parts = [("Memory", memory), ("Requests", requests)].filter { !$1.isEmpty }.flatMap { name, chart in
+            [Markup.text("h3", name), chart]
+        }
+        let omitted: String = byShard.count > Self.maxShards ? " These are the largest of \(byShard.count) shards." : ""
+        let note = Markup.note("Shards are named after their masters. The line marks an even share.\(omitted)")
+        return Card("Each shard's share", width: .half, parts + [note])
+    }
+
+    /// Empty if all amounts are 0.
+    private func shares(_ shards: [[ServerUsage]], amount: ([ServerUsage]) -> Double) -> String {
+        let total: Double = shards.map(amount).reduce(0, +)
+        guard total > 0 else { return "" }
+        let shown = shards.count > Self.maxShards ? shards.sorted { amount($0) > amount($1) } : shards
+        let rows = shown.prefix(Self.maxShards).map { servers in
+            let share: Double = amount(servers) / total
+            return BarChart.Row(
+                label: (servers.first { $0.role == .master } ?? servers[0]).name, value: Phrase.use(share),
+                marks: [.bar(share), .rule(1 / Double(shards.count))])
+        }
+        let largest: Double = (shards.map(amount).max() ?? total) / total
+        return BarChart(rows: rows, end: min(1, max(1.1 * largest, 2 / Double(shards.count)))).markup
+    }
+
+    // MARK: A cache
+
+    var cache: Card {
+        guard let cache = result.cache else { return Card("", []) }
+        let rows = (cache.hitRate?.sizes ?? []).map { size in
+            let name: String =
+                [0.5: "Half the memory", 1: "Today", 2: "Twice the memory"][size.factor]
+                ?? "\(Phrase.factor(size.factor))x"
+            let misses: String = size.missesPerSecond.map { ", \(Phrase.amount($0.rounded())) misses a second" } ?? ""
+            let bounds: String = "\(Digits.fixed(size.low * 100, 0)) to \(Phrase.use(size.high))"
+            return BarChart.Row(
+                label: name, value: size.hitRate.map { "\(Digits.fixed($0 * 100, 1)) %" } ?? bounds,
+                marks: [.range(from: size.low, to: size.high), .bar(size.hitRate ?? size.low)]
+                    + [cache.hitRate.map { BarChart.Mark.rule($0.ceiling) }].compactMap(\.self),
+                detail: "\(KubernetesUnits.approximate(size.maxmemory)) a server\(misses)")
+        }
+        let chart = BarChart(rows: rows, note: "The line marks the hit rate that no memory exceeds.", end: 1)
+        return Card(
+            rows.isEmpty ? "The cache" : "The cache's hit rate", [chart.markup, Markup.list(cache.allSentences)])
+    }
+}
+
+extension CacheSummary {
+    var allSentences: [String] { sentences + (hitRate?.sentences ?? []).filter { !sentences.contains($0) } }
+}
