@@ -6,6 +6,7 @@ import Patching
 import RedisCluster
 import SavedText
 package import SystemModel
+import Wording
 
 /// The edits of the input files that a list of settings, such as `workers=4 memory=8Gi`, adds up to.
 ///
@@ -51,6 +52,7 @@ package struct InputDraft: Sendable {
         // A key is more specific than a word, so it comes later and wins.
         for setting in settings {
             guard case .key(let key) = setting.name else { continue }
+            try checkImbalance(setting)
             if key.hasPrefix("environment.disk.") || key.hasPrefix("environment.nfs.") { forgetMeasuredFsyncTime() }
             overrides.removeAll { $0.hasPrefix("\(key)=") }
             if setting.directive == nil { overrides.append(setting.text) } else { setDirective(key, to: setting.value) }
@@ -89,6 +91,35 @@ package struct InputDraft: Sendable {
     /// Whether the edited cluster has other objects or workers than the real one.
     package var changesObjects: Bool {
         !workloads.isEmpty || !objects.added.isEmpty || !objects.removed.isEmpty || !layout.isEmpty
+    }
+
+    /// Whether the pods must be replaced to get there.
+    package var replacesPods: Bool {
+        let editsPods = workloads.edits.contains { edit in
+            switch edit {
+            case .object: false
+            case .only(_, .workload): names.contains("storage")
+            default: true
+            }
+        }
+        return editsPods || overrides.contains { $0.hasPrefix("engine=") }
+    }
+
+    /// One shard can't have more than all shards together.
+    private func checkImbalance(_ setting: Setting) throws(SettingError) {
+        let shards = shards ?? today.model.shape.masters
+        let key = setting.name.text
+        guard ["demand.hottestLoad", "demand.hottestShard"].contains(key), let factor = Double(setting.value),
+            factor > Double(shards)
+        else { return }
+        let isLoad = key == "demand.hottestLoad"
+        let advice = isLoad ? "; a fraction of the requests needs a percent sign" : ""
+        let correction = isLoad ? "hot-key=\(factor <= 100 ? setting.value : "30")%" : "hot-shard=\(shards)"
+        var error = SettingError(
+            "a number is the busiest shard over the average, which is at most \(shards) with "
+                + "\(Phrase.count(shards, "shard"))\(advice)", correction: [correction])
+        error.word = key
+        throw error
     }
 
     mutating func setDirective(_ name: String, to value: String) {

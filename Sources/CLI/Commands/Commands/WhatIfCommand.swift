@@ -31,12 +31,8 @@ struct WhatIfCommand: ParsableCommand {
             \(wordList)
 
             LOAD
-              peak=4x                  the requests at the peak, for sizes and gates
-              traffic=5x for=4h        such a peak, with the keys that it adds
-              hot-key=30%              the requests that go to one key
-              connections=2000         client connections to each server
-              ttl=15m                  the lifetime of keys
-              growth=10%/month         the growth of keys and requests
+            \(ShortKey.all.map { line("\($0.name)=\($0.example)", $0.label) }.joined(separator: "\n"))
+            \(line("traffic=5x for=4h", "a peak, with the keys that it adds"))
 
             Any directive of redis.conf and any key of --set is a change too. An amount can be relative \
             (10x, +1, +50%). Several values give one column each. Options of --set apply to both sides.
@@ -48,7 +44,8 @@ struct WhatIfCommand: ParsableCommand {
             \(list(AskedEvent.usual + ["or any of rehearse scenarios"]))
 
             An event narrows the answer, and takes for=10min, node=NAME, zone=NAME, pod=NAME or count=2. The word then \
-            chains events, and after=20s gives the time between their starts.
+            chains events, and after=20s gives the time between their starts. slow-command=8s blocks a \
+            master for that long.
             """)
 
     @OptionGroup var options: StudyArguments<GateFormats>
@@ -81,10 +78,12 @@ struct WhatIfCommand: ParsableCommand {
     private static var wordList: String {
         Word.all.map { word in
             let choices = (1...4).contains(word.choices.count) ? ": \(word.choices.joined(separator: ", "))" : ""
-            let example = "\(word.name)=\(word.example)"
-            let padding = String(repeating: " ", count: max(0, 25 - example.count))
-            return "  " + example + padding + word.label + choices
+            return line("\(word.name)=\(word.example)", word.label + choices)
         }.joined(separator: "\n")
+    }
+
+    private static func line(_ example: String, _ label: String) -> String {
+        "  " + example + String(repeating: " ", count: max(0, 25 - example.count)) + label
     }
 
     private static func list(_ names: [String]) -> String {
@@ -137,7 +136,8 @@ struct WhatIfCommand: ParsableCommand {
             // If the suggestion drops some words, it drops the options too: --fail-on or --patch would otherwise
             // act on only a part of what the user asked for.
             if corrected.count < words.count { survey.arguments = [] }
-            Console.error("Try: \(survey.command(corrected))")
+            // Without any of the words, the command would answer another question.
+            Console.error("Try: \(corrected.isEmpty ? "rehearse help what-if" : survey.command(corrected))")
             throw ExitCode.validationFailure
         } catch is Interrupted {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")

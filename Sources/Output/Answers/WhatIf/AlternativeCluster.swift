@@ -146,8 +146,11 @@ struct AlternativeCluster {
         guard loaded.isTooLargeToSimulate || (isNewlyOverloaded && question.chains.isEmpty) else { return }
         description.obstacle =
             overload?.clause ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
-        description.next = CommandText.followUp("capacity", input.arguments, input.overrides)
+        description.next = capacityCommand
     }
+
+    /// The command that finds the sizes which this cluster needs.
+    var capacityCommand: String { CommandText.followUp("capacity", input.arguments, input.overrides) }
 
     /// Whether this alternative changes today's masters or their replicas, while today's roles are unsafe and could be
     /// made safe.

@@ -201,6 +201,13 @@ struct ChainReader {
     ) throws(QuestionError) -> String {
         guard let defaultValue = template.parameters.first(where: { $0.name == parameter.name })?.value else {
             let names = template.parameters.map(\.name) + extras
+            if parameter.name == "for", question.chains.joined().allSatisfy({ $0.position >= event.position }),
+                let peak = question.peak(before: parameter.position)
+            {
+                throw question.error(
+                    at: parameter.position, "\(event.name) has no duration; that of a peak comes before the event",
+                    movingAheadWith: peak.position)
+            }
             if parameter.name == "for", extras.contains("pod") {
                 let freeze = event.derived?.hitsReplicas == true ? "freeze-replica" : "freeze-master"
                 throw question.error(

@@ -17,6 +17,7 @@ struct LoadFigures {
 
     /// Nil if the input shows no traffic.
     private let requests: RequestForecast?
+    private let isSizeKnown: Bool
     /// The median round trip between two workers, s.
     private let roundTrip: Double
     private let target: Demand.Expectations
@@ -25,7 +26,9 @@ struct LoadFigures {
 
     init(_ side: WhatIfSide.Results) {
         let model = side.report.loaded.model
-        let capacity = model.workload?.isSizeKnown == true ? CapacityModel(model) : nil
+        let traffic = model.workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
+        let capacity = traffic > 0 ? CapacityModel(model) : nil
+        isSizeKnown = model.workload?.isSizeKnown == true
         requests = capacity.flatMap { RequestForecast($0, seed: side.report.study.assessment.effort.seed) }
         roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
         target = model.workload?.demand.expectations ?? Demand.Expectations()
@@ -34,20 +37,41 @@ struct LoadFigures {
 
     /// The regression if the user's own latency target is met here, but not in the alternative.
     func missedTarget(in other: LoadFigures) -> DiffResult.Change? {
-        guard other.target.isStated, let before = requests, let after = other.requests, before.meetsTarget,
-            !after.meetsTarget
-        else { return nil }
+        guard other.target.isStated, requests?.meetsTarget != false, other.requests?.meetsTarget == false else {
+            return nil
+        }
         return DiffResult.Change(
             id: Self.latencyID, words: "latency target (\(other.target.quantileName))", verdict: .worse,
             before: "met", after: "missed")
     }
 
     func figures(with other: LoadFigures) -> [DiffResult.Figure] {
-        requestFigures(with: other) + [evictionFigure(with: other)].compactMap(\.self)
+        // The order is that of importance: clients notice the latency and evicted keys, but not the other two.
+        let requests = requestFigures(with: other)
+        return requests.prefix(1) + [evictionFigure(with: other)].compactMap(\.self) + requests.dropFirst()
+    }
+
+    /// A sentence on where the latency target applies, or on why there is no latency.
+    ///
+    /// - Parameters:
+    ///   - figures: the result of `figures(with:)`.
+    ///   - baseline: the name of this side.
+    func note(on figures: [DiffResult.Figure], of other: LoadFigures, isAsked: Bool, baseline: String) -> String? {
+        guard other.requests != nil else {
+            return isAsked ? "The input shows no traffic, so there is no latency: add --set traffic=10k/s." : nil
+        }
+        let isShown = figures.contains { [Self.latencyID, "highestTraffic"].contains($0.id) && $0.differs }
+        let isMissedAlready = requests?.meetsTarget == false
+        guard isShown || (isAsked && isMissedAlready) else { return nil }
+        let goal = "\(other.target.quantileName) of \(Phrase.duration(other.target.latency * 1e9))"
+        var note = "The \(other.target.isStated ? "" : "default ")latency target, \(goal), is at the server's socket"
+        note += isMissedAlready ? ", and is already missed \(baseline)." : ", without the network."
+        return note + (other.isSizeKnown ? "" : " The dataset is assumed to be empty.")
     }
 
     private func requestFigures(with other: LoadFigures) -> [Figure] {
-        guard let before = requests, let after = other.requests else { return [] }
+        guard let after = other.requests else { return [] }
+        guard let before = requests else { return figuresOfFirstTraffic(after, in: other) }
         func differ(_ one: Double, _ other: Double, by ratio: Double, andAtLeast minimum: Double) -> Bool {
             max(one, other) > ratio * min(one, other) && abs(one - other) >= minimum
         }
@@ -61,16 +85,36 @@ struct LoadFigures {
         let latencyAfter = after.latency + other.roundTrip
         let isMissed = missedTarget(in: other) != nil
         let latency = Self.figure(
-            Self.latencyID, "\(other.target.quantileName) latency with the network",
+            Self.latencyID, other.latencyWords,
             from: Self.cell(ofLatency: latencyBefore), to: Self.cell(ofLatency: latencyAfter),
-            differs: isMissed || differ(latencyBefore, latencyAfter, by: 1.25, andAtLeast: 0.0002),
+            differs: isMissed || before.meetsTarget != after.meetsTarget
+                || differ(latencyBefore, latencyAfter, by: 1.25, andAtLeast: 0.0002),
             isWorse: isMissed || latencyAfter > latencyBefore)
         let traffic = Self.figure(
-            "highestTraffic", "traffic that meets \(Phrase.duration(other.target.latency * 1e9))",
+            "highestTraffic", other.trafficWords,
             from: Self.cell(ofTraffic: before.highestTraffic), to: Self.cell(ofTraffic: after.highestTraffic),
             differs: differ(before.highestTraffic, after.highestTraffic, by: 1.2, andAtLeast: 1),
             isWorse: after.highestTraffic < before.highestTraffic)
         return [latency, thread, traffic]
+    }
+
+    private var latencyWords: String { "\(target.quantileName) latency with the network" }
+    private var trafficWords: String { "traffic that meets \(Phrase.duration(target.latency * 1e9))" }
+
+    /// The rows if only the alternative has traffic. They have no direction, unless a stated target is missed.
+    private func figuresOfFirstTraffic(_ after: RequestForecast, in other: LoadFigures) -> [Figure] {
+        let cells = [
+            (Self.latencyID, other.latencyWords, Self.cell(ofLatency: after.latency + other.roundTrip)),
+            (
+                "busiestThread", "load of the busiest thread",
+                Figure.Cell(text: Phrase.use(after.threadLoad), value: after.threadLoad.finite(decimals: 4))
+            ), ("highestTraffic", other.trafficWords, Self.cell(ofTraffic: after.highestTraffic)),
+        ]
+        return cells.map { id, words, cell in
+            Figure(
+                id: id, kind: .load, words: words, before: .init(text: "unknown"), after: cell, differs: true,
+                verdict: id == Self.latencyID && !after.meetsTarget ? .worse : nil)
+        }
     }
 
     private static func cell(ofLatency seconds: Double) -> Figure.Cell {

@@ -26,7 +26,13 @@ struct TradeOffs {
     private let loadToday = Once<LoadFigures>()
     private let survivorsToday = Once<SurvivorFigures>()
 
-    init(today: WhatIfSide.Results) { self.today = today }
+    /// The event whose lost writes all alternatives show, so that their figures can share a row.
+    private var eventWithLostWrites: String?
+
+    init(today: WhatIfSide.Results, alternatives: [WhatIfSide.Results]) {
+        self.today = today
+        eventWithLostWrites = eventWhoseLostWritesChangeMost(in: alternatives)
+    }
 
     var load: LoadFigures { loadToday.value { LoadFigures(today) } }
 
@@ -39,7 +45,8 @@ struct TradeOffs {
             return figure
         }
         let figures: [Figure?] = [
-            try falseFailovers(with: other), shardsDown(with: other), lostWrites(with: other),
+            try falseFailovers(with: other), shardsDown(with: other),
+            eventWithLostWrites.flatMap { lostWrites(in: $0, with: other) },
             countFigure("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
             countFigure("workers", .resource, "workers to run", \.workerCount),
             countFigure("servers", .resource, "servers to run", \.shape.nodes),
@@ -97,21 +104,24 @@ struct TradeOffs {
             differs: Self.differ(before, after, by: TimeoutTradeoff.negligible))
     }
 
-    /// The mean number of lost writes, for the event in which it changes most; nil without a write load. Events that a
-    /// cluster does not always recover from are skipped, because lost writes are counted after recovery.
-    private func lostWrites(with other: WhatIfSide.Results) -> Figure? {
+    /// The mean number of lost writes; nil without a write load. An event that a cluster does not always recover from
+    /// has none, because lost writes are counted after recovery.
+    private func lostWrites(in event: String, with other: WhatIfSide.Results) -> Figure? {
         guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return nil }
-        let figures = today.events.keys.sorted().compactMap { id -> Figure? in
-            func mean(_ side: WhatIfSide.Results) -> Estimate? {
-                guard let runs = side.events[id]?.result.runs.map(\.outcome), !runs.contains(where: \.unservedAtHorizon)
-                else { return nil }
-                return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
-            }
-            guard let before = mean(today), let after = mean(other) else { return nil }
-            return Self.figure(
-                "writesLost", today.events.count == 1 ? "lost writes" : "lost writes in \(id)",
-                from: before.value.rounded(), to: after.value.rounded(),
-                differs: Self.differ(before, after, by: 1))
+        func mean(_ side: WhatIfSide.Results) -> Estimate? {
+            guard let runs = side.events[event]?.result.runs.map(\.outcome), !runs.contains(where: \.unservedAtHorizon)
+            else { return nil }
+            return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
+        }
+        guard let before = mean(today), let after = mean(other) else { return nil }
+        return Self.figure(
+            "writesLost", today.events.count == 1 ? "lost writes" : "lost writes in \(event)",
+            from: before.value.rounded(), to: after.value.rounded(), differs: Self.differ(before, after, by: 1))
+    }
+
+    private func eventWhoseLostWritesChangeMost(in alternatives: [WhatIfSide.Results]) -> String? {
+        let figures = today.events.keys.sorted().flatMap { event in
+            alternatives.compactMap { lostWrites(in: event, with: $0) }.map { (event: event, figure: $0) }
         }
         // A regression counts most, then the size of the change, and then the number itself.
         func rank(_ figure: Figure) -> (regression: Int, change: Double, after: Double) {
@@ -120,7 +130,7 @@ struct TradeOffs {
             let change = figure.differs ? abs(after - before) : 0
             return (figure.verdict == .worse ? 1 : 0, change, after)
         }
-        return figures.max { rank($0) < rank($1) }
+        return figures.max { rank($0.figure) < rank($1.figure) }?.event
     }
 
     /// The number of shards that are down at once, which distinguishes a partial outage from a total one. It comes from
@@ -132,7 +142,7 @@ struct TradeOffs {
         let differs = before != after && old.conf.requireFullCoverage != new.conf.requireFullCoverage
         guard differs || before == after else { return nil }
         var figure = Self.figure(
-            "shardsDown", "shards down at the peak", from: Double(before), to: Double(after), differs: differs)
+            "shardsDown", "shards down at once", from: Double(before), to: Double(after), differs: differs)
         figure.before.text += " of \(old.shape.masters)"
         figure.after.text += " of \(new.shape.masters)"
         return before + after > 0 ? figure : nil

@@ -11,15 +11,20 @@ struct WhatIfHeadline {
     private var headlineOfToday: String = ""
     /// Set if the workload fits today, but not in the alternative.
     private var overload: String?
+    /// Set if only the alternative exceeds a limit, even one that is not enforced.
+    private var exceededLimit: String?
     /// The alternative's gain may come from roles that need no change of the cluster.
     var hasSaferRoles: Bool = false
 
     /// For an alternative that was not simulated.
     init() {}
 
-    init(today: OverviewReport, alternative: OverviewReport) {
-        headlineOfToday = today.overview.headline
-        if today.study.assessment.overload == nil { overload = alternative.study.assessment.overload?.verdict }
+    init(today: WhatIfSide.Results, alternative: WhatIfSide.Results) {
+        headlineOfToday = today.report.overview.headline
+        if today.report.study.assessment.overload == nil {
+            overload = alternative.report.study.assessment.overload?.verdict
+        }
+        exceededLimit = Consequences(today: today, alternative: alternative).exceededLimit
     }
 
     func text(of cluster: DiffResult.Cluster) -> String {
@@ -34,10 +39,8 @@ struct WhatIfHeadline {
         if let overload { return "with \(alternative.label), \(overload)" }
         let change = alternative.label + (hasSaferRoles ? " and safer roles (which you can have today too)" : "")
         if alternative.events.count == 1, let event = events.first {
-            var today = event.before.text == event.after.text ? ", as today" : ", much as today"
-            if event.differs { today = " (today: \(event.before.text))" }
             let costs = clauses(.worse, in: cluster, includesEvents: false)
-            let effect = "with \(change), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
+            let effect = "with \(change), \(Self.clause(aboutEvent: event, baseline: alternative.baseline))"
             if costs.isEmpty { return effect }
             let conjunction = event.verdict == .worse ? "and" : "but"
             return "\(effect), \(conjunction) \(Phrase.list(costs))"
@@ -49,58 +52,77 @@ struct WhatIfHeadline {
     private func balance(of cluster: DiffResult.Cluster) -> String {
         let gains = Phrase.list(clauses(.better, in: cluster, includesEvents: true))
         let costs = Phrase.list(clauses(.worse, in: cluster, includesEvents: true))
+        let figures = cluster.figures ?? []
         let isInDoubt = cluster.unknown?.isEmpty == false || cluster.alternative?.missing.isEmpty == false
         let doubt = isInDoubt ? " as far as is known" : ""
+        let changesEvents = figures.contains { $0.kind == .event && $0.verdict != nil }
         switch (gains.isEmpty, costs.isEmpty) {
         case (true, true):
-            let limit = cluster.figures?.first { $0.id == Figure.firstLimitID && $0.differs }
-            return "no event gets better or worse\(doubt)"
+            let limit = figures.first { $0.id == Figure.firstLimitID && $0.differs }
+            let load = figures.first { $0.kind == .load && $0.differs }
+            return (load.map { "the \($0.words) is \($0.after.text), and " } ?? "")
+                + "no event gets better or worse\(doubt)"
                 + (limit.map { ", and the first limit is the \($0.after.text)" } ?? "")
         case (false, true): return "\(gains), and no event gets worse\(doubt)"
-        case (true, false): return "\(costs), and no event gets better"
+        case (true, false): return "\(costs), and no event \(changesEvents ? "gets better" : "changes\(doubt)")"
         case (false, false): return "\(gains), but \(costs)"
         }
     }
 
-    private static func clause(aboutLoad figure: Figure) -> String {
-        let subject = figure.id == LoadFigures.evictionID ? figure.words : "the \(figure.words) is"
-        return "\(subject) \(figure.after.text) (today: \(figure.before.text))"
+    private static func clause(aboutEvent event: Figure, baseline: String) -> String {
+        let effect = "\(event.id) \(event.after.effect ?? event.after.text)"
+        if event.differs { return "\(effect) (\(baseline): \(event.before.text))" }
+        if event.before.effect == event.after.effect { return "\(effect), as \(baseline)" }
+        return "\(effect) (\(baseline) it \(event.before.effect ?? event.before.text))"
     }
 
     /// The two most important changes in one direction.
     private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, includesEvents: Bool)
         -> [String]
     {
+        let baseline = cluster.alternative?.baseline ?? "today"
         let figures = (cluster.figures ?? []).filter { $0.verdict == direction }
-        let events = figures.filter { $0.kind == .event }
         let verb = direction == .worse ? "rise" : "fall"
-        var clauses: [String] = []
-        if includesEvents {
-            switch events.count {
-            case 0: break
-            case 1: clauses.append("\(events[0].id) gets \(direction.rawValue)")
-            case 2: clauses.append("\(events[0].id) and \(events[1].id) get \(direction.rawValue)")
-            default: clauses.append("\(events.count) events get \(direction.rawValue)")
-            }
+        // Of the rows about load, the headline has the first.
+        let load = figures.filter { $0.kind == .load }.prefix(1).map { figure in
+            let subject = figure.id == LoadFigures.evictionID ? figure.words : "the \(figure.words) is"
+            return "\(subject) \(figure.after.text) (\(baseline): \(figure.before.text))"
         }
-        if direction == .worse, let others = cluster.alternative?.otherRegressions.count, others > 0 {
-            clauses.append("\(Phrase.count(others, "other event")) \(others == 1 ? "gets" : "get") worse")
+        var events = includesEvents ? Self.clauses(aboutEvents: figures.filter { $0.kind == .event }, in: cluster) : []
+        if direction == .worse, let others = cluster.alternative?.otherRegressions, !others.isEmpty {
+            let subject = Phrase.count(others.count, "other event")
+            let ending = others.count == 1 ? "s" : ""
+            let isUndecided = others.allSatisfy { $0.becomesUndecided == true }
+            events.append(isUndecided ? "\(subject) become\(ending) undecided" : "\(subject) get\(ending) worse")
         }
-        // Of the rows about load, the headline has the first. It leads if no event changes in this direction.
-        for figure in figures.filter({ $0.kind == .load }).prefix(1) + figures.filter({ $0.kind != .load }) {
+        var clauses = cluster.figures?.first?.kind == .load ? load + events : events + load
+        if direction == .worse, let exceededLimit { clauses.insert(exceededLimit, at: 0) }
+        for figure in figures {
             let range = "from \(figure.before.text) to \(figure.after.text)"
             switch figure.kind {
-            case .event: continue
-            case .load: clauses.append(Self.clause(aboutLoad: figure))
+            case .event, .load, .resource: continue
             case .year: clauses.append("\(figure.words) \(verb)s \(range)")
+            case .limit where direction == .worse && exceededLimit != nil: continue
             case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
+            case .tradeOff where figure.after.text == "1": clauses.append("the \(figure.words) \(verb) \(range)")
             case .tradeOff:
-                clauses.append("there are \(figure.after.text) \(figure.words) (today: \(figure.before.text))")
-            case .resource: continue
+                clauses.append("there are \(figure.after.text) \(figure.words) (\(baseline): \(figure.before.text))")
             }
         }
         let findings = (cluster.newFindings ?? []).count { $0.severity != .note }
         if direction == .worse, findings > 0 { clauses.append("it causes \(Phrase.count(findings, "new finding"))") }
         return Array(clauses.prefix(2))
+    }
+
+    /// One clause for events that change in the same direction. Those that only become undecided count if all do.
+    private static func clauses(aboutEvents figures: [Figure], in cluster: DiffResult.Cluster) -> [String] {
+        let decided = figures.filter { cluster.standing(of: $0) != .undecided }
+        let events = decided.isEmpty ? figures : decided
+        guard let direction = events.first?.verdict else { return [] }
+        let subject = events.count > 2 ? "\(events.count) events" : Phrase.list(events.map(\.id))
+        let ending = events.count == 1 ? "s" : ""
+        return [
+            decided.isEmpty ? "\(subject) become\(ending) undecided" : "\(subject) get\(ending) \(direction.rawValue)"
+        ]
     }
 }

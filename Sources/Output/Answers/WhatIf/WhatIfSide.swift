@@ -17,7 +17,7 @@ struct WhatIfSide {
     private(set) var simulations: [Result<ChainReader.Simulation, QuestionError>] = []
     /// The choices that were made for the events, as clauses.
     let assumptions: [String]
-    private let question: WhatIfQuestion
+    let question: WhatIfQuestion
 
     /// The worst result of an event, and the assessment that can repeat its runs.
     struct Event {

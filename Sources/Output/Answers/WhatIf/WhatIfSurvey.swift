@@ -128,30 +128,31 @@ package struct WhatIfSurvey {
         let baselineSide = WhatIfSide(baseline, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
         let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
-        var comparison = Comparison()
         // The baseline is simulated once for all alternatives, and only if one of them is possible.
-        var tradeOffs: TradeOffs?
-        if alternatives.contains(where: { $0.description.obstacle == nil }) {
-            let baselineResults = try baselineSide.simulate(with: overviewSurvey, sets: sets)
-            tradeOffs = TradeOffs(today: baselineResults)
-            comparison.reports = [baselineResults.report]
+        let isPossible = alternatives.map { $0.description.obstacle == nil }
+        let today = isPossible.contains(true) ? try baselineSide.simulate(with: overviewSurvey, sets: sets) : nil
+        let simulated: [WhatIfSide.Results?] = try zip(sides, isPossible).map { side, isPossible in
+            guard isPossible else { return nil }
+            return question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : today
         }
-        for (alternative, side) in zip(alternatives, sides) {
+        let tradeOffs = today.map { TradeOffs(today: $0, alternatives: simulated.compactMap(\.self)) }
+        var comparison = Comparison(reports: ([today] + simulated).compactMap { $0?.report })
+        for (index, alternative) in alternatives.enumerated() {
             // An impossible alternative keeps this empty result, with its obstacle in the description.
             var cluster = DiffResult.Cluster(
                 name: loaded.model.name, headline: "", rest: "", changes: [], unchanged: 0, stillDown: 0)
             cluster.alternative = alternative.description
             var headline = WhatIfHeadline()
-            if let tradeOffs, alternative.description.obstacle == nil {
-                let results = question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : tradeOffs.today
-                cluster = try compare(alternative, sides: (baselineSide, side), results, tradeOffs)
-                comparison.reports.append(results.report)
+            if let tradeOffs, let results = simulated[index] {
+                cluster = try compare(alternative, sides: (baselineSide, sides[index]), results, tradeOffs)
                 if question.hasChange, !question.chains.isEmpty {
                     cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded).filter {
                         gate.reason(forAccepting: $0.id) == nil
                     }
                 }
-                headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
+                let consequences = Consequences(today: tradeOffs.today, alternative: results)
+                add(consequences, of: alternative, question, to: &cluster)
+                headline = WhatIfHeadline(today: tradeOffs.today, alternative: results)
                 headline.hasSaferRoles = alternative.hasSaferRoles && safeRoles == nil
                 if safeRoles != nil { cluster.alternative?.assumptions.append(Self.repairedRolesAssumption) }
             }
@@ -164,6 +165,25 @@ package struct WhatIfSurvey {
             comparison.clusters.append(cluster)
         }
         return comparison
+    }
+
+    /// Adds the consequences, and the command that deals with the worst of them.
+    private func add(
+        _ consequences: Consequences, of alternative: AlternativeCluster, _ question: WhatIfQuestion,
+        to cluster: inout DiffResult.Cluster
+    ) {
+        consequences.addFailovers(to: &cluster, events: alternative.description.events)
+        // A plan states the cost of its own rollout.
+        if !makesPlan, let note = consequences.transition(replacesPods: alternative.draft.replacesPods) {
+            cluster.notes?.append(note)
+        }
+        let namedEvents = (cluster.figures ?? []).filter { alternative.description.events.contains($0.id) }
+        if consequences.exceededLimit != nil {
+            cluster.alternative?.next = alternative.capacityCommand
+        } else if namedEvents.contains(where: { $0.after.isDown == true }), !question.takesPlan, !makesPlan {
+            cluster.notes?.append("For a lasting fix, the word plan tries the changes that the overview recommends.")
+            cluster.alternative?.next = command(["plan"] + words)
+        }
     }
 
     private func addingSteps(of question: WhatIfQuestion, to alternatives: [AlternativeCluster]) throws
@@ -193,11 +213,19 @@ package struct WhatIfSurvey {
         return "The time of \(kind.rawValue) is the servers'. \(slow)"
     }
 
+    /// The rows about load come first if the question is about load.
     private func addLoad(
-        of results: WhatIfSide.Results, comparedWith today: LoadFigures, to cluster: inout DiffResult.Cluster
+        of results: WhatIfSide.Results, comparedWith today: LoadFigures, isAsked: Bool,
+        to cluster: inout DiffResult.Cluster
     ) {
         let load = LoadFigures(results)
-        cluster.figures? += today.figures(with: load)
+        let figures = today.figures(with: load)
+        let others = cluster.figures ?? []
+        cluster.figures = isAsked ? figures + others : others + figures
+        let baseline = cluster.alternative?.peak == nil ? "today" : "at the peak"
+        if let note = today.note(on: figures, of: load, isAsked: isAsked, baseline: baseline) {
+            cluster.notes?.insert(note, at: 0)
+        }
         guard var missedTarget = today.missedTarget(in: load) else { return }
         missedTarget.accepted = gate.reason(forAccepting: missedTarget.id)
         cluster.changes.insert(missedTarget, at: 0)
@@ -220,7 +248,8 @@ package struct WhatIfSurvey {
             if isNFSFault, sides.old.loaded.model.isOnNFS != sides.new.loaded.model.isOnNFS { continue }
             diff.leaveOut(id, because: "\(error.word) is simulated on one side only: \(error.reason).")
         }
-        if let cacheNote = results.diffSide.overview.cache, cacheNote != tradeOffs.today.diffSide.overview.cache {
+        // If both sides are caches, a row shows when they begin to evict.
+        if let cacheNote = results.diffSide.overview.cache, tradeOffs.today.diffSide.overview.cache == nil {
             diff.notes.append(cacheNote)
         }
         let shownEventIDs = diff.result.changes.map(\.id) + alternative.description.events
@@ -229,7 +258,6 @@ package struct WhatIfSurvey {
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.
         cluster.name = sides.old.loaded.model.name
         cluster.figures? += try tradeOffs.figures(with: results)
-        if !alternative.description.label.isEmpty { addLoad(of: results, comparedWith: tradeOffs.load, to: &cluster) }
         var description = alternative.description
         let newAssumptions = sides.new.assumptions
         let onlyToday = sides.old.assumptions.filter { !newAssumptions.contains($0) }.map { "today \($0)" }
@@ -237,7 +265,16 @@ package struct WhatIfSurvey {
             description.assumptions.append(clause)
         }
         description.missing = results.diffSide.overview.missing?.map(\.text) ?? []
+        if let peak = sides.old.loaded.model.workload?.demand.peak.factor, peak > 1 {
+            description.peak = peak
+            let size =
+                "\(description.label.isEmpty ? "" : "without the change ")\(Phrase.factor(peak))x the normal load"
+            description.assumptions.append("the figures are for the peak (\(size))")
+        }
         cluster.alternative = description
+        if !description.label.isEmpty {
+            addLoad(of: results, comparedWith: tradeOffs.load, isAsked: sides.new.question.isAboutLoad, to: &cluster)
+        }
         return cluster
     }
 }

@@ -55,7 +55,7 @@ struct ComparisonNotes {
     }
 
     /// Everything that is undecided or that could not be done. No screen leaves these out.
-    var caveats: [String] {
+    private var openPoints: [String] {
         let obstacles = alternatives.compactMap { alternative in
             alternative.obstacle.map { "\(alternative.label) can't run: \($0)." }
         }
@@ -65,21 +65,39 @@ struct ComparisonNotes {
         caveats += otherRegressions
         caveats += clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
         if !missing.isEmpty { caveats.append("Unknown: \(missing.joined(separator: "; ")).") }
-        return caveats + clusters.flatMap { $0.notes ?? [] }.distinct
+        return caveats
+    }
+
+    /// The remarks on the alternatives, the most important first.
+    var notes: [String] { attributed { $0.notes ?? [] } }
+
+    /// The open points, and some of the `notes`.
+    func caveats(with notes: [String]) -> [String] { openPoints + notes }
+
+    /// The distinct lines of all alternatives. A line that only some of those which can run have begins with their labels.
+    private func attributed(_ lines: (DiffResult.Cluster) -> [String]) -> [String] {
+        clusters.flatMap(lines).distinct.map { line in
+            let labels = clusters.filter { lines($0).contains(line) }.compactMap(\.alternative?.label)
+            let isShared = clusters.count == 1 || labels.count >= table.clusters.count
+            return isShared ? line : "With \(Phrase.list(labels, "or")): \(line)"
+        }
     }
 
     /// At most one line, about events that get worse although the user did not ask about them.
     private var otherRegressions: [String] {
-        let changes = alternatives.flatMap(\.otherRegressions)
+        let all = alternatives.flatMap(\.otherRegressions)
+        let decided = all.filter { $0.becomesUndecided != true }
+        let changes = decided.isEmpty ? all : decided
         guard let first = changes.first else { return [] }
         let ids = changes.map(\.id).distinct
         let labels = alternatives.filter { !$0.otherRegressions.isEmpty }.map(\.label)
         let condition = alternatives.count > 1 ? " with \(Phrase.list(labels, "or"))" : ""
+        let label = decided.isEmpty ? "undecided" : "WORSE"
         let events = ["\(ids[0]) (\(first.after))"] + ids.dropFirst()
-        return ["Also WORSE\(condition): \(events.joined(separator: ", ")). Ask without an event to see all."]
+        return ["Also \(label)\(condition): \(events.joined(separator: ", ")). Ask without an event to see all."]
     }
 
-    /// A line for each new finding. A finding that only some alternatives have ends with their labels.
+    /// A line for each new finding. A finding that only some alternatives have begins with their labels.
     ///
     /// - Parameters:
     ///   - isBrief: gives only the headline of each finding.
@@ -92,10 +110,7 @@ struct ComparisonNotes {
                 return "New \(finding.severity.rawValue): \(finding.object): \(text)"
             }
         }
-        return clusters.flatMap(lines).distinct.map { line in
-            let labels = clusters.filter { lines($0).contains(line) }.compactMap(\.alternative?.label)
-            return labels.count == alternatives.count ? line : "\(line) (\(labels.joined(separator: ", ")))"
-        }
+        return attributed(lines)
     }
 
     var nextCommand: String? { alternatives.compactMap(\.next).last }

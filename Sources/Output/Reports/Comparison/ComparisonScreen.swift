@@ -18,12 +18,14 @@ package struct ComparisonScreen {
         var findings: [String]
         /// The same findings without their consequences; nil once they have replaced the others.
         var briefFindings: [String]?
+        var notes: [String]
         var omitted: [ComparisonTable.Row] = []
         var omittedFindings: Int = 0
+        var omittedNotes: Int = 0
 
         /// The index of the row to omit next; nil if none can go. The order is: limits after the first two, yearly
-        /// figures after the first, resources, events that don't get worse, and other events. The first event always
-        /// stays.
+        /// figures after the first, resources, events that don't get worse, other events, and further rows about load
+        /// and trade-offs. The first row of each of these three kinds always stays.
         private var leastImportantRow: Int? {
             func indices(of kind: DiffResult.Figure.Kind) -> [Int] {
                 rows.indices.filter { rows[$0].first.kind == kind }
@@ -32,7 +34,8 @@ package struct ComparisonScreen {
                 indices(of: .resource) + indices(of: .year).dropFirst() + indices(of: .limit).dropFirst(2)
             if let extra = extras.last { return extra }
             let events = indices(of: .event).dropFirst()
-            return events.last { !rows[$0].isWorse } ?? events.last
+            let others = (indices(of: .load).dropFirst() + indices(of: .tradeOff).dropFirst()).sorted()
+            return events.last { !rows[$0].isWorse } ?? events.last ?? others.last { !rows[$0].differs } ?? others.last
         }
 
         /// Leaves out the least important part; false if nothing can go.
@@ -47,6 +50,9 @@ package struct ComparisonScreen {
             } else if findings.count > 1 {
                 findings.removeLast()
                 omittedFindings += 1
+            } else if notes.count > 2 || (notes.count > 1 && leastImportantRow == nil) {
+                notes.removeLast()
+                omittedNotes += 1
             } else if let index = leastImportantRow {
                 omitted.append(rows.remove(at: index))
             } else {
@@ -80,7 +86,7 @@ package struct ComparisonScreen {
         let isFull = isWide || !result.isWhatIf
         var content = Content(
             changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
-            findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true))
+            findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true), notes: notes.notes)
         let maxLines = Self.height - closingLines(width: Self.usualWidth).count
         while !isFull, lines(of: notes, content, width: Self.usualWidth).count > maxLines {
             guard content.shorten() else { break }
@@ -101,11 +107,13 @@ package struct ComparisonScreen {
             let table = notes.table.table(of: content.rows).lines(indent: 0, width: width, narrowest: 7)
             lines += [StyledLine(), StyledLine(table[0], .strong)] + table.dropFirst().map(Self.styled)
         }
-        let summary = [notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content)]
-            .compactMap(\.self)
+        let summary = [
+            notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content, of: notes.table),
+        ]
+        .compactMap(\.self)
         let linesBelowTable =
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
-            + paragraphs(content.details + content.findings + notes.caveats)
+            + paragraphs(content.details + content.findings + notes.caveats(with: content.notes))
         if !linesBelowTable.isEmpty { lines += [StyledLine()] + linesBelowTable }
         lines += fieldLines(of: notes, width: width)
         // A command is never wrapped, so that it can be copied.
@@ -129,9 +137,9 @@ package struct ComparisonScreen {
         return lines
     }
 
-    /// A sentence on the rows and findings that were left out; nil if none were.
-    private func omission(in content: Content) -> String? {
-        let omittedRegressions = content.omitted.count { $0.isWorse && !$0.isOfCost }
+    /// A sentence on the rows, findings and notes that were left out; nil if none were.
+    private func omission(in content: Content, of table: ComparisonTable) -> String? {
+        let omittedRegressions = content.omitted.count { table.standings(of: $0).contains(.worse) }
         var parts: [String] = []
         if !content.omitted.isEmpty {
             parts.append(
@@ -139,6 +147,7 @@ package struct ComparisonScreen {
                     + (omittedRegressions > 0 ? " (\(omittedRegressions) WORSE)" : ""))
         }
         if content.omittedFindings > 0 { parts.append(Phrase.count(content.omittedFindings, "more finding")) }
+        if content.omittedNotes > 0 { parts.append(Phrase.count(content.omittedNotes, "more note")) }
         return parts.isEmpty ? nil : "-o wide shows \(Phrase.list(parts))."
     }
 

@@ -14,7 +14,6 @@ struct ComparisonTable {
 
         var differs: Bool { figures.contains { $0?.differs == true } }
         var isWorse: Bool { figures.contains { $0?.verdict == .worse } }
-        var isOfCost: Bool { first.kind == .tradeOff || first.kind == .resource }
     }
 
     /// The alternatives that can run.
@@ -28,7 +27,10 @@ struct ComparisonTable {
             rows.append(Row(first: figure, figures: clusters.map { $0.figures?.first { $0.id == figure.id } }))
         }
         self.clusters = clusters
-        allRows = Figure.Kind.allCases.flatMap { kind in rows.filter { $0.first.kind == kind } }
+        // The rows about load lead only if the result lists them first.
+        var kinds = Figure.Kind.allCases.filter { $0 != .load }
+        kinds.insert(.load, at: rows.first?.first.kind == .load ? 0 : 1)
+        allRows = kinds.flatMap { kind in rows.filter { $0.first.kind == kind } }
     }
 
     /// `what-if` was asked about today's cluster alone.
@@ -57,14 +59,15 @@ struct ComparisonTable {
     var names: [String] {
         let labels = clusters.compactMap(\.alternative?.label)
         if labels.isEmpty { return ["before", "after"] }
-        if hasNoChange { return ["today"] }
+        let baseline = clusters[0].alternative?.baseline ?? "today"
+        if hasNoChange { return [baseline] }
         if labels.count == 1 {
             let hasSharedChanges = clusters[0].alternative?.shared.isEmpty == false
-            if hasSharedChanges { return ["today", "... \(labels[0])"] }
+            if hasSharedChanges { return [baseline, "... \(labels[0])"] }
             let maxHeaderLength = 30
-            return ["today", labels[0].count > maxHeaderLength ? "with the changes" : labels[0]]
+            return [baseline, labels[0].count > maxHeaderLength ? "with the changes" : labels[0]]
         }
-        return ["today"] + labels.map(Self.columnName)
+        return [baseline] + labels.map(Self.columnName)
     }
 
     /// Shortens a single change to its value: `timeout=2s` becomes `2s`.
@@ -77,7 +80,7 @@ struct ComparisonTable {
         [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after })
     }
 
-    /// With one alternative, each row starts with a verdict. With several, each cell gets a mark (see `legend`).
+    /// With one alternative, each row starts with a verdict. With several, each cell ends with one.
     func table(of rows: [Row]) -> Report.Table {
         let hasVerdictColumn = clusters.count == 1 && !hasNoChange
         let header =
@@ -88,25 +91,30 @@ struct ComparisonTable {
             let isUnexplained = row.first.kind == .event && rows[0].first.kind == .load
             let words = row.first.words + (isUnexplained ? " (median downtime)" : "")
             if hasVerdictColumn { return [label(of: row), words] + texts }
-            for (index, figure) in row.figures.enumerated() where !hasNoChange {
-                // The first cell is today's.
-                if let verdict = figure?.verdict { texts[index + 1] += verdict == .worse ? " !" : " +" }
+            for case (let index, let standing?) in standings(of: row).enumerated() where !hasNoChange {
+                // The first cell is today's, and an undecided one says so itself.
+                guard standing != .undecided else { continue }
+                texts[index + 1] += " (\(hasInitials ? String(standing.rawValue.prefix(1)) : standing.rawValue))"
             }
             return [words] + texts
         }
         return Report.Table(header: header, rows: body, left: Set(header.indices))
     }
 
-    /// Explains the marks of a table with several alternatives.
-    var legend: String? { clusters.count > 1 ? "+ is better than today, and ! is worse." : nil }
+    /// Many columns have no room for whole words.
+    private var hasInitials: Bool { clusters.count > 4 }
+
+    /// Explains the initials in a table with many alternatives.
+    var legend: String? { hasInitials ? "(b) is better, (W) is WORSE, (c) is a cost, and (a) is accepted." : nil }
+
+    /// One for each alternative.
+    func standings(of row: Row) -> [DiffResult.Cluster.Standing?] {
+        zip(clusters, row.figures).map { cluster, figure in figure.flatMap(cluster.standing) }
+    }
 
     private func label(of row: Row) -> String {
-        let change = clusters[0].changes.first { $0.id == row.first.id }
-        if change?.accepted != nil { return "accepted" }
-        if change?.becomesUndecided == true { return "undecided" }
-        switch row.first.verdict {
-        case .worse?: return row.isOfCost || (row.first.kind == .load && change == nil) ? "cost" : "WORSE"
-        case .better?: return "better"
+        switch clusters[0].standing(of: row.first) {
+        case let standing?: return standing.rawValue
         case nil where !row.differs: return row.first.before.text == row.first.after.text ? "same" : "similar"
         case nil:
             guard row.first.kind == .limit, let before = row.first.before.value, let after = row.first.after.value

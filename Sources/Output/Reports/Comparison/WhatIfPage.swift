@@ -16,19 +16,31 @@ struct WhatIfPage {
             version: result.version, roles: result.roles, command: result.command, seed: result.seed,
             replications: result.replications, provenance: result.basis.provenance(command: result.command)
         ).fill(&report)
-        report.sections = comparisons.map { notes in
-            let table = notes.table.table(of: room == .narrow ? notes.table.mainRows : notes.table.allRows)
-            var blocks: [Report.Block] = notes.changes.isEmpty ? [] : [.list(notes.changes)]
-            if !table.rows.isEmpty { blocks.append(.table(table)) }
-            blocks += remarks(notes).map { .paragraph($0) }
-            return Report.Section("All figures of \(notes.clusters[0].name)", blocks, isPlain: true)
-        }
+        report.sections = comparisons.compactMap(room == .file ? otherFigures : allFigures)
         return report.headed(by: dashboard, in: room)
+    }
+
+    private func allFigures(_ notes: ComparisonNotes) -> Report.Section? {
+        let table = notes.table.table(of: room == .narrow ? notes.table.mainRows : notes.table.allRows)
+        var blocks: [Report.Block] = notes.changes.isEmpty ? [] : [.list(notes.changes)]
+        if !table.rows.isEmpty { blocks.append(.table(table)) }
+        blocks += remarks(notes).map { .paragraph($0) }
+        return Report.Section("All figures of \(notes.clusters[0].name)", blocks, isPlain: true)
+    }
+
+    /// The rows that the dashboard leaves out; nil if it has all.
+    private func otherFigures(_ notes: ComparisonNotes) -> Report.Section? {
+        let shownIDs = notes.table.mainRows.map(\.first.id)
+        let rows = notes.table.allRows.filter { !shownIDs.contains($0.first.id) }
+        guard !rows.isEmpty else { return nil }
+        return Report.Section(
+            "Other figures of \(notes.clusters[0].name)", [.table(notes.table.table(of: rows))], isPlain: true)
     }
 
     private func remarks(_ notes: ComparisonNotes) -> [String] {
         [notes.table.legend, notes.unchanged, notes.assumed].compactMap(\.self) + notes.details
-            + notes.clusters.flatMap(\.costSentences) + notes.findings(isFull: false) + notes.caveats
+            + notes.clusters.flatMap(\.costSentences) + notes.findings(isFull: false) + notes.caveats(with: notes.notes)
+            + [notes.nextCommand.map { "Try: \($0)" }].compactMap(\.self)
     }
 
     private var dashboard: Dashboard {
@@ -38,10 +50,16 @@ struct WhatIfPage {
             return [Card(notes.clusters[0].name, [table] + remarks(notes).map(Markup.note))]
                 + rows.compactMap { chart(of: $0, in: notes.table) }
         }
-        // An answer that is too long for a headline follows it.
-        let fits = result.answer.count <= 120
-        let verdict = fits ? result.answer : "Today's cluster, and what would change"
-        let explanation = (fits ? [] : [result.answer]) + comparisons.flatMap(\.changes).map { "\($0)." }
+        // The key figures replace an answer that is too long for a headline, which then follows them.
+        let groups = result.clusters.byName
+        let figures = groups.count == 1 ? groups[0].keyFigures : nil
+        var verdict = result.answer
+        var explanation = [figures.map { "\($0)." }].compactMap(\.self).filter { !verdict.contains($0) }
+        if result.answer.count > 120 {
+            verdict = figures ?? "Today's cluster, and what would change"
+            explanation = [result.answer.replacing(" \(verdict).", with: "")]
+        }
+        explanation += comparisons.flatMap(\.changes).map { "\($0)." }
         return Dashboard(tone: tone, verdict: verdict, explanation: explanation, cards: cards)
             .gated(by: result.gate?.conditions)
     }

@@ -56,7 +56,7 @@ private struct QuestionParser {
         let name = word[..<equals].trimmed
         let value = word[equals...].dropFirst().trimmed
         if let parameter = parameter(named: name, value: value) {
-            add(AskedEvent.Parameter(position: position, name: parameter, value: value))
+            try read(AskedEvent.Parameter(position: position, name: parameter, value: value))
         } else if let event = event(named: name), let parameter = parameter(withValue: value) {
             // A short form, such as `drain=node1`.
             add(AskedEvent(position: position, name: event))
@@ -82,9 +82,17 @@ private struct QuestionParser {
         return question
     }
 
-    /// Without an event, `for=4h` is the duration of a peak: either of `peak=5x`, or of `traffic=5x`.
+    /// A duration between `traffic=5x` or `peak=5x` and the first event belongs to that peak.
+    private mutating func read(_ parameter: AskedEvent.Parameter) throws(QuestionError) {
+        guard parameter.name == "for", question.chains.isEmpty, question.peak(before: parameter.position) != nil else {
+            return add(parameter)
+        }
+        try readPeak(lasting: parameter)
+    }
+
+    /// Makes `for=4h` the duration of a peak: either of `peak=5x`, or of `traffic=5x`.
     private mutating func readPeak(lasting duration: AskedEvent.Parameter) throws(QuestionError) {
-        guard duration.name == "for",
+        guard duration.name == "for", !question.changes.contains(where: { $0.name.text == "demand.peakFor" }),
             let index = question.changes.firstIndex(where: { ["traffic", "demand.peak"].contains($0.name.text) })
         else { return }
         let change = question.changes[index]
@@ -97,7 +105,7 @@ private struct QuestionParser {
             .init(
                 position: duration.position, name: .key("demand.peakFor"), typedName: "for",
                 values: try values(in: duration.value, at: duration.position)))
-        pendingParameters = []
+        pendingParameters.removeAll { $0.position == duration.position }
     }
 
     // MARK: Steps and events
@@ -129,7 +137,7 @@ private struct QuestionParser {
         } else if let name = event(named: word) {
             add(AskedEvent(position: position, name: name))
         } else if let name = parameter(withValue: word) {
-            add(AskedEvent.Parameter(position: position, name: name, value: word))
+            try read(AskedEvent.Parameter(position: position, name: name, value: word))
         } else if case .word(let meant)? = SettingName.meanings(of: word, value: "").first {
             throw question.error(at: position, "it needs a value", use: ["\(meant.name)=\(meant.example)"])
         } else if let meant = Self.uniqueCorrection(word, of: known) {
@@ -266,7 +274,7 @@ private struct QuestionParser {
             return question.error(
                 at: position, "give the shards, or the replicas per master", use: ["shards=\(shards)"])
         }
-        let words = Word.all.map(\.name)
+        let words = Word.all.map(\.name) + ShortKey.all.map(\.name)
         let nearest = Suggestion.nearest(to: name, among: SettingName.known)
         let meant = nearest.flatMap { SettingName.meanings(of: $0, value: value).first }
         return question.error(

@@ -36,6 +36,26 @@ package struct WhatIfQuestion: Sendable {
     package var hasSteps: Bool { takesPlan || !steps.isEmpty }
     package var hasChange: Bool { hasSteps || !changes.isEmpty }
 
+    /// Whether some change is one of the requests, the data, or the resources that serve them.
+    package var isAboutLoad: Bool {
+        let names = [
+            "traffic", "data", "shards", "cpu", "cpu-request", "worker-cpu", "nfs-latency", "network-latency",
+            "appendfsync", "save", "io-threads", "environment.load",
+        ]
+        let groups = ["demand.", "maxmemory", "environment.disk.", "environment.nfs.", "environment.network."]
+        return changes.map(\.name.text).contains { names.contains($0) || groups.contains(where: $0.hasPrefix) }
+    }
+
+    /// The multiple of the traffic before this word, unless it has a duration already.
+    package func peak(before position: Int) -> Change? {
+        guard !changes.contains(where: { $0.name.text == "demand.peakFor" }) else { return nil }
+        return changes.first { change in
+            let isMultiple =
+                change.name.text == "traffic" && change.values.allSatisfy { $0.lowercased().hasSuffix("x") }
+            return change.position < position && (isMultiple || change.name.text == "demand.peak")
+        }
+    }
+
     /// All combinations of the values. There is always at least one.
     package func alternatives(to today: LoadedModel) throws(QuestionError) -> [Alternative] {
         var alternatives = [Alternative()]
@@ -68,6 +88,13 @@ package struct WhatIfQuestion: Sendable {
     /// - Parameter replacement: the words to write in place of the wrong one.
     package func error(at position: Int, _ reason: String, use replacement: [String] = []) -> QuestionError {
         error(at: [position], reason, use: replacement)
+    }
+
+    /// The error for a word that belongs at the start of the question, after another one.
+    package func error(at position: Int, _ reason: String, movingAheadWith other: Int) -> QuestionError {
+        let moved = [other, position]
+        let order = moved + words.indices.filter { !moved.contains($0) }
+        return QuestionError(word: words[position], reason: reason, correctedWords: order.map { words[$0] })
     }
 
     /// - Parameter positions: the wrong word first, and then those that have no meaning without it.

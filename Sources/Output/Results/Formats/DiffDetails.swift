@@ -111,8 +111,13 @@ extension DiffResult {
         package var missing: [String]
         /// The reason why the changed cluster can't run. Nothing is simulated then.
         @OmittedIfNil package var obstacle: String?
-        /// A command that helps to get past that obstacle.
+        /// A command that helps to get past that obstacle, or past a failure that the answer shows.
         @OmittedIfNil package var next: String?
+        /// The multiple of the normal load at which the cluster without the change is simulated; omitted without a peak.
+        @OmittedIfNil package var peak: Double?
+
+        /// The name of the cluster without the change. Its peak is not the load of today.
+        package var baseline: String { peak == nil ? "today" : label.isEmpty ? "at the peak" : "before" }
 
         package init(
             label: String, shared: [String] = [], settings: [Setting], assumptions: [String], events: [String],

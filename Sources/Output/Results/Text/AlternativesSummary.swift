@@ -49,8 +49,9 @@ extension [DiffResult.Cluster] {
         let differing = filter { figure(lead.id, in: $0)?.differs == true }
         let shown = differing.count > 2 ? [differing[0], differing[differing.count - 1]] : differing
         let values = shown.map { "\(figure(lead.id, in: $0)?.after.text ?? "") with \($0.alternative?.label ?? "it")" }
+        let baseline = self[0].alternative?.baseline ?? "before"
         let subject = lead.kind == .event ? "Downtime of \(lead.words)" : lead.words.capitalizedFirst
-        let sentence = "\(subject): \(lead.before.text) today, \(values.joined(separator: ", "))"
+        let sentence = "\(subject): \(lead.before.text) \(baseline), \(values.joined(separator: ", "))"
         let opposite = ranked.first { other in
             shown.contains { cluster in
                 let verdicts = [lead.id, other.id].compactMap { figure($0, in: cluster)?.verdict }

@@ -1,0 +1,78 @@
+import Alternatives
+import Assessment
+import Capacity
+import ClusterModel
+import ModelFile
+import Requests
+import Results
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The consequences of an alternative that a comparison of downtimes does not show: failovers, the size of an exceeded
+/// limit, and the work that leads to the end state.
+struct Consequences {
+    let today: WhatIfSide.Results
+    let alternative: WhatIfSide.Results
+
+    /// Says for each named failure whether a replica is promoted.
+    func addFailovers(to cluster: inout DiffResult.Cluster, events: [String]) {
+        func add(_ event: WhatIfSide.Event?, to cell: inout DiffResult.Figure.Cell) {
+            guard let result = event?.result, !result.isDown, !result.faults[0].kinds.allSatisfy(\.isPlanned) else {
+                return
+            }
+            let failovers = result.runs.count(where: \.outcome.promoted)
+            let fraction = Phrase.use(Double(failovers) / Double(result.runs.count))
+            let clause =
+                switch failovers {
+                case 0: "without a failover"
+                case result.runs.count: "with a failover"
+                default: "with a failover in \(fraction) of runs"
+                }
+            cell.effect? += ", \(clause)"
+            // Only several events need it here, because the headline has room for one.
+            if events.count > 1 { cell.detail = [clause, cell.detail].compactMap(\.self).joined(separator: "; ") }
+        }
+        cluster.figures = cluster.figures?.map { figure in
+            guard figure.kind == .event, events.contains(figure.id) else { return figure }
+            var figure = figure
+            add(today.events[figure.id], to: &figure.before)
+            add(alternative.events[figure.id], to: &figure.after)
+            return figure
+        }
+    }
+
+    /// The first limit as a clause with its sizes, if the alternative exceeds it and today's cluster does not.
+    var exceededLimit: String? {
+        guard let forecast = alternative.report.limits.mostUrgent, forecast.isExceeded,
+            forecast.limit.kind != .eviction,
+            !today.report.limits.contains(where: { $0.limit.name == forecast.limit.name && $0.isExceeded })
+        else { return nil }
+        let limit = forecast.limit
+        let sizes = [limit.use, limit.capacity].map(limit.unit.inResults.text).joined(separator: " of ")
+        return "the \(limit.subject) needs \(sizes), and then \(limit.consequence)"
+    }
+
+    /// A sentence on the way from today's cluster to the alternative; nil if no slot or pod has to move.
+    func transition(replacesPods: Bool) -> String? {
+        let old = today.report.loaded.model
+        let new = alternative.report.loaded.model
+        var steps: [String] = []
+        if old.shape.masters != new.shape.masters {
+            let shards = [old.shape.masters, new.shape.masters].sorted()
+            steps.append("reshards \(Phrase.use(1 - Double(shards[0]) / Double(shards[1]))) of the slots")
+        }
+        if replacesPods {
+            let restart = today.events[FaultKind.rollingRestart.rawValue]?.result
+            let cost = restart.map { result in
+                if result.runs.harm == .keysLost { return " (keys are lost)" }
+                let downtime = result.isDown ? "" : Phrase.workingTime(result.downtime.p50.value)
+                return result.isDown || result.downtime.p50.value == 0 ? "" : " (writes stop for about \(downtime))"
+            }
+            steps.append("restarts every \(old.kubernetes == nil ? "server" : "pod")\(cost ?? "")")
+        }
+        guard !steps.isEmpty else { return nil }
+        return "The rollout \(Phrase.list(steps)): rehearse diff simulates it."
+    }
+}
