@@ -105,7 +105,9 @@ package struct ClusterReading: Sendable {
                 }
                 server.ownLine = try await openServer.queries.ownLine()
                 server.ownsSlots = slotOwners?.contains(openServer.address)
-                if server.isMaster { try await sampleKeys(into: &server, openServer.queries, sample) }
+                if server.isMaster {
+                    try await sampleKeys(into: &server, openServer.queries, sample, masterCount: slotOwners?.count ?? 1)
+                }
                 // Only the first server is asked, because all are assumed to be the same build.
                 if servers.isEmpty { server.hasBundledAllocator = try await openServer.queries.hasBundledAllocator() }
                 servers.append(server)
@@ -119,7 +121,7 @@ package struct ClusterReading: Sendable {
 
     /// Adds random keys to a master's reading, unless the master is still loading its data.
     private mutating func sampleKeys(
-        into server: inout ServerReading, _ queries: ServerQueries, _ keyCount: Int
+        into server: inout ServerReading, _ queries: ServerQueries, _ keyCount: Int, masterCount: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {
             let progress = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
@@ -129,6 +131,13 @@ package struct ClusterReading: Sendable {
             return
         }
         guard keyCount > 0 else { return }
+        // Idle times come first, because reading a value resets its idle time on older servers.
+        if let sampler = IdleSampler(queries.connection, info: server.after) {
+            try await sampler.stopTouchingKeys()
+            let (idleKeys, refusal) = try await sampler.sample(masterCount: masterCount)
+            server.idleKeys = idleKeys
+            if let refusal { problems.append("\(server.address): \(refusal)") }
+        }
         let (keys, refusal) = try await queries.sample(keyCount, of: server.after.databases)
         server.keys = keys
         if let refusal { problems.append("\(server.address): \(refusal)") }

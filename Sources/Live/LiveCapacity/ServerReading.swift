@@ -16,6 +16,8 @@ package struct ServerReading: Sendable {
     /// The directives by name; empty if the user lacks permission.
     package var configuration: [String: String]
     package var keys: [SampledKey]
+    /// Empty unless it is a master that evicts with LRU.
+    package var idleKeys: [IdleKey] = []
     /// Whether it uses the allocator bundled with Redis; nil if not asked or not permitted.
     package var hasBundledAllocator: Bool?
 
@@ -30,6 +32,7 @@ package struct ServerReading: Sendable {
     var sample: ServerSample {
         var sample = ServerSample(before: before, after: after, seconds: seconds, isMaster: isMaster)
         sample.keys = keys
+        sample.idleKeys = idleKeys
         sample.syncsEveryWrite = configuration["appendonly"] == "yes" && configuration["appendfsync"] == "always"
         sample.hasBundledAllocator = hasBundledAllocator
         sample.firstSlot = ownLine?.slots.map(\.lowerBound).min()

@@ -14,6 +14,8 @@ struct DemandDraft {
         // These belong to an earlier measurement, and a new one sets them only if they apply.
         demand.shards = []
         demand.unexplained = 0
+        demand.hitRate = nil
+        demand.provenance.removeAll { $0.path == "hitRate" }
         self.source = source
     }
 

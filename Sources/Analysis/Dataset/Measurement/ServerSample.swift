@@ -16,6 +16,7 @@ package struct ServerSample: Sendable {
     /// Whether it runs with `appendfsync always`.
     package var syncsEveryWrite = false
     package var keys: [SampledKey] = []
+    package var idleKeys: [IdleKey] = []
     /// Whether it uses the allocator bundled with Redis; nil if unknown.
     package var hasBundledAllocator: Bool?
     /// The lowest slot that it owns; nil if unknown.

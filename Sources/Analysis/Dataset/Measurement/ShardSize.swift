@@ -45,7 +45,7 @@ struct ShardSize {
         unexplained = opaque * correction + missed
     }
 
-    private static func keyspaceBytes(_ info: InfoReply) -> Double {
+    static func keyspaceBytes(_ info: InfoReply) -> Double {
         func sum(_ names: String...) -> Double { names.compactMap(info.amount).reduce(0, +) }
         let buffers = sum(
             "mem_clients_slaves", "mem_aof_buffer", "mem_replica_full_sync_buffer", "mem_cluster_slot_import",

@@ -59,6 +59,7 @@ package struct WorkloadMeasurement {
         readLifetimes(&draft)
         readTraffic(&draft)
         readShards(&draft)
+        HitRateMeasurement(servers, shardCount: shardCount)?.add(to: &draft)
         ThreadMeasurement(masters: servers.filter(\.isMaster)).add(to: &draft)
         readServers(&draft)
         readValues(&draft)

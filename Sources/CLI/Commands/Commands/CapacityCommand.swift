@@ -39,6 +39,9 @@ struct CapacityCommand: ParsableCommand {
             DUMP measures how well values compress in a snapshot. It reads values of up to 16 KiB, at most 1 MB per
             master, and only their length is kept. Without +dump, snapshots are sized with no compression.
 
+            For the hit rate of an LRU cache, it first reads the idle times of about 12,000 keys. That needs +scan,
+            +object|idletime and +pttl. From 7.2 on, +client|no-touch keeps the samples from refreshing a cache's keys.
+
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
 
             The exit status is 2 if the workload does not fit at its peak, 3 if that is unknown because the workers'

@@ -35,6 +35,9 @@ struct ImportCommand: ParsableCommand {
                 +memory|usage +memory|malloc-stats +strlen +hlen +llen +scard +zcard \\
                 +dump +latency|histogram +hello +auth
 
+            For the hit rate of an LRU cache, it first reads the idle times of about 12,000 keys. That needs +scan,
+            +object|idletime and +pttl. From 7.2 on, +client|no-touch keeps the samples from refreshing a cache's keys.
+
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
             """.reflowed)
 

@@ -21,6 +21,7 @@ package enum StarterDemand {
             case "shards":
                 lines += ["  # Relative to the average shard, in the order of their first slots.", "  shards:"]
                 lines += demand.shards.map { "    - \(shard($0))" }
+            case "hitRate": lines += demand.hitRate.map { Self.lines(of: $0, source) } ?? []
             case "slowCommands":
                 lines += ["  slowCommands:"] + demand.slowCommands.map { "    - \(command($0, source))" }
             default: lines.append("  \(setting.path): {value: \(setting.value), source: \(source)}")

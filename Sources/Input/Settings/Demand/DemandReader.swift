@@ -144,6 +144,7 @@ package enum DemandReader {
     private static func readSpec(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog, needsKeys: Bool) {
         readTraffic(spec, &demand, log, needsKeys: needsKeys)
         readSlowCommands(spec, &demand, log)
+        HitRateReader.read(spec, &demand, log)
         readServer(spec.section("server", "the server section"), &demand, log)
         readHardware(spec.section("hardware", "the hardware section"), &demand, log)
         readExpectations(spec.section("expect", "the expect section"), &demand, log)

@@ -27,12 +27,15 @@ struct CacheText {
     private var timeToLive: Double? { demand.expiring > 0 ? demand.lifetime : nil }
 
     var summary: CacheSummary {
-        CacheSummary(
+        let hitRate = HitRateText(model)?.summary
+        return CacheSummary(
             policy: policy, keysWhenFull: forecast.keysWhenFull.rounded(), months: limit.months?.finite(decimals: 3),
             date: date,
             lifetimeSeconds: forecast.lifetime?.finite(decimals: 1),
             peakWhenFull: forecast.peakWhenFull.resident.rounded(),
-            fitsWhenFull: forecast.violationWhenFull == nil, sentences: [eviction, lifetime, fullServer])
+            fitsWhenFull: forecast.violationWhenFull == nil,
+            sentences: [eviction, lifetime, fullServer] + (hitRate == nil ? [HitRateText.whyUnknown(model)] : []),
+            hitRate: hitRate)
     }
 
     var eviction: String {
