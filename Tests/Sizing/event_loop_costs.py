@@ -4,12 +4,13 @@
 It needs two idle cores, and the benchmark program that is installed beside each server. Each of four patterns of GETs
 is dominated by one cost: turns of the event loop, reads from sockets, commands, or bytes. The server counts all four,
 so its CPU time in the four patterns gives four equations. The server is paused while a batch of requests is sent, so
-that it finds them all in one turn. A turn costs more the longer the core has been idle, so single requests are
-100 microseconds apart, as on a server at about a tenth of its throughput.
+that it finds them all in one turn. A turn costs more the longer the core has been idle, so the first pattern is repeated
+with random gaps of several mean lengths.
 """
 import contextlib
 import functools
 import os
+import random
 import signal
 import socket
 import statistics
@@ -29,6 +30,8 @@ PATTERNS = {
     "commands": (100, 64, 16),
     "bytes": (100, 1, 15_000),
 }
+# The mean time between a reply and the next request.
+GAPS_US = (30, 100, 300, 1000, 3000)
 REPEATS = 5
 CPU = ("used_cpu_user_main_thread", "used_cpu_sys_main_thread")
 
@@ -65,14 +68,14 @@ def increase(server: Server, action: Callable[[], object]) -> dict[str, float]:
     return {name: value - before[name] for name, value in counters(server).items()}
 
 
-def send_batches(server: Server, sockets: list[socket.socket], commands: int, size: int) -> None:
+def send_batches(server: Server, sockets: list[socket.socket], commands: int, size: int, gap_us: int) -> None:
     reply_bytes = commands * (len(f"${size}\r\n\r\n") + size)
     end = time.monotonic() + 0.3
     while time.monotonic() < end:
         if len(sockets) > 1:
             server.process.send_signal(signal.SIGSTOP)
         # A sleep this short would be inexact.
-        resume = time.monotonic() + 0.0001
+        resume = time.monotonic() + random.expovariate(1e6 / gap_us)
         while time.monotonic() < resume:
             pass
         for connection in sockets:
@@ -92,20 +95,31 @@ def solve(rows: list[list[float]]) -> list[float]:
     return [row[-1] for row in rows]
 
 
+def measure_pattern(server: Server, name: str, gap_us: int = 100) -> dict[str, float]:
+    connections, commands, size = PATTERNS[name]
+    server.call("SET", "a", "x" * size)
+    with contextlib.ExitStack() as cleanup:
+        address = ("127.0.0.1", server.port)
+        sockets = [cleanup.enter_context(socket.create_connection(address)) for _ in range(connections)]
+        time.sleep(0.02)
+        return increase(server, functools.partial(send_batches, server, sockets, commands, size, gap_us))
+
+
 def measure_costs(server: Server) -> dict[str, float]:
-    increases = []
-    for connections, commands, size in PATTERNS.values():
-        server.call("SET", "a", "x" * size)
-        with contextlib.ExitStack() as cleanup:
-            address = ("127.0.0.1", server.port)
-            sockets = [cleanup.enter_context(socket.create_connection(address)) for _ in range(connections)]
-            time.sleep(0.02)
-            increases.append(increase(server, functools.partial(send_batches, server, sockets, commands, size)))
-    turn, read, dispatch, byte = solve(
-        [[counts[name] for name in PATTERNS] + [counts["cpu"] - counts["in commands"]] for counts in increases])
-    return {
-        "read, us": read * 1e6, "turn": turn / read, "dispatch": dispatch / read, "byte, ns": byte * 1e9,
-        "fractionInsideTurns": increases[0]["in turns"] / increases[0]["cpu"]}
+    def equation(counts: dict[str, float]) -> list[float]:
+        return [counts[name] for name in PATTERNS] + [counts["cpu"] - counts["in commands"]]
+
+    others = [equation(measure_pattern(server, name)) for name in list(PATTERNS)[1:]]
+    figures = {}
+    for gap_us in GAPS_US:
+        counts = measure_pattern(server, "turns", gap_us)
+        turn, read, dispatch, byte = solve([equation(counts), *others])
+        figures[f"turn after {gap_us} us"] = turn / read
+        if gap_us == 100:
+            figures |= {
+                "read, us": read * 1e6, "dispatch": dispatch / read, "byte, ns": byte * 1e9,
+                "fractionInsideTurns": counts["in turns"] / counts["cpu"]}
+    return figures
 
 
 def measure_variation(server: Server) -> float:

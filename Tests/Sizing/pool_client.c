@@ -79,7 +79,9 @@ int main(int count, char **arguments) {
         for (int ready = epoll_wait(poller, events, 64, may_sleep ? 1000 : 0); ready > 0;) {
             int index = events[--ready].data.u32;
             char reply[512];
-            if (read(links[index], reply, sizeof reply) <= 0 || reply[0] == '-') fail("reply");
+            if (read(links[index], reply, sizeof reply) <= 0) fail("read");
+            /* In a trial with several masters, a few keys belong to the others. */
+            if (reply[0] == '-' && reply[1] != 'M') fail("reply");
             latencies[answers++] = now() - due_of[index];
             idle[idle_count++] = index;
         }

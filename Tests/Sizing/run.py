@@ -16,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+import failover
 import latency
 import matrix
 import throughput
@@ -33,6 +34,7 @@ HEADERS = {
     "sizes": "| server, values | writes/s: in sync / aborted | forecast | MiB: OOM-killed | advised |",
     "latency": "| server | p99 in ms at 2x: measured | forecast | at 4x: measured | forecast |",
     "throughput": throughput.HEADER,
+    "failover": failover.HEADER,
 }
 
 
@@ -112,6 +114,12 @@ class Study:
             rows.append(f"| {self.name}, {name} | {' | '.join(f'{figure:,.0f}' for figure in figures)} |")
         return "\n".join(rows)
 
+    def failover(self) -> str:
+        figures = failover.trial(self.program, self.rehearse, FILES, FILES / f"{self.name} failover.json".replace(" ", "-"))
+        measured_p99, forecast_p99 = figures[2]
+        self.is_safe &= measured_p99 <= 1.5 * forecast_p99
+        return f"| {self.name} | {' | '.join(f'{measured:.3g} / {forecast:.3g}' for measured, forecast in figures)} |"
+
 
 def run_studies(rehearse: str, programs: list[str], names: list[str]) -> bool:
     """Returns whether all forecasts are on the safe side."""
@@ -131,7 +139,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rehearse", help="the program to ask")
     parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
-    shard_names = [*WORKLOADS, "latency", "throughput"]
+    shard_names = [*WORKLOADS, "latency", "throughput", "failover"]
     names = [*shard_names, *matrix.NAMES, "clusters"]
     parser.add_argument(
         "--workloads", nargs="+", choices=names, default=names, help="'clusters' selects all trials with six servers")

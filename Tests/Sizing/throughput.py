@@ -70,7 +70,7 @@ def slow_storage(library: Path, folder: Path, milliseconds: int) -> Iterator[Non
 def limit_cpu(cleanup: contextlib.ExitStack, server: Server, cores: float) -> None:
     lines = (line.split(":", 2) for line in Path("/proc/self/cgroup").read_text().splitlines())
     parent = Path("/sys/fs/cgroup/cpu" + next(path for _, names, path in lines if "cpu" in names.split(",")))
-    group = parent / f"rehearse-sizing-{os.getpid()}"
+    group = parent / f"rehearse-sizing-{os.getpid()}-{server.name}"
     group.mkdir()
     cleanup.callback(group.rmdir)
     (group / "cpu.cfs_quota_us").write_text(str(int(cores * 100_000)))
