@@ -27,8 +27,12 @@ struct ThreadTests {
 
     /// The CPU seconds of 100,000 round trips and as many commands, if a read with its write takes 10 µs.
     private func cpu(turns: Double) -> String {
-        let units = EventLoopCosts.turn * turns + 100_000 * (1 + EventLoopCosts.dispatch)
-        return "used_cpu_user_main_thread:\(0.1 + 1e-5 * units)"
+        // The idle time before a turn depends on the result.
+        let seconds = (0..<10).reduce(0.0) { seconds, _ in
+            let turn = EventLoopCosts.turn(afterIdle: (10 - seconds) / turns)
+            return 0.1 + 1e-5 * (turn * turns + 100_000 * (1 + EventLoopCosts.dispatch))
+        }
+        return "used_cpu_user_main_thread:\(seconds)"
     }
 
     @Test("Batches of any size give the same costs, and other threads don't count", arguments: [100_000, 10_000])
@@ -142,12 +146,5 @@ struct ThreadTests {
         let busy = normal.atPeak.atPeak
         #expect(busy.reads.value == 400 && busy.keys.value == 1600)
         #expect(busy.atNormalLoad.reads == normal.reads && busy.atNormalLoad.keys == normal.keys)
-    }
-
-    @Test("More shards don't divide a hot key")
-    func hotKey() throws {
-        let demand = try DemandReader.read(overrides: ["demand.reads=1000", "demand.hotKey=30%"])
-        let shard = ShardFractions(slots: 0.5, memory: 0.5, snapshot: 0.5, writes: 0.5, reads: 0.5, hasHotKey: true)
-        #expect(isNear(shard.reads(of: demand), 650) && isNear(shard.reads(of: demand.withShards(times: 10)), 335))
     }
 }

@@ -22,7 +22,7 @@ struct LoadedCluster {
     /// - Parameter volume: the source of a volume to use in place of the claim.
     init(
         _ settings: [String], directives: String = "appendonly yes", memory: String? = nil, volume: String? = nil,
-        reports: String? = nil
+        reports: String? = nil, cores: String? = nil, demand: String? = nil
     ) throws {
         let container = """
             command: [redis-server, /etc/redis/redis.conf],
@@ -32,11 +32,13 @@ struct LoadedCluster {
         let configuration =
             "cluster-enabled yes\ncluster-node-timeout 5000\nsave \"\"\ndir /data\nreplica-lazy-flush yes\n"
             + directives
+        let limits = [memory.map { "memory: \($0)" }, cores.map { "cpu: \"\($0)\"" }].compactMap(\.self)
         files = try SmallManifests.model(
-            container: container + (memory.map { ", resources: {limits: {memory: \($0)}}" } ?? ""),
+            container: container + (limits.isEmpty ? "" : ", resources: {limits: {\(limits.joined(separator: ", "))}}"),
             pod: "volumes: [{name: conf, configMap: {name: conf}}\(volume.map { ", {name: own, \($0)}" } ?? "")]",
             objects: [SmallManifests.configMap("conf", ("redis.conf", configuration))] + [reports].compactMap(\.self))
         try files.write(Self.environment, to: "environment.yaml")
+        if let demand { try files.write(demand, to: "demand.yaml") }
         loaded = try files.read(settings).withDataset
         assessment = Assessment(ClusterState(loaded.model), Effort(runCount: 8, seed: 1, threads: 1))
     }

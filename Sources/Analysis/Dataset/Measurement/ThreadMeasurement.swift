@@ -44,6 +44,13 @@ struct ThreadMeasurement {
                     trips: socketReads / sample.seconds, turnTime: unit * EventLoopCosts.turn, cores: cores)
         }
 
+        /// The cost of all its turns, in units of `EventLoopCosts`.
+        func costOfTurns(ifUnitIs unit: Double) -> Double {
+            let turns = turns(ifUnitIs: unit)
+            let idleSeconds = max(0, sample.seconds - (sample.threadSeconds ?? 0))
+            return turns * EventLoopCosts.turn(afterIdle: idleSeconds / max(1, turns))
+        }
+
         /// The turns that had a write.
         var turnsWithWrites: Double {
             guard let turns, turns > 0, requests > 0 else { return 0 }
@@ -97,7 +104,7 @@ struct ThreadMeasurement {
         var unit = 0.0
         for _ in 0..<30 {
             let units = sum {
-                EventLoopCosts.turn * $0.turns(ifUnitIs: unit) + $0.socketReads + EventLoopCosts.dispatch * $0.requests
+                $0.costOfTurns(ifUnitIs: unit) + $0.socketReads + EventLoopCosts.dispatch * $0.requests
             }
             unit = sum(\.loopSeconds) / units
         }
