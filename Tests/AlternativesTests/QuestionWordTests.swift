@@ -33,6 +33,9 @@ struct QuestionWordTests {
         ("for=1m nfs-stall", "nfs-stall for=1m"), ("nfs-stall for 5s,1m", "nfs-stall for=5s | nfs-stall for=1m"),
         ("kill-master kill-master", "kill-master then kill-master"), ("drain kill-master", "drain | kill-master"),
         ("drain then after 20s kill master", "drain then kill-master after=20s"),
+        ("traffic=5x for=4h kill-master", "demand.peak=5x demand.peakFor=4h | kill-master"),
+        ("peak=5x for=4h nfs-stall for=1m", "demand.peak=5x demand.peakFor=4h | nfs-stall for=1m"),
+        ("traffic=2x nfs-stall for=1m", "traffic=3400/s | nfs-stall for=1m"),
     ])
     func understood(line: String, expected: String) throws {
         #expect(try meaning(of: line) == expected)
@@ -60,6 +63,20 @@ struct QuestionWordTests {
     func theSuggestedEventKeepsTheParameter(word: String) {
         let error = #expect(throws: QuestionError.self) { try meaning(of: word) }
         #expect(error?.correctedWords == ["kill-master", word])
+    }
+
+    @Test func noShardHasMoreThanAllRequests() throws {
+        let error = #expect(throws: (any Error).self) {
+            try ClusterInput([Self.reference], overrides: ["hot-key=30"]).read()
+        }
+        #expect("\(error as Any)".contains("hot-key=30%"))
+        let model = try ClusterInput([Self.reference], overrides: ["shards=5", "hot-key=4"]).read().model
+        #expect(model.workload?.demand.hottestLoad == 4)
+    }
+
+    @Test(arguments: ShortKey.all)
+    func aShortKeyTakesItsExample(key: ShortKey) throws {
+        #expect(try meaning(of: "\(key.name)=\(key.example)").contains(/^(demand|environment)\./))
     }
 
     @Test func aNewShardLeavesTheOthersAlone() throws {

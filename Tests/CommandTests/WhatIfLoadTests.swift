@@ -1,0 +1,84 @@
+import Alternatives
+import Foundation
+import TestTraits
+import Testing
+
+@Suite("rehearse what-if about load and consequences", .verySlow)
+struct WhatIfLoadTests {
+    private static let cache: String = "models/session-cache"
+    private static let zones: String = "models/valkey-three-zones"
+    private static let smallBuffer: [String] = [
+        "--set", "demand.writes=60k", "--set", "client-output-buffer-limit=replica 16mb 8mb 10",
+    ]
+
+    private func ask(_ words: String, of model: String, _ options: [String] = []) throws -> Tool.Result {
+        try Tool.run(["what-if", model, "--runs", "2"] + words.split(separator: " ").map(String.init) + options)
+    }
+
+    private func text(_ result: Tool.Result) -> String { result.output.replacing(/\s+/, with: " ") }
+
+    @Test(arguments: [
+        (cache, "connections=20000", ["with connections=20000, eviction begins"]),
+        (zones, "network-latency=50ms", ["cost p99 latency", "is at the server's socket"]),
+        (zones, "traffic=2x --set cpu=100m", ["already missed today"]),
+        (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "(cost)"]),
+        (Tool.sixProcesses, "traffic=50k/s", ["load of the busiest thread unknown"]),
+        (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
+        (Tool.twoNodes, "slow-command=1s", ["without a failover"]),
+        (Tool.twoNodes, "slow-command=30s", ["with a failover"]),
+        (Tool.twoNodes, "data=2x", [" needs ", "Try: rehearse capacity"]),
+        (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots", "rehearse diff"]),
+        (Tool.twoNodes, "version=redis:8", ["restarts every pod", "rehearse diff"]),
+        (Tool.twoNodes, "kill-node", ["lasting fix", "plan kill-node"]),
+        (Tool.twoNodes, "timeout=2s,15s", ["with timeout=2s,", "(better)", "(WORSE)", "With timeout=2s: "]),
+    ])
+    func answers(model: String, words: String, phrases: [String]) throws {
+        let result = try ask(words, of: model)
+        #expect(result.status == 0 && result.output.count { $0 == "\n" } <= 24, "\(result)")
+        for phrase in phrases { #expect(text(result).contains(phrase), "\(result)") }
+    }
+
+    @Test func thePeakIsNeverCalledToday() throws {
+        let result = try ask("traffic=3x kill-master --set peak=2x", of: Self.cache)
+        #expect(text(result).contains("are for the peak") && !result.output.contains("today"), "\(result)")
+    }
+
+    @Test func onlyTheRowsThatAreWorseAreCountedAsHidden() throws {
+        func worseRows(_ result: Tool.Result) -> Int { result.output.matches(of: /\nWORSE /).count }
+        let words = "traffic=100x timeout=4s"
+        let short = try ask(words, of: Tool.twoNodes)
+        let hidden = text(short).firstMatch(of: /rows? \((\d+) WORSE\)/).flatMap { Int($0.1) } ?? 0
+        #expect(text(short).contains("more row"), "\(short)")
+        #expect(try worseRows(short) + hidden == worseRows(ask("\(words) -o wide", of: Tool.twoNodes)))
+    }
+
+    @Test(arguments: ["node=worker-a1", "count=1", "for=10min"])
+    func everyLossOfAWorkerFindsTheFailingResync(parameter: String) throws {
+        let result = try ask("lose-worker \(parameter)", of: Self.zones, Self.smallBuffer)
+        #expect(text(result).contains("a full resync never finishes"), "\(result)")
+    }
+
+    @Test func runHasTheSameVerdict() throws {
+        let arguments = ["run", Self.zones, "lose-worker", "--runs", "2", "-o", "json"] + Self.smallBuffer
+        let result = try Tool.run(arguments).object()
+        #expect((result["verdict"] as? [String: Any])?["harm"] as? String == "resyncFails")
+        #expect(result["status"] as? String == "down")
+    }
+
+    @Test func thePageHasFiguresInItsHeadlineAndEachRowOnce() throws {
+        let scratch = try Scratch()
+        let page = scratch.url.appending(path: "page.html")
+        #expect(try ask("timeout=2s,15s --report \(page.path)", of: Tool.twoNodes).status == 0)
+        let html = try String(contentsOf: page, encoding: .utf8)
+        #expect(html.contains(/<h1[^>]*>[^<]*\d s today/))
+        #expect(html.matches(of: /<t[dh][^>]*>freeze-master</).count == 1)
+    }
+
+    @Test func theHelpAndTheGuideListEveryWord() throws {
+        let help = try Tool.run("what-if", "--help").output
+        let guide = try #require(ReadmeTests.pages.first { $0.path == "docs/what-if.md" }).prose.joined()
+        for name in Word.all.map(\.name) + ShortKey.all.map(\.name) + ["slow-command"] {
+            #expect(help.contains("\(name)=") && guide.contains("`\(name)"), "\(name)")
+        }
+    }
+}
