@@ -44,7 +44,7 @@ struct WhatIfLoadTests {
     }
 
     @Test func onlyTheRowsThatAreWorseAreCountedAsHidden() throws {
-        func worseRows(_ result: Tool.Result) -> Int { result.output.matches(of: /\nWORSE /).count }
+        func worseRows(_ result: Tool.Result) -> Int { result.output.ranges(of: "\nWORSE ").count }
         let words = "traffic=100x timeout=4s"
         let short = try ask(words, of: Tool.twoNodes)
         let hidden = text(short).firstMatch(of: /rows? \((\d+) WORSE\)/).flatMap { Int($0.1) } ?? 0
