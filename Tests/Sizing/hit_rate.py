@@ -94,7 +94,9 @@ class Cache:
     """A cluster without replicas, and its client."""
 
     def __init__(
-            self, cleanup: contextlib.ExitStack, program: str, ports: list[int], workload: Workload, maxmemory: int):
+            self, cleanup: contextlib.ExitStack, program: str, unused_ports: Iterator[int], workload: Workload,
+            maxmemory: int) -> None:
+        ports = list(itertools.islice(unused_ports, workload.shards))
         self.ports, self.workload = ports, workload
         self.hits = self.lookups = 0
         self.clients = [self.start(cleanup, program, port, maxmemory) for port in ports]
@@ -156,9 +158,7 @@ def running(program: str, workloads: dict[str, Workload], first_port: int) -> It
     ports, ended = itertools.count(first_port), threading.Event()
     with contextlib.ExitStack() as cleanup, ThreadPoolExecutor(len(workloads)) as pool:
         caches = {
-            name: [
-                Cache(cleanup, program, list(itertools.islice(ports, workload.shards)), workload, int(MAXMEMORY * factor))
-                for factor in FACTORS]
+            name: [Cache(cleanup, program, ports, workload, int(MAXMEMORY * factor)) for factor in FACTORS]
             for name, workload in workloads.items()}
         deadline = time.monotonic() + 60
         while not all(cache.is_ready() for group in caches.values() for cache in group):

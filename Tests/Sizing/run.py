@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import failover
+import hit_rate
 import latency
 import matrix
 import throughput
@@ -140,14 +141,14 @@ def main() -> int:
     parser.add_argument("rehearse", help="the program to ask")
     parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
     shard_names = [*WORKLOADS, "latency", "throughput", "failover"]
-    names = [*shard_names, *matrix.NAMES, "clusters"]
+    names = [*shard_names, *matrix.NAMES, "clusters", "hit-rate"]
     parser.add_argument(
         "--workloads", nargs="+", choices=names, default=names, help="'clusters' selects all trials with six servers")
     parser.add_argument("--jobs", type=int, default=6, help="how many clusters run at a time")
     options = parser.parse_args()
     on_shard = [name for name in shard_names if name in options.workloads]
     on_cluster = [name for name in matrix.NAMES if name in options.workloads or "clusters" in options.workloads]
-    if os.geteuid() != 0:
+    if (on_shard or on_cluster) and os.geteuid() != 0:
         sys.exit("The sizing test needs root.")
     cgroup = own_cgroup()
     if on_shard and not (cgroup and os.access(cgroup, os.W_OK)):
@@ -160,6 +161,9 @@ def main() -> int:
         signal.signal(number, lambda number, _: sys.exit(128 + number))
     FILES.mkdir(parents=True, exist_ok=True)
     passed = matrix.run(rehearse, programs, on_cluster, FILES, options.jobs)
+    if "hit-rate" in options.workloads:
+        for program in programs:
+            passed &= hit_rate.run(rehearse, program)
     if on_shard:
         passed &= run_studies(rehearse, programs, on_shard)
     return 0 if passed else 1

@@ -8,7 +8,8 @@ struct HitRateText {
     private let curve: HitRateCurve
     private let maxMemory: Double
     private let isAsMeasured: Bool
-    private let grows: Bool
+    /// Whether the workload grows, or the user has changed it.
+    private let hasOtherWorkload: Bool
     private let half: HitRateForecast
     private let same: HitRateForecast
     private let twice: HitRateForecast
@@ -24,7 +25,8 @@ struct HitRateText {
         self.twice = twice
         maxMemory = model.directives.maxMemory
         isAsMeasured = abs(maxMemory * Double(model.shardShares.count) / curve.memory - 1) < 0.001
-        grows = model.demand.grows
+        hasOtherWorkload =
+            model.demand.grows || ["keys", "reads", "writes"].contains { model.demand.source(of: $0) == "--set" }
     }
 
     /// The sentence for a cache without a hit rate.
@@ -59,7 +61,7 @@ struct HitRateText {
             if !curve.points.isEmpty { sentences.append(sentence("With half the memory", half, factor: 0.5)) }
             sentences.append(sentence("With twice the memory", twice, factor: 2))
         }
-        if grows { sentences.append("These hit rates are for the measured keys and traffic, without growth.") }
+        if hasOtherWorkload { sentences.append("These hit rates apply only to the measured keys and traffic.") }
         return sentences + curve.notes
     }
 

@@ -32,7 +32,7 @@ enum SimulatorLimitations {
         "Fragmentation that grows over months: the ratio is constant.",
         "The page cache and socket buffers of the kernel, which count against a container's limit but can be reclaimed "
             + "or are small.",
-        "Slot migration, lazy freeing, and the hit rate of a cache.",
+        "Slot migration, lazy freeing, and how growth changes the hit rate of a cache.",
     ]
 
     static func evidence(for model: SystemModel) -> [String] {

@@ -23,6 +23,7 @@ struct LoadFigures {
     private let target: Demand.Expectations
     /// Nil unless the servers evict.
     private let eviction: LimitForecast?
+    private let hitRate: HitRateFigures
 
     init(_ side: WhatIfSide.Results) {
         let model = side.report.loaded.model
@@ -33,6 +34,7 @@ struct LoadFigures {
         roundTrip = 2 * model.environment.network.betweenHosts.quantile(0.5) / 1e9
         target = model.workload?.demand.expectations ?? Demand.Expectations()
         eviction = side.report.limits.first { $0.limit.kind == .eviction }
+        hitRate = HitRateFigures(capacity)
     }
 
     /// The regression if the user's own latency target is met here, but not in the alternative.
@@ -46,9 +48,10 @@ struct LoadFigures {
     }
 
     func figures(with other: LoadFigures) -> [DiffResult.Figure] {
-        // The order is that of importance: clients notice the latency and evicted keys, but not the other two.
+        // The order is that of importance: clients notice the latency and evicted keys, but not the last two.
         let requests = requestFigures(with: other)
-        return requests.prefix(1) + [evictionFigure(with: other)].compactMap(\.self) + requests.dropFirst()
+        let cache = hitRate.figures(with: other.hitRate) + [evictionFigure(with: other)].compactMap(\.self)
+        return requests.prefix(1) + cache + requests.dropFirst()
     }
 
     /// A sentence on where the latency target applies, or on why there is no latency.
