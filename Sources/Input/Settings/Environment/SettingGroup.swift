@@ -189,8 +189,8 @@ package struct SettingGroup: Sendable {
             title: "Disturbances", prefix: "environment.disturbances.",
             note: "`tradeoff` and `advise` estimate false failovers from these.",
             settings: [
-                "forkPause": "The pause of a server that forks.",
-                "forkPausesPerMonth": "Its rate per server.",
+                "forkPause": "The pause of a server that forks. With a workload, it follows from the memory.",
+                "forkPausesPerMonth": "Its rate per server. With a workload, it follows from snapshots and rewrites.",
                 "copyOnWritePause": "The pause for page faults after a fork.",
                 "copyOnWritePausesPerMonth": "Its rate per server.",
                 "storageStall": "A stall of all servers' storage.",
