@@ -7,9 +7,15 @@ extension LoadedModel {
     /// Derives the times, the writes and the sizes of a shard from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
         // Saved INFO replies are turned into a workload first. The resulting model has no reports left.
-        if !workloadReports.isEmpty, let demand {
-            let measured = WorkloadMeasurement(workloadReports, of: model).replacing(demand)
-            return replacingDemand(by: measured.advanced(to: today)).withDataset
+        if let replies = workloadReplies, let demand {
+            let measured = WorkloadMeasurement(replies, of: model, directives: acceptedSizingDirectives).replacing(
+                demand)
+            guard replies.supplementsFile else { return replacingDemand(by: measured.advanced(to: today)).withDataset }
+            // A file's workload may be a plan, but it can't hide a limit that the servers exceed now.
+            let stated = replacingDemand(by: demand).withDataset
+            guard Overload(stated.model) == nil else { return stated }
+            let current = replacingDemand(by: measured).withDataset
+            return Overload(current.model)?.isAssumed == false ? current : stated
         }
         var model = model
         model.workload = workload

@@ -8,6 +8,10 @@ package struct ClusterReading: Sendable {
     package var servers: [ServerReading]
     /// Describes what could not be read.
     package var problems: [String]
+    /// The servers that refused the connection, because they have reached `maxclients`.
+    package var fullServers: [ServerAddress] = []
+    /// Some masters with slots did not answer.
+    package var missesMasters: Bool = false
 
     package init(servers: [ServerReading], problems: [String]) {
         self.servers = servers
@@ -49,7 +53,10 @@ package struct ClusterReading: Sendable {
         let (nodes, contact) = try await reading.discoverServers(seeds, options)
         try await reading.readServers(
             nodes, contact?.owners, ServerQueries.directives, options: options, watch: watch, sample: sample)
-        if let shortfall = contact.flatMap({ reading.shortfall(of: $0.view) }) { reading.problems.append(shortfall) }
+        if let shortfall = contact.flatMap({ reading.shortfall(of: $0.view) }) {
+            reading.problems.append(shortfall)
+            reading.missesMasters = true
+        }
         return reading
     }
 
@@ -60,6 +67,7 @@ package struct ClusterReading: Sendable {
         var reading = ClusterReading(servers: [], problems: [])
         try await reading.readServers(
             contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample)
+        reading.missesMasters = reading.shortfall(of: contact.view) != nil
         return reading
     }
 
@@ -79,6 +87,7 @@ package struct ClusterReading: Sendable {
                     OpenServer(address: address, queries: queries, before: try await queries.info(), start: .now))
             } catch {
                 problems.append("\(address): \(error)")
+                if "\(error)".contains(WorkloadMeasurement.tooManyClients) { fullServers.append(address) }
             }
         }
         guard !openServers.isEmpty else { throw Failure.noAnswer(problems) }

@@ -1,5 +1,7 @@
 import Dataset
+import RedisClient
 import RedisCluster
+import RedisText
 package import SystemModel
 
 /// Replaces a workload's numbers with those of a live cluster.
@@ -41,8 +43,15 @@ package struct LiveDemand: Sendable {
     /// The workload with every value that the servers reported, unless the user has set it. Growth, expectations and
     /// hardware are unchanged.
     package func replacing(_ base: Demand) -> Demand {
-        WorkloadMeasurement(
-            reading.servers.map(\.sample), version: reading.version ?? ServerVersion(.redis, 7, 0), source: source
-        ).replacing(base)
+        var directives = SizingDirectives()
+        let limits = reading.servers.compactMap { $0.after["maxmemory"] }
+        directives.maxMemory = limits.commonest.flatMap { Double($0) } ?? 0
+        directives.maxMemoryPolicy = setting("maxmemory-policy") ?? directives.maxMemoryPolicy
+        var measurement = WorkloadMeasurement(
+            reading.servers.map(\.sample), version: reading.version ?? ServerVersion(.redis, 7, 0), source: source,
+            directives: directives)
+        measurement.missesShards = reading.missesMasters
+        measurement.fullServers = reading.fullServers.map(\.description)
+        return measurement.replacing(base)
     }
 }

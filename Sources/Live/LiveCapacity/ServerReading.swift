@@ -31,6 +31,7 @@ package struct ServerReading: Sendable {
 
     var sample: ServerSample {
         var sample = ServerSample(before: before, after: after, seconds: seconds, isMaster: isMaster)
+        sample.name = address.description
         sample.keys = keys
         sample.idleKeys = idleKeys
         sample.syncsEveryWrite = configuration["appendonly"] == "yes" && configuration["appendfsync"] == "always"

@@ -57,13 +57,12 @@ package struct LiveModel: Sendable {
         let members = contact.members
         async let trips = RoundTrips.measure(
             members, probes: options.probes, over: options.watch, options: connection)
-        var servers: [ServerReading] = []
+        var reading = ClusterReading(servers: [], problems: [])
         var problems = contact.problems
         do {
-            let reading = try await ClusterReading.read(
+            reading = try await ClusterReading.read(
                 of: contact, directives: ServerReport.directiveNames, options: connection,
                 watch: options.watch, sample: options.sample)
-            servers = reading.servers
             problems += reading.problems
             if let shortfall = reading.shortfall(of: contact.view) { problems.append(shortfall) }
         } catch ClusterReading.Failure.noAnswer(let reasons) {
@@ -75,7 +74,7 @@ package struct LiveModel: Sendable {
         let roundTrips = await trips
         let clients = await ClientLists.read(members, connection)
         let replies = ServerReplies(
-            contact: contact, servers: servers, trips: roundTrips, clients: clients,
+            contact: contact, reading: reading, trips: roundTrips, clients: clients,
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
             host: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
@@ -86,7 +85,7 @@ package struct LiveModel: Sendable {
     /// Everything that the servers reported.
     struct ServerReplies {
         var contact: ClusterContact
-        var servers: [ServerReading]
+        var reading: ClusterReading
         var trips: RoundTrips
         var clients: ClientLists
         var slow: SlowWrites
@@ -95,6 +94,8 @@ package struct LiveModel: Sendable {
         /// Where and when the import runs.
         var host: String
         var day: CivilDate
+
+        var servers: [ServerReading] { reading.servers }
     }
 
     /// Builds the model's files in memory: environment.yaml, demand.yaml, CLUSTER NODES, the servers' reports, and
@@ -248,7 +249,7 @@ package struct LiveModel: Sendable {
         guard replies.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
             return nil
         }
-        var demand = LiveDemand(ClusterReading(servers: replies.servers, problems: [])).replacing(base)
+        var demand = LiveDemand(replies.reading).replacing(base)
         demand.asOf = replies.day
         if let remark = demand.unexplainedClause { remarks.append(remark) }
         let heading = [

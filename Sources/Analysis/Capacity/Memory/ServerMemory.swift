@@ -71,16 +71,20 @@ package struct ServerMemory: Sendable {
     var states: [MemoryState] = MemoryState.allCases
     /// The files, if they are on a memory-backed volume. Unlike the page cache, they can't be reclaimed.
     package var filesInMemory: FileUse?
+    var observed = ObservedMemory()
 
     /// The buffers of client connections: those used in the last 2 s have their full size.
     package var clients: Double {
         let activeFraction = 1 - exp(-requestsPerConnection * Self.idleAfter)
-        return connections * (activeFraction * Self.activeConnection + (1 - activeFraction) * Self.idleConnection)
+        let perConnection = activeFraction * Self.activeConnection + (1 - activeFraction) * Self.idleConnection
+        return max(observed.clients, connections * perConnection)
     }
 
     /// `used_memory` at rest, which counts against `maxmemory`. It includes the backlog, but not the replicas' output
     /// buffers beyond it (evict.c, freeMemoryGetNotCountedMemory).
-    package var used: Double { fixedOverhead + slotTables + keyspace.total + clients + backlog }
+    package var used: Double {
+        fixedOverhead + slotTables + keyspace.total + clients + backlog + (observed.counted - observed.clients)
+    }
 
     /// Memory without keys and clients.
     private var fixedOverhead: Double { empty + Self.histogram * Self.commandsInUse + peers * Self.peer }
@@ -114,6 +118,9 @@ package struct ServerMemory: Sendable {
             ("values", keyspace.values), ("keys and entries", keyspace.keys), ("hash tables", keyspace.tables),
             ("expiries", keyspace.expiries), ("client buffers", clients), ("replication backlog", backlog),
             ("fragmentation", used * (fragmentation - 1)), ("files in memory", filesInMemory?.atRest ?? 0),
+            ("cluster bus buffers", observed.links), ("cached scripts", observed.scripts),
+            ("other measured memory", observed.other), ("buffers of replicas and the AOF", observed.buffers),
+            ("other resident memory", observed.excess),
         ]
     }
 

@@ -18,7 +18,7 @@ extension CapacityModel {
     package func limits(_ amounts: Demand, _ group: LimitGroup) -> [LimitUse] {
         let serverUses = uses(amounts)
         return switch group {
-        case .server: serverLimits(serverUses)
+        case .server: serverLimits(amounts, serverUses)
         case .worker: workerLimits(amounts, serverUses)
         case .workerLost: workerLostLimits(amounts, serverUses)
         case .storage: fileLimits(serverUses) + diskLimits(serverUses) + storageLimits(serverUses)
@@ -32,19 +32,27 @@ extension CapacityModel {
         return [limits.dropFirst().reduce(first) { best, next in next.ratio > best.ratio ? next : best }]
     }
 
+    /// The fullest limit of the formulas, unless it is not exceeded and a measurement is closer to its limit.
+    private func fullest(_ limits: [LimitUse], orMeasured measured: [LimitUse]) -> [LimitUse] {
+        fullest(limits.contains(where: \.isViolated) ? limits : limits + measured)
+    }
+
     // MARK: One server
 
-    private func serverLimits(_ uses: [ServerUse]) -> [LimitUse] {
+    private func serverLimits(_ amounts: Demand, _ uses: [ServerUse]) -> [LimitUse] {
         var limits: [LimitUse] = []
         if let limit = site.memoryLimit {
             limits += fullest(
                 uses.map { use in
                     LimitUse(
                         name: "memory.limit",
-                        subject: "memory limit of \(use.server.name) (\(use.largest.state.rawValue))",
+                        subject: "memory limit of "
+                            + use.nameWithCause(isResident: true, or: " (\(use.largest.state.rawValue))"),
                         consequence: "the container is OOM-killed", kind: .hard, unit: .bytes,
                         use: use.largest.resident, capacity: limit, isFatal: use.memory.routinePeak > limit)
-                })
+                },
+                orMeasured: uses.flatMap { residentLimits($0, named: "memory.limit", of: "its limit", capacity: limit) }
+            )
         }
         limits += maxMemoryLimits(uses)
         if let request = site.memoryRequest {
@@ -57,7 +65,8 @@ extension CapacityModel {
                         unit: .bytes, use: use.largest.resident, capacity: request)
                 })
         }
-        return limits + fullest(uses.flatMap(threadLimits)) + resyncLimit(uses) + nodeTimeoutLimit
+        limits += fullest(uses.flatMap(busyThreadLimits) + uses.flatMap(threadLimits))
+        return limits + resyncLimit(uses) + nodeTimeoutLimit + fullest(uses.flatMap { clientLimits($0, amounts) })
     }
 
     /// Empty unless some command outlasts the node timeout. The other servers then take its master for dead.
@@ -82,37 +91,52 @@ extension CapacityModel {
                 consequence: "the request queue keeps growing", kind: .hard, unit: .share, use: amount,
                 capacity: capacity)
         }
-        let processor = limit("", use.mainThread.leastCores, of: min(1, site.coreShare))
+        let command = use.observed.first { $0.otherCores > 0 && !$0.command.isEmpty }?.command
+        let processor = limit(
+            command.map { " (busy with \($0))" } ?? "", use.mainThread.leastCores, of: min(1, site.coreShare))
         return use.mainThread.waiting > 0 ? [processor, limit(" (with its fsyncs)", use.thread, of: 1)] : [processor]
     }
 
-    /// A full server evicts the keys that its policy allows, and refuses writes if the others fill it.
-    private func maxMemoryLimits(_ uses: [ServerUse]) -> [LimitUse] {
-        guard directives.maxMemory > 0 else { return [] }
+    var oomConsequence: String {
         let policy = directives.maxMemoryPolicy
-        let refusal =
-            "writes are refused with OOM"
+        return "writes are refused with OOM"
             + (policy.hasPrefix("volatile") ? ", because \(policy) evicts only keys with a TTL" : "")
+    }
+
+    /// A full server evicts the keys that its policy allows, and refuses writes if the others fill it.
+    private func maxMemoryLimits(_ allUses: [ServerUse]) -> [LimitUse] {
+        let uses = allUses.filter { maxMemory(of: $0) > 0 }
+        guard !uses.isEmpty else { return [] }
+        let policy = directives.maxMemoryPolicy
         func limit(_ name: String, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
             fullest(
                 uses.map {
                     LimitUse(
-                        name: name, subject: "maxmemory of \($0.server.name)\(detail)",
-                        consequence: isFatal ? refusal : "keys are evicted (\(policy)), and writes go on",
-                        kind: isFatal ? .hard : .eviction, unit: .bytes, use: use($0), capacity: directives.maxMemory,
+                        name: name, subject: "maxmemory of \($0.nameWithCause(isResident: false, or: detail))",
+                        consequence: isFatal ? oomConsequence : "keys are evicted (\(policy)), and writes go on",
+                        kind: isFatal ? .hard : .eviction, unit: .bytes, use: use($0), capacity: maxMemory(of: $0),
                         isFatal: isFatal)
                 })
         }
-        guard let keysOfFullCache else { return limit("memory.maxmemory", "", isFatal: true, use: \.memory.used) }
+        guard let keysOfFullCache else {
+            // A server may have a maxmemory that the cluster's files lack.
+            let evicts = directives.maxMemory == 0 && policy.hasPrefix("allkeys")
+            return limit("memory.maxmemory", "", isFatal: !evicts, use: \.memory.used)
+        }
         let bytesPerKey = directives.maxMemory / keysOfFullCache
         let eviction = limit("memory.maxmemory", "", isFatal: false) { server in
             // A server that evicts is shown with the memory that it would need to keep all keys.
             let isEvicting = server.wantedKeys > server.keys
             return isEvicting ? server.wantedKeys * bytesPerKey : server.memory.used
         }
-        guard uses.contains(where: { $0.lastingKeys > 0 }) else { return eviction }
-        return eviction
-            + limit("memory.withoutTTL", " (keys without a TTL)", isFatal: true) { $0.lastingKeys * bytesPerKey }
+        var withoutTTL: [LimitUse] = []
+        if uses.contains(where: { $0.lastingKeys > 0 }) {
+            withoutTTL = limit("memory.withoutTTL", " (keys without a TTL)", isFatal: true) {
+                $0.lastingKeys * bytesPerKey
+            }
+        }
+        return eviction + fullest(withoutTTL, orMeasured: uses.flatMap(refusalLimits))
+            + fullest(uses.flatMap(overheadLimits))
     }
 
     /// Compares the stream that accumulates during a full resync with `client-output-buffer-limit replica`.
@@ -138,9 +162,13 @@ extension CapacityModel {
         var cores: [LimitUse] = []
         var network: [LimitUse] = []
         let serverNoun = site.isBare ? "processes" : "pods"
-        for (worker, load) in zip(site.workers, situations(amounts, serverUses, without: [])) where load.pods > 0 {
+        for (index, load) in situations(amounts, serverUses, without: []).enumerated() where load.pods > 0 {
+            let worker = site.workers[index]
+            let causes = serverUses.lazy.filter { !$0.observed.isEmpty && $0.server.worker == index }
+                .compactMap { $0.memory.observed.mainCause(of: load.steady, isResident: true) }
+            let detail = causes.first.map { " (\($0))" } ?? ", with all its \(serverNoun) at peak"
             memory += memoryLimit(
-                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(serverNoun) at peak",
+                "memory.worker", worker, load.largest, "memory of \(worker.name)\(detail)",
                 isFatal: load.steady > (worker.memoryBytes ?? .infinity))
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own, or half of a small worker.
@@ -153,7 +181,11 @@ extension CapacityModel {
             }
             network.append(networkLimit("network.worker", "network of \(worker.name)", load))
         }
-        return fullest(memory) + fullest(cores) + fullest(network)
+        let measured = serverUses.flatMap { use in
+            let capacity = use.server.worker.flatMap { site.workers[$0].memoryBytes }
+            return residentLimits(use, named: "memory.worker", of: "its host's memory", capacity: capacity)
+        }
+        return fullest(memory, orMeasured: measured) + fullest(cores) + fullest(network)
     }
 
     private func workerLostLimits(_ amounts: Demand, _ serverUses: [ServerUse]) -> [LimitUse] {

@@ -18,6 +18,8 @@ package struct CapacityModel: Sendable {
     /// The keys at which a server begins to evict; nil if it never does.
     package private(set) var keysOfFullCache: Double?
     let profile: LoadProfile
+    /// By shard: the measurements of its servers.
+    private let observations: [[Demand.ObservedServer]]
     /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
     package let speeds: Demand
     /// The time to free one key with its elements, ns.
@@ -42,6 +44,7 @@ package struct CapacityModel: Sendable {
         self.demand = demand
         site = ClusterSite(model, placesPods: placesPods)
         profile = LoadProfile(demand, in: model)
+        observations = Self.observations(demand, in: model, slots: profile.shards.map(\.slots))
         let work = SnapshotWork(demand, directives: directives, version: model.engine.version)
         speeds = work.applied(to: demand).throttled(to: site.coreShare)
         nanosecondsToFreeKey = model.engine.rules.nanosecondsToFreeKey + work.nanosecondsToFreeElements
@@ -120,7 +123,8 @@ package struct CapacityModel: Sendable {
         var usesByKind: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
-                shard: profile.shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
+                shard: profile.shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard],
+                observed: observations[server.shard].filter { $0.isMaster == server.isMaster })
             if var cachedUse = usesByKind[kind] {
                 cachedUse.server = server
                 return cachedUse
@@ -135,7 +139,11 @@ package struct CapacityModel: Sendable {
     func busiestMaster(_ amounts: Demand) -> ServerUse { master(of: profile.busiest, amounts) }
 
     func master(of shard: LoadProfile.Shard, _ amounts: Demand) -> ServerUse {
-        let kind = ServerKind(shard: shard, isMaster: true, replicas: model.shape.replicasPerMaster)
+        var kind = ServerKind(shard: shard, isMaster: true, replicas: model.shape.replicasPerMaster)
+        if !demand.observed.servers.isEmpty {
+            let alike = observations.indices.filter { shard == profile.busiest || shard == profile.shards[$0] }
+            kind.observed = alike.flatMap { observations[$0] }.filter(\.isMaster)
+        }
         return use(ClusterSite.Server(name: "", shard: 0, isMaster: true), kind, amounts)
     }
 
@@ -145,6 +153,7 @@ package struct CapacityModel: Sendable {
         var isMaster: Bool
         /// The number of replicas in its shard.
         var replicas: Int
+        var observed: [Demand.ObservedServer] = []
     }
 
     /// Computes one server's memory, files, CPU and network use. `stream` is its replication stream in bytes per
@@ -161,9 +170,10 @@ package struct CapacityModel: Sendable {
         let files = FileUse(
             snapshot: snapshot, stream: stream, writes: writes, conf: model.conf, directives: directives,
             childSeconds: childSeconds, receivesCopies: storesResyncs)
-        let memory = memory(
+        var memory = memory(
             keys: keys, kind: kind, reads: reads, writes: writes, stream: stream,
             connections: amounts.connections.value, childSeconds: childSeconds, files: files)
+        memory.raise(to: kind.observed, isCache: evictableFraction > 0)
         let stacks = memory.stacks
         let largest = stacks.dropFirst().reduce(stacks[0]) { peak, next in next.resident > peak.resident ? next : peak }
         var network = ServerUse.Network()
@@ -181,9 +191,11 @@ package struct CapacityModel: Sendable {
             writes: writes,
             memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
-            mainThread: threadUse(server, reads: reads, writes: writes, connections: amounts.connections.value),
+            mainThread: threadUse(server, reads: reads, writes: writes, connections: amounts.connections.value)
+                .raised(to: kind.observed, requests: reads + writes),
             network: network, forkPause: memory.heap / 1_073_741_824 * demand.server.forkPerGibibyte,
-            backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity)
+            backlogSeconds: stream > 0 ? Double(model.conf.replicationBacklogBytes) / stream : .infinity,
+            observed: kind.observed)
     }
 
     /// The part of its shard's reads that a server answers. Replicas split their part evenly.

@@ -78,10 +78,10 @@ package struct CapacityPlan: Sendable {
         }.map(\.element)
     }
 
-    /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities are unknown.
+    /// False if a hard limit is exceeded today; nil if none is known to be, but some capacities or loads are unknown.
     package var isEnough: Bool? {
         if limits.contains(where: { $0.limit.kind == .hard && $0.isExceeded }) { return false }
-        return unknown.isEmpty ? true : nil
+        return unknown.isEmpty && model.demand.openGaps.isEmpty ? true : nil
     }
 
     private static func latencyLimit(_ demand: Demand, _ answers: LoadStudy.Answers) -> LimitUse {

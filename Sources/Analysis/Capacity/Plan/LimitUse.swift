@@ -1,6 +1,6 @@
 /// A limited resource, and its use under some workload.
 package struct LimitUse: Sendable, Equatable {
-    package enum Unit: String, Sendable { case bytes, bytesPerSecond, share, seconds }
+    package enum Unit: String, Sendable { case bytes, bytesPerSecond, share, seconds, count }
 
     package enum Kind: String, Sendable {
         /// Beyond this limit the system fails or misbehaves.
@@ -13,6 +13,7 @@ package struct LimitUse: Sendable, Equatable {
     }
 
     package static let threadName = "cpu.thread"
+    package static let clientsName = "clients.maxclients"
     package static let latencyName = "expectation.latency"
 
     /// A stable identifier, such as `memory.worker`.

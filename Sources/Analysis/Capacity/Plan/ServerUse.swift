@@ -1,3 +1,5 @@
+import SystemModel
+
 /// The resources that one server uses for a workload. Bytes, and bytes per second.
 package struct ServerUse: Sendable {
     package var server: ClusterSite.Server
@@ -18,6 +20,8 @@ package struct ServerUse: Sendable {
     /// In seconds: the pause of a fork, and how long a replica may be disconnected before it needs a full resync.
     package let forkPause: Double
     package let backlogSeconds: Double
+    /// The measurements of the servers with its shard and role.
+    let observed: [Demand.ObservedServer]
 
     package struct Thread: Sendable {
         /// The cores that it needs if every turn of its event loop is full; can exceed 1.

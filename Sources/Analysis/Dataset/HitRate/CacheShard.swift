@@ -74,7 +74,7 @@ struct CacheShard {
         updates = max(0, server.calls(of: CommandNames.writes.subtracting(otherWrites)).calls / seconds - newKeys)
         let evictsAnyKey = policy.hasPrefix("allkeys")
         keys = evictsAnyKey ? server.keyCount : server.expiringCount
-        keyMemory = ShardSize.keyspaceBytes(server.after) * keys / max(1, server.keyCount)
+        keyMemory = MemoryParts(server.after).data * keys / max(1, server.keyCount)
         let counted =
             (server.after.amount("used_memory") ?? 0) - (server.after.amount("mem_not_counted_for_evict") ?? 0)
         usedMemory = evictions > 0 ? maxMemory : min(maxMemory, counted)

@@ -39,6 +39,14 @@ enum CommandNames {
         time unsubscribe unwatch wait waitaof watch
         """)
 
+    /// The commands of monitoring, replication, Pub/Sub and connections. They don't go to the shard of a key, so more
+    /// shards don't divide them.
+    static let keyless = names(
+        """
+        acl auth client cluster command config dbsize echo hello info latency memory ping psubscribe psync publish
+        pubsub punsubscribe quit readonly replconf role slowlog subscribe time unsubscribe
+        """)
+
     private static func names(_ text: String) -> Set<String> {
         Set(text.split(whereSeparator: \.isWhitespace).map(String.init))
     }

@@ -15,10 +15,11 @@ struct CommandTimes {
 
     /// The slow calls that cause the most waiting, in that order.
     private(set) var slow: [SlowCalls] = []
-    /// The time of all other calls, without the commands of monitoring and replication.
+    /// The time of all other calls, without the keyless commands.
     private(set) var quickSeconds = 0.0
     /// The time of all calls.
     private(set) var totalSeconds = 0.0
+    private(set) var keylessSeconds = 0.0
 
     /// From this time on, a call takes several times as long as the network I/O of a request, s.
     private static let slowSeconds = 50e-6
@@ -27,10 +28,6 @@ struct CommandTimes {
     /// A longer call counts even if it is the only one. A CPU limit stops a thread for less than this, s.
     private static let longestLostCore = 0.1
     private static let maxSlowClasses = 20
-    /// The commands of this measurement, and of replication.
-    private static let ignored: Set<String> = [
-        "info", "config", "cluster", "memory", "latency", "hello", "auth", "psync", "replconf",
-    ]
     /// The time of these includes that of the commands that they run, which are counted too.
     private static let containers: Set<String> = [
         "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro", "exec",
@@ -42,12 +39,19 @@ struct CommandTimes {
         // commandstats counts elapsed time, which includes waiting for a core.
         totalSeconds = min(elapsed, master.threadSeconds ?? .infinity)
         guard totalSeconds > 0 else { return }
-        let clientSeconds = max(0, elapsed - master.calls(of: Self.ignored).microseconds / 1e6)
-        let classes = master.commands.sorted { $0.key < $1.key }.filter { !Self.ignored.contains($0.key) }
+        // A keyless command is other work of the thread, unless its calls are long enough to stop the server.
+        let keyless = CommandNames.keyless.filter { name in
+            master.commands[name].map { $0.microseconds / 1e6 <= $0.calls * Self.longestLostCore } ?? false
+        }
+        let clientSeconds = max(0, elapsed - master.calls(of: keyless).microseconds / 1e6)
+        let classes = master.commands.sorted { $0.key < $1.key }.filter { !keyless.contains($0.key) }
             .flatMap { Self.slowCalls(of: $0.key, $0.value, on: master) }
+            // A few calls since the server's start may have been an administrator's.
+            .filter { !master.isSinceStart || $0.calls >= Self.minOutliers }
         slow = Array(classes.sorted { $0.weight > $1.weight }.prefix(Self.maxSlowClasses))
         let slowSeconds = slow.reduce(0) { $0 + $1.calls * $1.seconds }
         let onCPU = totalSeconds / elapsed
+        keylessSeconds = (elapsed - clientSeconds) * onCPU
         quickSeconds = max(0, clientSeconds - slowSeconds) * onCPU
         // A slow command in a slow script is in both classes.
         let scale = onCPU * min(1, clientSeconds / slowSeconds)

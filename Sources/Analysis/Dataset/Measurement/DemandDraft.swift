@@ -16,8 +16,16 @@ struct DemandDraft {
         demand.unexplained = 0
         demand.hitRate = nil
         demand.provenance.removeAll { $0.path == "hitRate" }
+        demand.observed = Demand.Observed()
         self.source = source
     }
+
+    var observed: Demand.Observed {
+        get { demand.observed }
+        set { demand.observed = newValue }
+    }
+
+    func hasMeasured(_ path: String) -> Bool { measuredSources.contains { $0.path == path } }
 
     /// Whether the user has set one of these paths, or a path below them.
     func isSet(_ paths: String...) -> Bool {

@@ -21,6 +21,14 @@ package struct ServerSample: Sendable {
     package var hasBundledAllocator: Bool?
     /// The lowest slot that it owns; nil if unknown.
     package var firstSlot: Int?
+    /// Its address or pod; empty if unknown.
+    package var name: String = ""
+    /// The reply has a keyspace section, even if that is empty.
+    var listsAllKeys: Bool = true
+    /// Its `used_memory` is derived from the working set of its pod.
+    var isMemoryEstimated: Bool = false
+    /// The earlier reply is made up, with every counter at 0.
+    var isSinceStart: Bool = false
     private let before: InfoReply
 
     /// - Parameter seconds: the time between the replies, for a server that does not report its own clock.
@@ -64,6 +72,14 @@ package struct ServerSample: Sendable {
     }
 
     func increase(_ name: String) -> Double? { seconds > 0 ? Self.increase(of: name, from: before, to: after) : nil }
+
+    /// Whether a counter is higher in the later reply, even if the time between the replies is unknown.
+    func hasRisen(_ counter: (InfoReply) -> Double?) -> Bool {
+        // A line of errorstats appears only with its first error.
+        let isComparable = before["run_id"] == after["run_id"] && before["total_commands_processed"] != nil
+        guard let last = counter(after), let first = counter(before) ?? (isComparable ? 0 : nil) else { return false }
+        return last > first
+    }
 
     /// A field's increase per second.
     func rate(_ name: String) -> Double? { increase(name).map { $0 / seconds } }
@@ -110,12 +126,37 @@ package struct ServerSample: Sendable {
         return sum
     }
 
+    /// The command that took more than half of the time in commands, such as `CLUSTER SLOTS`.
+    var costliestCommand: String? {
+        let times = after.names.filter { $0.hasPrefix("cmdstat_") }.sorted().map { name in
+            (name: name, time: (after.amount("usec", of: name) ?? 0) - (before.amount("usec", of: name) ?? 0))
+        }
+        guard let most = times.max(by: { $0.time < $1.time }), most.time > times.reduce(0, { $0 + $1.time }) / 2 else {
+            return nil
+        }
+        let name = most.name.dropFirst("cmdstat_".count).prefix(40).uppercased().map { $0 == "|" ? " " : $0 }
+        return String(name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || " _.-".contains($0)) })
+    }
+
+    /// False if the reply lacks the keyspace section, and its memory may hold keys.
+    var isKeyCountKnown: Bool {
+        let isEmpty = after["used_memory"] != nil && MemoryParts(after).data < ShardSize.smallestMeasurable
+        return listsAllKeys || !databases.isEmpty || isEmpty
+    }
+
+    /// Whether it shows the size of a shard. An empty replica may not have been synchronised yet.
+    var showsData: Bool { keyCount > 0 || (isKeyCountKnown ? isMaster : after["used_memory"] != nil) }
+
+    /// Only INFO counts the keys that expire.
+    var countsExpiringKeys: Bool { databases.contains { after.part("expires", of: "db\($0.number)") != nil } }
+    var mayHaveExpiringKeys: Bool { expiringCount > 0 || (!countsExpiringKeys && (keyCount > 0 || !isKeyCountKnown)) }
+
     var keyCount: Double { databases.reduce(0) { $0 + $1.keys } }
     var expiringCount: Double { databases.reduce(0) { $0 + $1.expires } }
 
     /// The keys that are created per second, apart from those that clients delete again.
     var newKeys: Double {
-        guard seconds > 0 else { return 0 }
+        guard seconds > 0, countsExpiringKeys, listsAllKeys || !before.databases.isEmpty else { return 0 }
         let growth = (keyCount - before.databases.reduce(0) { $0 + $1.keys }) / seconds
         return max(0, growth + (rate("evicted_keys") ?? 0) + (rate("expired_keys") ?? 0))
     }

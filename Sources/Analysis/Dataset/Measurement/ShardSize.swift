@@ -3,10 +3,10 @@ import RedisCluster
 
 /// The bytes of one server's data. They come from its `used_memory`, and a sample of keys only refines the snapshot.
 struct ShardSize {
-    let keys: Double
+    private(set) var keys: Double
     /// The memory of the keys, without buffers, scripts and the empty server.
-    let memory: Double
-    let snapshot: Double
+    private(set) var memory: Double
+    private(set) var snapshot: Double
     /// The memory that the sample does not explain, which counts in full in the snapshot.
     let unexplained: Double
 
@@ -17,8 +17,8 @@ struct ShardSize {
     /// - Parameter shards: the number of shards in the cluster.
     init(_ server: ServerSample, among shards: Int, values: SampledValues) {
         keys = server.keyCount
-        memory =
-            keys > 0 ? max(0, Self.keyspaceBytes(server.after) - Self.slotTables(server, shards, values.layout)) : 0
+        let isEmpty = keys == 0 && server.isKeyCountKnown
+        memory = isEmpty ? 0 : max(0, MemoryParts(server.after).data - Self.slotTables(server, shards, values.layout))
         let expiries = SnapshotBytes.expiry * server.expiringCount
         guard !server.keys.isEmpty else {
             // Each key has at least 32 bytes for an object header and a table entry, which are not saved. The
@@ -45,16 +45,24 @@ struct ShardSize {
         unexplained = opaque * correction + missed
     }
 
-    static func keyspaceBytes(_ info: InfoReply) -> Double {
-        func sum(_ names: String...) -> Double { names.compactMap(info.amount).reduce(0, +) }
-        let buffers = sum(
-            "mem_clients_slaves", "mem_aof_buffer", "mem_replica_full_sync_buffer", "mem_cluster_slot_import",
-            "mem_cluster_slot_export")
-        let uncounted = info["mem_clients_slaves"] == nil ? sum("mem_not_counted_for_evict") : buffers
-        let overhead = sum(
-            "used_memory_startup", "mem_clients_normal", "mem_replication_backlog", "mem_cluster_links",
-            "used_memory_scripts")
-        return sum("used_memory") - uncounted - overhead
+    /// The memory of a key with a name of 24 bytes and a value of 100.
+    private static let usualBytesPerKey: Double = 200
+
+    /// The sizes of these servers. One that shows only its keys, or only its memory, gets the others' memory per key.
+    static func completed(_ servers: [ServerSample], among shards: Int, values: SampledValues) -> [ShardSize] {
+        var sizes = servers.map { ShardSize($0, among: shards, values: values) }
+        let known = sizes.filter { $0.keys > 0 && $0.memory >= smallestMeasurable }
+        let perKey: Double? =
+            known.isEmpty ? nil : known.reduce(0) { $0 + $1.memory } / known.reduce(0) { $0 + $1.keys }
+        for (index, server) in servers.enumerated() {
+            if !server.isKeyCountKnown {
+                sizes[index].keys = (sizes[index].memory / (perKey ?? usualBytesPerKey)).rounded(.up)
+            } else if server.after["used_memory"] == nil, let perKey {
+                sizes[index].memory = sizes[index].keys * perKey
+                sizes[index].snapshot = sizes[index].memory
+            }
+        }
+        return sizes
     }
 
     /// The per-slot overhead, which does not grow with more keys. Each database has its own tables.

@@ -7,6 +7,10 @@ struct ShardTraffic {
     private(set) var stream: Double = 0
     private(set) var writes: Double = 0
     private(set) var reads: Double = 0
+    /// False if the replies don't show how many commands the server gets now.
+    private(set) var isKnown: Bool = false
+
+    var requests: Double { reads + writes }
 
     /// The bytes of a SET besides its value, with a name of 24 bytes.
     private static let smallWrite: Double = 52
@@ -15,11 +19,45 @@ struct ShardTraffic {
     private static let idleStream: Double = 30
 
     init(_ server: ServerSample) {
-        guard server.seconds > 0 else {
+        if server.seconds > 0 {
+            self.init(watching: server)
+        } else {
             self.init(at: server.after, isMaster: server.isMaster)
+        }
+        isKnown = server.hasCommandRates || server.currentOperations != nil
+        if !server.hasCommandRates, let operations = server.currentOperations { divide(operations, of: server) }
+    }
+
+    /// The same reads, with the writes of another server.
+    func withWrites(of other: ShardTraffic) -> ShardTraffic {
+        var traffic = self
+        traffic.stream = other.stream
+        traffic.writes = other.writes
+        return traffic
+    }
+
+    /// Divides the commands per second into reads and writes. Commands of an unknown kind count as a master's reads.
+    private mutating func divide(_ operations: Double, of server: ServerSample) {
+        let mix = server.commandMix
+        guard server.isMaster else {
+            reads = min(operations * (mix?.reads ?? 0), max(0, operations - writes))
             return
         }
-        self.init(watching: server)
+        let hasStreamCounter = server.seconds > 0 || server.after["instantaneous_output_repl_kbps"] != nil
+        let hasReplicas = (server.after.amount("connected_slaves") ?? 0) > 0
+        let knowsStream = hasStreamCounter && (hasReplicas || (server.seconds > 0 && stream > 0))
+        let countsWrites = !server.after.commands.isEmpty
+        if let mix, !knowsStream {
+            // The bytes that it receives include those of reads.
+            stream *= countsWrites ? mix.writes : 1 - mix.reads
+            writes = countsWrites ? operations * mix.writes : min(writes, operations * (1 - mix.reads))
+        } else if let mix, countsWrites, mix.writes > 0, stream > 0 {
+            // The estimate from the stream takes every write to be small.
+            writes = min(writes, max(1, operations * mix.writes))
+        }
+        if writes == 0 { stream = 0 }
+        let fractionOfRequests = countsWrites ? mix.map { $0.reads + $0.writes } ?? 1 : 1
+        reads = max(0, operations * fractionOfRequests - writes)
     }
 
     /// From the differences between two INFO replies.

@@ -16,22 +16,30 @@ struct ThreadMeasurement {
         let socketReads: Double
         /// Nil before Redis 7.2.
         let turns: Double?
+        /// The CPU time outside commands, less the time for the bytes of requests and replies.
+        let loopSeconds: Double
+        /// The CPU time that reads and writes don't cause. The other counters leave its part out.
+        let otherSeconds: Double
+
+        /// A request never takes this long outside its command, in seconds.
+        private static let longestRequest = 500e-6
 
         init(_ sample: ServerSample) {
             let traffic = ShardTraffic(sample)
             self.sample = sample
             times = CommandTimes(sample)
-            requests = (traffic.reads + traffic.writes) * sample.seconds
+            requests = traffic.requests * sample.seconds
             writes = traffic.writes * sample.seconds
-            socketReads = sample.increase("total_reads_processed") ?? requests
-            turns = sample.increase("eventloop_cycles")
-        }
-
-        /// The CPU time outside commands, less the time for the bytes of requests and replies.
-        var loopSeconds: Double {
             let rest = max(0, (sample.threadSeconds ?? 0) - times.totalSeconds)
             let bytes = sample.traffic.map { ($0.received + $0.sent) * sample.seconds } ?? 0
-            return max(rest / 2, rest - bytes * Demand.Server().byteTime)
+            let loop = max(rest / 2, rest - bytes * Demand.Server().byteTime)
+            // A pool may send a PING with each request, which is then a part of that request's cost.
+            let keyless = sample.calls(of: CommandNames.keyless).calls
+            let fractionOfCalls = keyless > requests ? 2 * requests / (keyless + requests) : 1
+            loopSeconds = min(loop * fractionOfCalls, requests * Self.longestRequest)
+            otherSeconds = times.keylessSeconds + (loop > 0 ? rest * (1 - loopSeconds / loop) : 0)
+            socketReads = sample.increase("total_reads_processed").map { $0 * fractionOfCalls } ?? requests
+            turns = sample.increase("eventloop_cycles").map { $0 * fractionOfCalls }
         }
 
         /// The counted turns, or else as many as requests that arrive at random would take.
@@ -58,7 +66,10 @@ struct ThreadMeasurement {
         }
     }
 
+    /// The masters whose counters show the cost of their current load.
     private let masters: [Master]
+    /// All masters that count their commands, whether between two replies or since their start.
+    private let counting: [Master]
 
     /// Fewer calls give no reliable mean.
     private static let minRequests = 1000.0
@@ -68,7 +79,18 @@ struct ThreadMeasurement {
     private static let idleSource = "guess: the servers were nearly idle when they were measured"
     static let estimatedTurnsSource = "guess: these servers don't count the turns of their event loop"
 
-    init(masters: [ServerSample]) { self.masters = masters.filter(\.hasCommandRates).map(Master.init) }
+    init(masters samples: [ServerSample]) {
+        let watched = samples.filter(\.hasCommandRates).map(Master.init)
+        let others = samples.filter { !$0.hasCommandRates }
+        counting = watched + others.map(\.sinceStart).filter(\.hasCommandRates).map(Master.init)
+        // Over a server's whole life, idle time weighs too much unless its mean load is high.
+        let sinceStart = others.compactMap(\.costs?.sample).filter { $0.hasCommandRates && $0.threadSeconds != nil }
+            .map(Master.init).filter { $0.requests >= Self.minRate * $0.sample.seconds }
+        masters = watched.isEmpty ? sinceStart : watched
+    }
+
+    /// The CPU time per second that a server's reads and writes don't cause.
+    static func otherCores(of sample: ServerSample) -> Double { Master(sample).otherSeconds / sample.seconds }
 
     private func sum(_ amount: (Master) -> Double) -> Double { masters.reduce(0) { $0 + amount($1) } }
 
@@ -113,12 +135,23 @@ struct ThreadMeasurement {
 
     /// The latency is forecast for one master, so it gets the commands of the master at which requests wait longest.
     private func addSlowCommands(to draft: inout DemandDraft) {
-        func weight(_ master: Master) -> Double { master.times.slow.reduce(0) { $0 + $1.weight } }
-        guard let requests = masters.map(\.requests).max(), requests > 0,
-            let worst = masters.max(by: { weight($0) < weight($1) }), !worst.times.slow.isEmpty
+        func weight(_ master: Master) -> Double {
+            master.times.slow.reduce(0) { $0 + $1.weight } / master.sample.seconds
+        }
+        guard let rate = counting.map({ $0.requests / $0.sample.seconds }).max(), rate > 0,
+            let worst = counting.max(by: { weight($0) < weight($1) }), !worst.times.slow.isEmpty
         else { return }
-        let commands = worst.times.slow.map {
-            Demand.SlowCommand(name: $0.name.uppercased(), share: min(1, $0.calls / requests), time: $0.seconds)
+        // The longest call of any master decides whether the node timeout passes.
+        var classes = worst.times.slow.map { (calls: $0, seconds: worst.sample.seconds) }
+        let ofAll = counting.flatMap { master in master.times.slow.map { (calls: $0, seconds: master.sample.seconds) } }
+        if let longest = ofAll.max(by: { $0.calls.seconds < $1.calls.seconds }), longest.calls.seconds >= 1,
+            !classes.contains(where: { $0.calls.seconds >= longest.calls.seconds })
+        {
+            classes = classes.prefix(19) + [longest]
+        }
+        let commands = classes.map { slow, seconds in
+            Demand.SlowCommand(
+                name: slow.name.uppercased(), share: min(1, slow.calls / seconds / rate), time: slow.seconds)
         }
         draft.setMeasured("slowCommands", text: Set(commands.map(\.name)).sorted().joined(separator: ", ")) {
             $0.slowCommands = commands

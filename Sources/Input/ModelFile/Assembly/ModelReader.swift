@@ -54,14 +54,17 @@ package enum ModelReader {
         }
         let overrideWarnings = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil)
         loaded.warnings = overrideWarnings.all(of: userOverrides) + loaded.warnings
-        // Without a demand.yaml, the workload is measured later from the servers' INFO, if they hold keys.
-        if directory.demand == nil, directory.reports.contains(where: { $0.keyCount("keys") > 0 && !$0.isLoading }) {
-            loaded.workloadReports = directory.reports
-            demand = try DemandReader.read(overrides: demandOverrides)
-        }
         loaded.today = input.today
-        loaded.demand = loaded.workloadReports.isEmpty ? demand?.advanced(to: input.today) : demand
-        return demand == nil ? loaded.withoutDemand : loaded
+        loaded.demand = demand?.advanced(to: input.today)
+        let replies = WorkloadReplies(directory, model: loaded.model, isResized: file.isResized)
+        loaded.warnings += replies.warnings
+        if input.isForSizing, let warning = replies.precedenceWarning { loaded.warnings.append(warning) }
+        // The workload is measured later. Other commands than sizing keep their assumptions about an unknown dataset.
+        if replies.showsData || (input.isForSizing && !replies.replies.isEmpty) {
+            loaded.workloadReplies = replies
+            if !replies.supplementsFile { loaded.demand = try DemandReader.read(overrides: demandOverrides) }
+        }
+        return loaded.demand == nil ? loaded.withoutDemand : loaded
     }
 
     /// The environment's document with `--set` applied. The file is optional if there are manifests or CLUSTER NODES.

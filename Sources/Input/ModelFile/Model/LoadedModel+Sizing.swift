@@ -48,7 +48,7 @@ extension LoadedModel {
     package func replacingDemand(by demand: Demand) -> LoadedModel {
         var loaded = self
         loaded.demand = demand
-        loaded.workloadReports = []
+        loaded.workloadReplies = nil
         return loaded
     }
 

@@ -40,6 +40,11 @@ extension LoadedModel {
             setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
         }
         if demand.peak.factor > 1 { derived.insert(.load) }
+        // A measured fsync time holds only for the storage that it was measured on.
+        let changesStorage = model.environment.provenance.contains { setting in
+            setting.source == "--set" && (setting.path.hasPrefix("nfs.") || setting.path.hasPrefix("disk."))
+        }
+        if changesStorage, demand.source(of: "server.fsyncTime") != "--set" { demand.server.fsyncTime = 0 }
         let isSizeKnown = demand.source(of: "keys") != nil
         if isSizeKnown {
             let notStated = [SettingsReader.builtIn, Environment.Provenance.defaultSource, Self.workloadDatasetSource]
@@ -64,7 +69,9 @@ extension LoadedModel {
         if loadSource == "--set" { return .environment }
         if let source = demand.source(of: "writes") {
             let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
-            return source == "--set" || isWorkloadRateHigher ? .workload : .environment
+            // An import has written the same measurement to both files, and only the workload is measured again.
+            let isCopy = source.hasPrefix("live:") && loadSource.hasPrefix("INFO commandstats, watched")
+            return source == "--set" || isWorkloadRateHigher || isCopy ? .workload : .environment
         }
         let isLoadStated =
             loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)

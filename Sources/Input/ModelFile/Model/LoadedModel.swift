@@ -4,7 +4,7 @@ import Manifests
 package import ModelSources
 package import Parallelism
 package import PodAnalysis
-package import RedisText
+import RedisText
 package import SavedText
 package import SystemModel
 
@@ -25,8 +25,8 @@ package struct LoadedModel: Sendable {
     /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
     package let replacedObjects: [String]
 
-    /// The servers' replies from which `withDataset` will measure the workload; empty if a file states the workload.
-    package internal(set) var workloadReports: [ServerReport] = []
+    /// The servers' replies from which `withDataset` will measure the workload; nil if there are none.
+    package internal(set) var workloadReplies: WorkloadReplies?
     /// The current date. The workload's growth is projected up to it.
     package internal(set) var today: CivilDate?
     /// The scenarios among the model's files.

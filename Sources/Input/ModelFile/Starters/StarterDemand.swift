@@ -32,6 +32,7 @@ package enum StarterDemand {
                 + "source: \(Scalars.quoted(setting.source))}"
         }
         if !serverSettings.isEmpty { lines += ["  server:"] + serverSettings }
+        lines += demand.observed.lines
         return lines.joined(separator: "\n") + "\n"
     }
 

@@ -6,7 +6,9 @@ package import SystemModel
 /// here too.
 package enum SizingDirectiveReader {
     /// Whether sizing depends on a directive.
-    package static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
+    package static func follows(_ name: String) -> Bool {
+        name == "save" || name == "maxclients" || RedisDirective.named(name)?.use == .sizing
+    }
 
     package static func read(
         _ others: [(name: String, arguments: [String], location: InputLocation)], _ log: DiagnosticLog
@@ -19,7 +21,12 @@ package enum SizingDirectiveReader {
                 let plain = arguments.map { $0 == "\"\"" ? "" : $0 }
                 let value = try directive.value(of: plain, for: Engine.redis70.version)
                 apply(directive.name, value, to: &directives)
+                if case .option = location, ["maxmemory", "maxclients"].contains(name) {
+                    directives.overridden.insert(name)
+                }
             } catch {
+                // A script may fill in maxclients, which most workloads are far below.
+                if name == "maxclients" { continue }
                 log.error(
                     at: location, "\(name) \(YAMLNode.shortened(arguments.joined(separator: " ")))", error.why,
                     instead: error.instead)
@@ -35,6 +42,7 @@ package enum SizingDirectiveReader {
             "hash-max-listpack-value": \.hashListpackValue, "set-max-listpack-entries": \.setListpackEntries,
             "set-max-listpack-value": \.setListpackValue, "zset-max-listpack-entries": \.zsetListpackEntries,
             "zset-max-listpack-value": \.zsetListpackValue, "replica-full-sync-buffer-limit": \.fullSyncBuffer,
+            "maxclients": \.maxClients,
         ]
     }
 

@@ -30,6 +30,7 @@ package struct ServerReport: Sendable {
     package var location: InputLocation
     /// The report is a ServerReport document, so every server was meant to be queried.
     package internal(set) var isDocument = true
+    package internal(set) var unusedReplies: [UnusedReply] = []
 
     package init() { location = .start(of: "") }
 
@@ -57,6 +58,8 @@ package struct ServerReport: Sendable {
         "used_cpu_sys", "latest_fork_usec", "rdb_last_bgsave_time_sec", "aof_last_rewrite_time_sec", "rdb_saves",
         "sync_full", "used_cpu_user_main_thread", "used_cpu_sys_main_thread", "total_commands_processed",
         "total_reads_processed", "eventloop_cycles", "eventloop_duration_sum", "eventloop_duration_cmd_sum",
+        "maxclients", "cluster_connections", "rejected_connections", "errorstat_OOM", "total_system_memory",
+        "keyspace_hits", "keyspace_misses", "io_threads_active", "mem_replica_full_sync_buffer",
     ]
 
     private static let commandFieldPrefixes = [
@@ -64,7 +67,7 @@ package struct ServerReport: Sendable {
     ]
     private static let infoFieldSet: Set<String> = Set(infoFields)
 
-    private static func isAllowedInfoField(_ name: String) -> Bool {
+    static func isAllowedInfoField(_ name: String) -> Bool {
         infoFieldSet.contains(name) || isNumbered(name, "db") || commandFieldPrefixes.contains(where: name.hasPrefix)
     }
 
@@ -211,47 +214,15 @@ extension ServerReport {
 // MARK: Pasted text
 
 extension ServerReport {
-    /// A text is INFO if it has one of these fields.
-    private static let distinctiveFields = [
-        "redis_version", "master_link_status", "connected_slaves", "used_memory", "rdb_last_bgsave_status",
-    ]
-    private static let addressHeading = "# INFO of "
-
-    /// The reports in pasted output of INFO, or of some of its sections. A field that appears again begins the next
-    /// server's report. The output of LATENCY HISTOGRAM may follow each reply. Empty for any other text.
-    package static func pasted(info file: SourceFile) -> [ServerReport] {
-        guard distinctiveFields.contains(where: { TextBytes.has("\($0):", in: file.text) }),
-            !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") })
-        else { return [] }
-        var reports: [ServerReport] = []
-        // The address in the latest heading, until a report takes it.
-        var pendingAddress: String?
-        // By the index of the report that they follow.
-        var otherWords: [Int: [String]] = [:]
-        for (lineIndex, line) in file.lines.enumerated() {
-            if line.hasPrefix(addressHeading) { pendingAddress = line.dropFirst(addressHeading.count).trimmed }
-            guard let colon = line.firstIndex(of: ":") else {
-                otherWords[reports.count - 1, default: []] += LatencyHistogramReply.words(inLine: line[...])
-                continue
-            }
-            let name = line[..<colon].trimmed
-            guard isAllowedInfoField(name) || isNumbered(name, "slave") else { continue }
-            let beginsReport = reports.isEmpty || pendingAddress != nil || reports[reports.count - 1].info[name] != nil
-            if beginsReport {
-                var report = ServerReport()
-                report.address = pendingAddress
-                report.isDocument = false
-                report.location = .file(file.path, line: reports.isEmpty ? 1 : lineIndex + 1, column: 1)
-                reports.append(report)
-                pendingAddress = nil
-            }
-            reports[reports.count - 1].info[name] = line[line.index(after: colon)...].trimmed
-        }
-        for index in reports.indices {
-            reports[index].setInfo(LatencyHistogramReply.fields(ofWords: otherWords[index] ?? []))
-        }
-        return reports.contains { report in distinctiveFields.contains { report.info[$0] != nil } } ? reports : []
+    /// Output that was pasted with a server's replies, and that Rehearse does not read.
+    package struct UnusedReply: Sendable {
+        package let name: String
+        package let location: InputLocation
     }
+
+    /// The reports in pasted output of INFO, and of the other commands that `PastedReplies` reads. Empty for any other
+    /// text.
+    package static func pasted(info file: SourceFile) -> [ServerReport] { PastedReplies.reports(in: file) }
 
     /// - Parameter answer: output of CONFIG GET, converted to a redis.conf.
     package init(pastedConfig answer: SourceFile) {

@@ -114,7 +114,9 @@ package enum DemandReader {
         // The value of a setting changes; its growth stays.
         let existingSetting = path.reduce(root[alike: "spec"]) { $0?[alike: $1] }
         if existingSetting?["value"] != nil { path.append("value") }
-        if let replaced = root.replacing((["spec"] + path)[...], by: value) { return replaced }
+        if let replaced = root.withoutQuantiles(besides: path).replacing((["spec"] + path)[...], by: value) {
+            return replaced
+        }
         log.error(
             at: .option(text), "the path \(path.joined(separator: "."))",
             "it goes through a value that is not a mapping",
@@ -144,6 +146,7 @@ package enum DemandReader {
     private static func readSpec(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog, needsKeys: Bool) {
         readTraffic(spec, &demand, log, needsKeys: needsKeys)
         readSlowCommands(spec, &demand, log)
+        demand.observed = Demand.Observed(spec, log)
         HitRateReader.read(spec, &demand, log)
         readServer(spec.section("server", "the server section"), &demand, log)
         readHardware(spec.section("hardware", "the hardware section"), &demand, log)

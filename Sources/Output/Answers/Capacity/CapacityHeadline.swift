@@ -59,6 +59,7 @@ struct CapacityHeadline {
             let when = first.isExceeded ? peakText.map { " \($0)" } ?? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
+        if let missing = demand.missingMeasurements { return "UNKNOWN whether it fits: \(missing)." }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
         if let first = reachedLimits.first {
             let when = months > 0 ? " within \(monthsText)" : ""
@@ -113,7 +114,7 @@ struct CapacityHeadline {
         if isKeyCountEstimated { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
         if let defaultValueSizes { assumed.append(defaultValueSizes.value) }
         if demand.source(of: "reads") == WorkloadMeasurement.unmeasuredReadsSource {
-            assumed.append("no reads, which the replies don't show (save INFO all twice, without CONFIG RESETSTAT)")
+            assumed.append("no reads, which the replies don't show")
         }
         if demand.writes.value == 0 { assumed.append("no writes") }
         if demand.writes.value > 0, demand.source(of: "writes") == nil {
@@ -133,6 +134,7 @@ struct CapacityHeadline {
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
         guard reachedLimits.isEmpty else { return reachedLimits.map { condition($0.limit.name, .failed, finding($0)) } }
+        if let missing = demand.missingMeasurements { return [condition("full", .undecided, missing)] }
         guard unknownResources.isEmpty else { return [condition("full", .undecided, missingInputText)] }
         return [condition("full", .passed, "nothing is full." + assumptionsText)]
     }

@@ -38,7 +38,8 @@ package struct CapacityRequest {
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         // This throws if a directive that sizing needs is invalid.
         _ = try loaded.sizingDirectives()
-        guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true else {
+        guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true || model.showsLoad
+        else {
             throw ModelError([
                 Diagnostic(
                     at: loaded.demandLocation, "no workload", "the number of keys, reads and writes is not set",
@@ -108,12 +109,18 @@ package struct CapacityRequest {
         // Relative settings such as `traffic=10x` have already been converted to `demand.` keys in the draft.
         let converted = try input.draft()?.overrides.filter { $0.hasPrefix("demand.") } ?? []
         // A peak and a hot key are ratios, which hold for any measurement.
-        if !converted.allSatisfy({ $0.hasPrefix("demand.peak") || $0.hasPrefix("demand.hotKey") }) {
+        if !converted.allSatisfy({
+            $0.hasPrefix("demand.peak") || $0.hasPrefix("demand.hotKey") || $0.hasPrefix("demand.server.")
+        }) {
             throw UsageError(
                 "--from measures the workload only after --set is read, so write absolute keys such as "
                     + "demand.writes=5k, or save the workload with rehearse import first")
         }
-        let measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
+        var measured = try measure(loaded.demand ?? DemandReader.read(overrides: []))
+        let changesStorage = input.overrides.contains { $0.hasPrefix("storage=") }
+        if changesStorage, measured.demand.source(of: "server.fsyncTime") != "--set" {
+            measured.demand.server.fsyncTime = 0
+        }
         readerInput.observed = measured.directives
         return try AlternativeReader.read(readerInput).replacingDemand(by: measured.demand).withDataset
     }

@@ -200,6 +200,7 @@ extension LimitUse.Unit {
         case .bytesPerSecond: .bytesPerSecond
         case .share: .share
         case .seconds: .seconds
+        case .count: .count
         }
     }
 }

@@ -40,6 +40,7 @@ extension CapacityLimit.Unit {
         case .bytesPerSecond: "\(KubernetesUnits.approximate(value))/s"
         case .share: Phrase.use(value)
         case .seconds: Phrase.duration(value * 1e9)
+        case .count: Phrase.amount(value.rounded())
         }
     }
 }

@@ -8,7 +8,7 @@ package struct CapacityLimit: Codable, Sendable {
         case eviction
     }
 
-    package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, bytesPerSecond, share, seconds }
+    package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, bytesPerSecond, share, seconds, count }
 
     /// The limit's ID, such as `storage.volume`.
     package var name: String

@@ -1,0 +1,180 @@
+package import SystemModel
+
+/// A measurement is a lower bound for its server. The parts of it that keys and requests cause shrink with them, for
+/// example if shards are added. The other parts stay.
+extension Demand.ObservedServer {
+    /// From this fraction of its CPU time or of its memory, a server counts as full. Neither is ever measured at 100 %:
+    /// a thread waits for its core now and then, and a server that fills its memory is killed.
+    static let fullFraction: Double = 0.95
+
+    /// Smaller differences from the measured amount come from rounding.
+    private static func fraction(_ amount: Double, of measured: Double) -> Double {
+        amount < 0.97 * measured ? amount / measured : 1
+    }
+
+    /// The bytes that the server saves if its keys take only `data` bytes.
+    fileprivate func savedMemory(withData data: Double) -> Double {
+        dataMemory * (1 - Self.fraction(data, of: dataMemory))
+    }
+
+    fileprivate func cores(atRequests rate: Double) -> Double {
+        otherCores + max(0, cores - otherCores) * Self.fraction(rate, of: requests)
+    }
+}
+
+extension ServerMemory {
+    /// Adds the memory that these servers had beyond the formulas.
+    ///
+    /// - Parameter isCache: its `used_memory` follows `maxmemory`, so that measurement is no lower bound.
+    mutating func raise(to servers: [Demand.ObservedServer], isCache: Bool) {
+        guard !servers.isEmpty else { return }
+        observed = ObservedMemory(servers)
+        if !isCache { observed.other += max(0, measuredUse(of: servers) - used) }
+    }
+
+    fileprivate func measuredUse(of servers: [Demand.ObservedServer]) -> Double {
+        servers.map { $0.usedMemory - $0.savedMemory(withData: keyspace.total) }.max() ?? 0
+    }
+}
+
+extension ServerUse.Thread {
+    /// The thread with the work that these servers had besides reads and writes, and at least their CPU time.
+    func raised(to servers: [Demand.ObservedServer], requests: Double) -> ServerUse.Thread {
+        guard let otherCores = servers.map(\.otherCores).max() else { return self }
+        let least = leastCores + otherCores
+        let measured = servers.map { $0.cores(atRequests: requests) }.max() ?? 0
+        return ServerUse.Thread(
+            leastCores: least, cores: max(least, measured, min(1, cores + otherCores)), waiting: waiting)
+    }
+}
+
+extension ServerUse {
+    /// The name under which the server was measured, or else that in the model.
+    var name: String { observed.first { !$0.name.isEmpty }?.name ?? server.name }
+
+    /// The server's name, with the measured cause of its memory use if there is one, or else with `detail`.
+    func nameWithCause(isResident: Bool, or detail: String = "") -> String {
+        let total = isResident ? steady : memory.used
+        guard let cause = memory.observed.mainCause(of: total, isResident: isResident) else {
+            return server.name + detail
+        }
+        return "\(name) (\(cause))"
+    }
+}
+
+/// The limits that only measurements show.
+extension CapacityModel {
+    /// By master: the observations of its shard. The largest shard gets those whose shard is unknown or is gone.
+    static func observations(
+        _ demand: Demand, in model: SystemModel, slots: [Double]
+    ) -> [[Demand.ObservedServer]] {
+        var byShard = [[Demand.ObservedServer]](repeating: [], count: slots.count)
+        guard !demand.observed.servers.isEmpty, let largest = slots.indices.max(by: { slots[$0] < slots[$1] }) else {
+            return byShard
+        }
+        let ranks = slots.indices.map(model.initialState.part(ofMaster:))
+        for server in demand.observed.servers {
+            byShard[server.shard.flatMap { ranks.firstIndex(of: $0) } ?? largest].append(server)
+        }
+        return byShard
+    }
+
+    /// Whether the servers' replies leave something to judge even without a number of keys.
+    package var showsLoad: Bool { demand.observed.gaps.contains(.keys) || limits(demand).worstViolation != nil }
+
+    /// A server's own `maxmemory`, unless the user has set that of all servers.
+    func maxMemory(of use: ServerUse) -> Double {
+        guard !directives.overridden.contains("maxmemory") else { return directives.maxMemory }
+        return use.observed.map(\.maxMemory).filter { $0 > 0 }.min() ?? directives.maxMemory
+    }
+
+    /// A thread that was measured at its limit has no time left, whatever its commands are.
+    func busyThreadLimits(_ use: ServerUse) -> [LimitUse] {
+        let capacity = Demand.ObservedServer.fullFraction * min(1, site.coreLimit ?? 1)
+        return use.observed.filter { $0.cores > capacity }.map { server in
+            let detail = server.command.isEmpty ? "as measured" : "busy with \(server.command)"
+            return LimitUse(
+                name: LimitUse.threadName, subject: "main thread of \(use.name) (\(detail))",
+                consequence: "requests queue up: a thread counts as full from 95 % of its CPU", kind: .hard,
+                unit: .share, use: server.cores(atRequests: use.reads + use.writes), capacity: capacity)
+        }
+    }
+
+    /// The limit for a server whose resident memory was measured close to `capacity`.
+    ///
+    /// - Parameter capacity: nil for the memory that the server reported for its host.
+    func residentLimits(_ use: ServerUse, named name: String, of owner: String, capacity: Double?) -> [LimitUse] {
+        use.observed.compactMap { server in
+            let usable = Demand.ObservedServer.fullFraction * (capacity ?? server.hostMemory)
+            guard usable > 0, server.residentMemory > usable else { return nil }
+            let saved = server.savedMemory(withData: use.memory.keyspace.total) * demand.server.fragmentation
+            return LimitUse(
+                name: name, subject: "resident memory of \(use.nameWithCause(isResident: true))",
+                consequence: "the server is about to be OOM-killed: it may use 95 % of \(owner)", kind: .hard,
+                unit: .bytes, use: server.residentMemory - saved, capacity: usable)
+        }
+    }
+
+    /// A cache is meant to evict keys for other keys, and not for buffers.
+    func overheadLimits(_ use: ServerUse) -> [LimitUse] {
+        let isFull = use.wantedKeys > use.keys || use.observed.contains(where: \.evicts)
+        guard isFull, use.memory.observed.counted > maxMemory(of: use) / 10 else { return [] }
+        return [
+            LimitUse(
+                name: "memory.overhead", subject: "memory besides keys of \(use.nameWithCause(isResident: false))",
+                consequence: "keys are evicted to make room, and get less than half of maxmemory", kind: .hard,
+                unit: .bytes, use: use.memory.observed.counted, capacity: maxMemory(of: use) / 2)
+        ]
+    }
+
+    /// A cache that refused writes could not evict enough keys, because those without a TTL are larger than the others.
+    func refusalLimits(_ use: ServerUse) -> [LimitUse] {
+        let refusing = use.observed.filter { $0.refusesWrites && $0.evicts }
+        guard !refusing.isEmpty, directives.maxMemoryPolicy.hasPrefix("volatile") else { return [] }
+        return [
+            LimitUse(
+                name: "memory.withoutTTL", subject: "maxmemory of \(use.nameWithCause(isResident: false))",
+                consequence: oomConsequence, kind: .hard, unit: .bytes, use: use.memory.measuredUse(of: refusing),
+                capacity: maxMemory(of: use), isFatal: true)
+        ]
+    }
+
+    /// Replicas and the two links to each peer count against `maxclients` too (networking.c, acceptCommonHandler).
+    func clientLimits(_ use: ServerUse, _ amounts: Demand) -> [LimitUse] {
+        let ofCluster = Double(2 * (model.shape.nodes - 1) + model.shape.replicasPerMaster)
+        func limit(_ name: String, clients: Double, reported: Double) -> LimitUse {
+            let usesDirective = reported == 0 || directives.overridden.contains("maxclients")
+            return LimitUse(
+                name: LimitUse.clientsName, subject: "maxclients of \(name)",
+                consequence: "new clients are refused", kind: .hard, unit: .count, use: clients + ofCluster,
+                capacity: usesDirective ? directives.maxClients : reported)
+        }
+        guard amounts.connections.value > 0 || use.observed.contains(where: \.refusesClients) else { return [] }
+        let isStatedByUser = demand.source(of: "connections") == "--set"
+        let refusals = use.observed.filter { $0.refusesClients && !isStatedByUser }.map { server in
+            // The cluster's own connections may have been fewer or more than those of the model.
+            let clients = max(server.connections, server.maxClients + 1 - ofCluster)
+            return limit("\(use.name) (it refuses clients now)", clients: clients, reported: server.maxClients)
+        }
+        let busiest = demand.observed.servers.max { $0.connections < $1.connections }
+        return refusals + [limit(use.name, clients: amounts.connections.value, reported: busiest?.maxClients ?? 0)]
+    }
+}
+
+extension Demand {
+    /// The parts of the workload that are neither measured nor set by the user. With any of them, it is unknown whether
+    /// the workload fits.
+    package var openGaps: [Gap] {
+        observed.gaps.filter { gap in
+            let settings: [String] =
+                switch gap {
+                case .keys: ["keys"]
+                case .valueSizes: ["values", "server.bytesPerKey"]
+                case .requests: ["reads"]
+                case .replies: ["server.requestTime"]
+                case .shards: []
+                }
+            return !settings.contains { source(of: $0) == "--set" }
+        }
+    }
+}

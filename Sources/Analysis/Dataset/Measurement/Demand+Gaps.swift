@@ -1,0 +1,27 @@
+import Capacity
+package import SystemModel
+
+extension Demand {
+    /// The parts of the workload that were not measured, and how to provide them; nil if there are none.
+    package var missingMeasurements: String? {
+        let gaps = openGaps
+        guard !gaps.isEmpty else { return nil }
+        let advice =
+            gaps == [.shards]
+            ? "measure again when all of them answer"
+            : "pass INFO all of each master twice, a few seconds apart, or use --from"
+        return gaps.map(\.clause).joined(separator: ", and ") + " (\(advice))"
+    }
+}
+
+extension Demand.Gap {
+    fileprivate var clause: String {
+        switch self {
+        case .keys: "the replies don't show the keys and how many of them expire"
+        case .valueSizes: "the replies count the keys, but don't show their memory"
+        case .requests: "the replies don't show the requests per second"
+        case .replies: "a master has a high load, but its CPU time is unknown"
+        case .shards: "some masters did not answer"
+        }
+    }
+}
