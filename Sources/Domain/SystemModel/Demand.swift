@@ -45,6 +45,12 @@ package struct Demand: Sendable {
     /// Nil unless the servers are a cache whose hit rate was measured.
     package var hitRate: HitRateCurve?
     package var observed = Observed()
+    /// What the cluster's monitoring has recorded; nil without a history.
+    package var history: LoadHistory?
+    /// The days of the history that are left out, such as that of a load test.
+    package var ignoredDays: [CivilDate] = []
+    /// Nil until the amounts have been taken from `history`.
+    package var historyUse: HistoryUse?
     package var server = Server()
     package var hardware = Hardware()
     package var expectations = Expectations()
