@@ -91,12 +91,12 @@ struct ThreadTests {
         #expect(isNear(measured.server.fsyncTime, 0.005))
     }
 
-    @Test("Reads stay unknown without commandstats, or after CONFIG RESETSTAT")
+    @Test("Without commandstats, all commands count as reads. After CONFIG RESETSTAT, reads are unknown")
     func unknownReads() throws {
         let reset = try demand("cmdstat_get:calls=500,usec=500", before: ["cmdstat_get:calls=9000,usec=9000"])
-        for measured in [try demand("total_commands_processed:5000"), reset] {
-            #expect(measured.source(of: "reads") == WorkloadMeasurement.unmeasuredReadsSource)
-        }
+        #expect(reset.openGaps == [.requests])
+        let counted = try demand("total_commands_processed:5000")
+        #expect(counted.reads.value == 500 && counted.openGaps.isEmpty)
     }
 
     @Test(
