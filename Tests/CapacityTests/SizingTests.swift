@@ -12,13 +12,13 @@ import Testing
 
 @Suite("The table of sizes", .slow)
 struct SizingTests {
-    private func table(_ model: CapacityModel, months: Double) -> Sizing? {
+    private func table(_ model: CapacityModel, months: Double) -> Sizing {
         let limits = LimitForecast.all(of: model).sorted { $0.months ?? .infinity < $1.months ?? .infinity }
         return Sizing(model, limits: limits, months: months)
     }
 
     /// The model with other sizes. A resource without one stays as it is.
-    private func resized(_ model: CapacityModel, _ sizes: [Sizing.Resource: Double]) throws -> CapacityModel {
+    private func resized(_ model: CapacityModel, _ sizes: [SizedResource: Double]) throws -> CapacityModel {
         var (system, directives) = (model.model, model.directives)
         guard case .kubernetes(var deployment) = system.deployment else { throw CancellationError() }
         for index in deployment.containers.indices {
@@ -64,49 +64,43 @@ struct SizingTests {
                 .volume: (uses.largest(\.files.peak) * draw(0.8, 3)).rounded(),
             ])
         let months = seed.isMultiple(of: 5) ? 0 : draw(1, 18)
-        let sizing = try #require(table(model, months: months))
-        func isShort(_ resources: Sizing.Resource...) -> Bool { resources.contains { sizing[$0]?.isShort == true } }
-        for size in sizing.sizes {
+        let sizing = table(model, months: months)
+        func isShort(_ resources: SizedResource...) -> Bool { resources.contains { sizing[$0]?.isShort == true } }
+        for size in sizing.sizes where SizedResource.ofServer.contains(size.resource) && !size.limits.isEmpty {
             let fills = size.limits.contains { $0.isReached(within: months) }
-            switch size.cause {
-            case nil: #expect(fills == size.isShort, "\(size)")
-            case .advice: #expect(size.isShort && [.backlog, .cpuRequest, .shards].contains(size.resource))
-            case .moreShards: #expect(isShort(.shards, .workers), "\(size)")
-            case .otherSizes: #expect(isShort(.backlog, .replicaBuffer, .memoryRequest, .shards), "\(size)")
-            }
+            #expect(fills == size.isShort || isShort(.backlog, .replicaBuffer) && size.isShort, "\(size)")
         }
         let needed = Dictionary(uniqueKeysWithValues: sizing.sizes.map { ($0.resource, $0.needed) })
         #expect(try #require(needed[.memoryRequest]) <= #require(needed[.memoryLimit]))
         #expect(try #require(needed[.maxMemory]) <= #require(needed[.memoryLimit]))
         // As with --patch, a buffer that is large enough stays as it is.
         let bought = try resized(model, needed.filter { $0.key != .replicaBuffer || isShort(.replicaBuffer) })
-        let (shards, workers) = (try #require(needed[.shards]), try #require(needed[.workers]))
-        let isSpreadAlike = workers == (2 * shards / 3).rounded(.up)
-        let solved = Set(sizing.sizes.flatMap(\.limits).map(\.limit.name))
-        for limit in bought.limits(sizing.demand.scaled(by: 3 / shards))
-        where solved.contains(limit.name) && (isSpreadAlike || !limit.name.contains("worker")) {
+        for limit in bought.limits(sizing.demand) {
+            guard let resource = SizedResource(setting: limit), SizedResource.ofServer.contains(resource) else {
+                continue
+            }
             #expect(limit.ratio <= 1, "\(limit.name): \(limit.use) of \(limit.capacity)")
         }
     }
 
-    @Test("Shards are added for a thread or a server that would be too large")
-    func shards() throws {
-        let large = try #require(table(try PlanTests.model { $0.keys = .init(2e9) }, months: 1))
-        #expect(try #require(large[.shards]).needed > 10 && #require(large[.memoryRequest]).needed <= 36 * 0x1p30)
-        #expect(try Double(large.servers) == 2 * #require(large[.shards]).needed)
-        let busy = try #require(table(try PlanTests.model { $0.writes = .init(500_000) }, months: 1))
-        #expect(try #require(busy[.shards]).needed > 6)
-        let empty = try PlanTests.model { demand in
-            demand.keys = .init(0)
-            PlanTests.quiet(&demand)
+    @Test("Slots take their part of a measured shard along")
+    func rebalancing() throws {
+        var model = try PlanTests.model().model
+        model.initialState.slots = [0...12_287, 12_288...14_335, 14_336...16_383]
+        var demand = Demand()
+        demand.shards = [6, 1, 1].map { Demand.Shard(memory: $0, snapshot: $0, writes: $0, reads: 1) }
+        #expect(model.hasUnevenSlots)
+        for count in 2...5 {
+            let shards = demand.rebalanced(from: model, to: count).shards
+            #expect(shards.count == count && shards.allSatisfy { ($0.memory - 8 / Double(count)).magnitude < 1e-9 })
+            #expect((shards.map(\.reads).reduce(0, +) - 3).magnitude < 1e-9)
         }
-        #expect(table(empty, months: 1) == nil)
     }
 
     @Test("A trend starts at today's usage, and stays within its band")
     func trends() throws {
         let model = try PlanTests.model()
-        let trends = UsageTrend.all(of: model, sizing: try #require(table(model, months: 12)))
+        let trends = UsageTrend.all(of: model, sizing: table(model, months: 12))
         let volume = try #require(trends.first { $0.resource == .volume })
         #expect(volume.points.first?.use == model.uses(model.demand).largest(\.files.peak))
         #expect(volume.points.last?.months == 15 && volume.points.last?.limit == 200e6)
@@ -117,7 +111,7 @@ struct SizingTests {
     @Test("The worker that remains takes all six pods")
     func losses() throws {
         let model = try PlanTests.model()
-        let losses = LossLoad.worst(of: model, sizing: try #require(table(model, months: 0)))
+        let losses = LossLoad.worst(of: model, sizing: table(model, months: 0))
         #expect(losses.map(\.kind) == [.worker])
         #expect(losses.first?.workers.map(\.load.podsWithAll) == [6] && losses.first?.homeless == 0)
     }

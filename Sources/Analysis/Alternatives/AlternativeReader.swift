@@ -57,7 +57,9 @@ package enum AlternativeReader {
                 return notes
             }
         }
-        return try ModelReader.read(edited)
+        let loaded = try ModelReader.read(edited)
+        guard let draft, draft.newShape != nil || draft.movesSlots else { return loaded }
+        return loaded.measured(on: draft.today.model, movesSlots: draft.movesSlots)
     }
 
     /// Translates the input's options; nil if none needs translation.

@@ -1,3 +1,4 @@
+import Capacity
 import Kubernetes
 package import SystemModel
 import Wording
@@ -17,16 +18,20 @@ package struct PendingPods: Sendable {
         else {
             return nil
         }
-        let workers = model.workerCount
-        if AntiAffinity(of: model) == .required, (1..<placement.count).contains(workers) {
+        // Workers that are too small for one pod are not usable, but they exist.
+        let workers = model.workerCount > 0 ? model.workerCount : ClusterSite(model).workers.count
+        let hasFewerWorkers = workers < today.workerCount
+        let isRequired = AntiAffinity(of: model) == .required
+        var needs = WorkerNeeds(model)
+        if isRequired { needs.isApart = !hasFewerWorkers }
+        // The user who removes workers does not want them back.
+        let words = Self.words(for: hasFewerWorkers ? needs.change(toExactly: workers) : needs.smallestChange)
+        if isRequired, (1..<placement.count).contains(workers) {
             let verb = workers == today.workerCount ? "have" : "would have"
             reason =
                 "required anti-affinity needs \(Self.spelled(placement.count)) workers, and you \(verb) "
                 + Self.spelled(workers)
-            remedy =
-                workers < today.workerCount
-                ? ["anti-affinity=preferred"] + Self.largerWorkers(for: deployment, count: workers)
-                : ["workers=\(placement.count)"]
+            remedy = (hasFewerWorkers ? ["anti-affinity=preferred"] : []) + words
             return
         }
         let causes = [deployment.studyWithoutVolumes, deployment.placementStudy].compactMap {
@@ -35,24 +40,11 @@ package struct PendingPods: Sendable {
         reason =
             "\(pending.count) of \(Phrase.count(placement.count, "pod")) would stay Pending"
             + (causes.first.map { " (\($0.replacing(/\.$/, with: "")))" } ?? "")
-        remedy = Self.largerWorkers(for: deployment, count: workers > 0 ? workers : max(1, today.workerCount))
+        remedy = words
     }
 
-    /// Workers with room for their share of the pods and for one more, if today's are too small for that share.
-    private static func largerWorkers(for deployment: KubernetesDeployment, count: Int) -> [String] {
-        let request = deployment.roster.sets[0].template.spec.requests(deployment.version)
-        let sizes = deployment.objects.nodes.map(\.allocatable)
-        let pods = Double((deployment.roster.count + count - 1) / count)
-        let memory = Double(request.memoryBytes)
-        let cores = Double(request.cpuMilli) / 1000
-        var settings: [String] = []
-        if sizes.allSatisfy({ Double($0.memoryBytes) < pods * memory }) {
-            settings.append("worker-memory=\(AmountUnit.bytes.text((pods + 1) * memory))")
-        }
-        if sizes.allSatisfy({ Double($0.cpuMilli) / 1000 < pods * cores }) {
-            settings.append("worker-cpu=\(AmountUnit.cores.text((pods + 1) * cores))")
-        }
-        return settings
+    private static func words(for change: Sizes) -> [String] {
+        SizedResource.allCases.compactMap { resource in change[resource].flatMap(resource.word) }
     }
 
     /// The placement that the input states, or else the scheduler's likeliest.

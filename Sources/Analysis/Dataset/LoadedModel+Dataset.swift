@@ -7,22 +7,31 @@ extension LoadedModel {
     /// Derives the times, the writes and the sizes of a shard from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
         // Saved INFO replies are turned into a workload first. The resulting model has no reports left.
-        if let replies = workloadReplies, let demand {
-            let measured = WorkloadMeasurement(replies, of: model, directives: acceptedSizingDirectives).replacing(
-                demand)
-            guard replies.supplementsFile else { return replacingDemand(by: measured.advanced(to: today)).withDataset }
-            // A file's workload may be a plan, but it can't hide a limit that the servers exceed now.
-            let stated = replacingDemand(by: demand).withDataset
-            guard Overload(stated.model) == nil else { return stated }
-            let current = replacingDemand(by: measured).withDataset
-            return Overload(current.model)?.isAssumed == false ? current : stated
-        }
+        if workloadReplies != nil, demand != nil { return measured(on: model, movesSlots: false).withDataset }
         var model = model
         model.workload = workload
         let loaded = withDerivedSettings(demand == nil ? model : model.withWorkloadApplied)
         guard case .kubernetes(let deployment) = model.deployment else { return loaded }
         let share = deployment.coreShare(besideBusy: model.environment.process.busyNeighbours)
         return loaded.withBusyNeighbours(share: share, areListed: deployment.listsOthers)
+    }
+
+    /// The same files with the workload of a cluster that may have other servers or slots, and without its replies.
+    /// Call it before the times are derived.
+    ///
+    /// - Parameter movesSlots: whether the slots of `old` are now spread evenly over this cluster's masters.
+    package func measured(on old: SystemModel, movesSlots: Bool) -> LoadedModel {
+        guard let demand else { return self }
+        func with(_ demand: Demand) -> LoadedModel {
+            replacingDemand(by: movesSlots ? demand.rebalanced(from: old, to: model.shape.masters) : demand)
+        }
+        guard let replies = workloadReplies else { return with(demand) }
+        let measured = WorkloadMeasurement(replies, of: old, directives: acceptedSizingDirectives).replacing(demand)
+        guard replies.supplementsFile else { return with(measured.advanced(to: today)) }
+        // A file's workload may be a plan, but it can't hide a limit that the servers exceed now.
+        let (stated, current) = (with(demand), with(measured))
+        guard Overload(stated.withDataset.model) == nil else { return stated }
+        return Overload(current.withDataset.model)?.isAssumed == false ? current : stated
     }
 
     /// The same model with CPU requests and limits that let its servers load faster, and the new values; nil if no

@@ -59,15 +59,9 @@ package struct ClusterDesign: Sendable, Equatable {
     }
 }
 
-/// The allocatable resources that a worker needs for its pods.
-package struct WorkerSize: Sendable {
-    /// One more than the pods request, for snapshots and AOF rewrites.
-    package let cores: Int
+extension WorkerSize {
     /// Enough for all pods to reach their limits at once.
-    package let gibibytes: Int
-
     init(pods: Int, _ sizes: ServerSizes) {
-        cores = Int((Double(pods) * sizes.cores - 1e-9).rounded(.up)) + 1
-        gibibytes = Int((Double(pods) * sizes.memoryLimit / 0x1p30).rounded(.up))
+        self.init(bytes: Double(pods) * sizes.memoryLimit, cores: Double(pods) * sizes.cores)
     }
 }

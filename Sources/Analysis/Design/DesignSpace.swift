@@ -25,21 +25,18 @@ package struct DesignSpace {
     package let nodeTimeouts: [Int64]
     /// The choices that can't hold the workload.
     package private(set) var tooSmall: [Rejection] = []
+    private let demand: Demand
 
     package static let defaultTimeouts: [Int64] = [15000, 10000, 5000, 3000, 2000]
     package static let maxShards = 100
 
     /// - Parameter sample: a cluster with the engine and the configuration to size for. Its shape does not matter.
     package init(like sample: SystemModel, directives: SizingDirectives, demand: Demand, fixed: Fixed) {
+        self.demand = demand
         nodeTimeouts = fixed.nodeTimeout.map { [Int64($0)] } ?? Self.defaultTimeouts
         func sizes(_ shards: Int, _ replicas: Int) -> ServerSizes {
             let shape = ClusterShape(masters: shards, replicasPerMaster: replicas)
-            let host = ProcessDeployment(
-                hosts: ["host"], placement: Array(repeating: 0, count: shape.nodes), storage: .local)
-            let model = SystemModel(
-                name: sample.name, engine: sample.engine, conf: sample.conf, shape: shape, deployment: .processes(host),
-                environment: sample.environment)
-            let capacity = CapacityModel(model, directives: directives, volumeBytes: nil, demand: demand)
+            let capacity = CapacityModel(sketchOf: sample, shape: shape, directives: directives, demand: demand)
             return ServerSizes(capacity, for: demand)
         }
         let replicaCounts = fixed.replicas.map { [$0] } ?? [0, 1, 2]
@@ -52,9 +49,9 @@ package struct DesignSpace {
     /// The fewest shards that hold the workload and the next two, because some counts can't keep a quorum.
     private mutating func shardCounts(_ fixed: Int?, sizes: (Int) -> ServerSizes) -> [Int] {
         let range = fixed.map { $0...$0 } ?? 3...Self.maxShards
-        let fewestThatFit = range.first { Self.excess(of: sizes($0)) == nil }
+        let fewestThatFit = range.first { excess(of: sizes($0)) == nil }
         let mostThatFail = fewestThatFit.map { $0 - 1 } ?? range.upperBound
-        if range.contains(mostThatFail), let reason = Self.excess(of: sizes(mostThatFail)) {
+        if range.contains(mostThatFail), let reason = excess(of: sizes(mostThatFail)) {
             let orFewer = mostThatFail > range.lowerBound ? " or fewer" : ""
             tooSmall.append(Rejection("\(mostThatFail) shards\(orFewer)", reason))
         }
@@ -63,25 +60,24 @@ package struct DesignSpace {
     }
 
     /// Why servers of these sizes are too large; nil if they are not.
-    private static func excess(of sizes: ServerSizes) -> String? {
-        if sizes.cores > SizeBounds.thread + 1e-9 {
-            return "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"
+    private func excess(of sizes: ServerSizes) -> String? {
+        switch ServerExcess(of: sizes, allowsBusyThread: demand.hotKey > 0) {
+        case nil: nil
+        case .thread where demand.hotKey > 0: "the thread that serves the hot key would be overloaded"
+        case .thread: "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"
+        case .memory:
+            "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the maximum is "
+                + Phrase.bytes(SizeBounds.serverMemory)
         }
-        guard sizes.memoryRequest > SizeBounds.serverMemory else { return nil }
-        return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the maximum is "
-            + Phrase.bytes(SizeBounds.serverMemory)
     }
 
     private mutating func add(shards: Int, replicas: Int, _ sizes: ServerSizes, _ fixed: Fixed) {
         let servers = shards * (replicas + 1)
-        guard Self.excess(of: sizes) == nil else { return }
+        guard excess(of: sizes) == nil else { return }
         for zones in fixed.zones.map({ [$0] }) ?? [1, 3] where zones <= servers {
             // With uneven zones, the constraints that spread pods over zones and over workers could block each other.
             let even = (max(3, zones)...servers).filter { $0.isMultiple(of: zones) || $0 == servers }
-            let fitting = even.filter { workers in
-                let worker = WorkerSize(pods: (servers + workers - 1) / workers, sizes)
-                return worker.cores <= SizeBounds.workerCores && worker.gibibytes <= SizeBounds.workerGibibytes
-            }
+            let fitting = even.filter { WorkerSize(pods: (servers + $0 - 1) / $0, sizes).isWithinBounds }
             let usual = fitting.filter { $0 <= fitting[0] + 3 || $0 == servers }
             let workerCounts = fixed.workers == nil ? usual : even.filter { $0 == fixed.workers }
             for workers in workerCounts {

@@ -1,3 +1,4 @@
+import Capacity
 import Manifests
 package import Planning
 package import Rollouts

@@ -88,6 +88,11 @@ package struct InputDraft: Sendable {
         return ClusterShape(masters: masters, replicasPerMaster: replicas ?? old.replicasPerMaster)
     }
 
+    /// Whether the slots are spread evenly again, over today's shards or over another number.
+    package var movesSlots: Bool {
+        layout.evensSlots || (shards ?? today.model.shape.masters) != today.model.shape.masters
+    }
+
     /// Whether the edited cluster has other objects or workers than the real one.
     package var changesObjects: Bool {
         !workloads.isEmpty || !objects.added.isEmpty || !objects.removed.isEmpty || !layout.isEmpty

@@ -15,15 +15,24 @@ struct LayoutChange: Sendable {
     var zones: Int?
     /// The allocatable bytes or cores of each worker.
     var workerSizes: [PodResource: Double] = [:]
+    /// The bytes of each host's disk, without Kubernetes.
+    var hostDisk: Double?
+    /// Today's shards get equal numbers of slots.
+    var evensSlots: Bool = false
     /// The number of shards or replicas changes.
     var isResized: Bool = false
     /// The requests or the scheduling rules change, so a pod may no longer fit on its worker.
     var hasNewRules: Bool = false
 
-    var isEmpty: Bool { workers == nil && zones == nil && !isResized && !hasNewRules }
+    var isEmpty: Bool { workers == nil && zones == nil && hostDisk == nil && !isResized && !hasNewRules }
 
     /// - Parameter old: the model without any edit.
     func apply(to model: inout SystemModel, from old: SystemModel) {
+        if evensSlots {
+            model.initialState.slots = nil
+            model.initialState.renumberedSlots = []
+            model.initialState.unownedSlots = 0
+        }
         guard !isEmpty else { return }
         switch model.deployment {
         case .kubernetes(let deployment): arrangePods(deployment, of: &model, from: old)
@@ -77,13 +86,22 @@ struct LayoutChange: Sendable {
 
     /// The servers go to the hosts in turn, and then get the safest roles.
     private func arrangeHosts(_ original: ProcessDeployment, of model: inout SystemModel) {
-        guard let workers else { return }
         var deployment = original
+        for host in original.hosts where !workerSizes.isEmpty || hostDisk != nil {
+            let old = original.resources[host]
+            deployment.resources[host] = HostResources(
+                memoryBytes: workerSizes[.memory] ?? old?.memoryBytes, cores: workerSizes[.cpu] ?? old?.cores,
+                diskBytes: hostDisk ?? old?.diskBytes)
+        }
+        model.deployment = .processes(deployment)
+        guard let workers else { return }
         deployment.hosts = Array(original.hosts.prefix(workers))
-        deployment.hosts += Self.freeNames("host", count: workers - deployment.hosts.count, besides: original.hosts)
         deployment.domains = original.domains.compactMap { domain in
             let hosts = domain.workers.filter(deployment.hosts.contains)
             return hosts.isEmpty ? nil : FaultDomain(key: domain.key, name: domain.name, workers: hosts)
+        }
+        for name in Self.freeNames("host", count: workers - deployment.hosts.count, besides: original.hosts) {
+            deployment.addHost(named: name)
         }
         let spread = Situation(
             workers: (0..<model.shape.nodes).map { deployment.hosts[$0 % workers] }, shape: model.shape)
@@ -125,9 +143,10 @@ extension InputDraft {
         if layout.workers == old.workerCount, old.evidence.workers.isKnown || old.kubernetes == nil {
             layout.workers = nil
         }
-        if layout.workers != nil || layout.zones != nil || !layout.workerSizes.isEmpty {
+        if layout.workers != nil || layout.zones != nil || !layout.workerSizes.isEmpty || layout.hostDisk != nil {
             unwritable = "workers and zones are not in the manifests: change them first, and save a new dump"
         }
+        if layout.evensSlots { unwritable = "slots are not in the manifests: run redis-cli --cluster rebalance" }
         var clauses: [String] = []
         if let workers = layout.workers, workers != old.workerCount {
             clauses.append(
@@ -167,7 +186,27 @@ extension SystemModel {
     /// Nil if the input names no zones.
     var zoneCount: Double? { zones.isEmpty ? nil : Double(zones.count) }
 
+    /// The stated resources of the first host; nil on Kubernetes.
+    var firstHost: HostResources? {
+        guard case .processes(let processes) = deployment else { return nil }
+        return processes.hosts.first.flatMap { processes.resources[$0] }
+    }
+
     var meanReplicas: Double { Double(shape.nodes - shape.masters) / Double(shape.masters) }
+}
+
+extension ProcessDeployment {
+    /// Adds a copy of a host, in the zone and the rack with the fewest hosts.
+    fileprivate mutating func addHost(named name: String) {
+        func neighbours(_ host: String) -> [Int] { domains.filter { $0.workers.contains(host) }.map(\.workers.count) }
+        guard let example = hosts.min(by: { neighbours($0).lexicographicallyPrecedes(neighbours($1)) }) else { return }
+        hosts.append(name)
+        resources[name] = resources[example]
+        domains = domains.map { domain in
+            guard domain.workers.contains(example) else { return domain }
+            return FaultDomain(key: domain.key, name: domain.name, workers: domain.workers + [name])
+        }
+    }
 }
 
 extension KubernetesDeployment {

@@ -31,6 +31,7 @@ enum PodResource: String, CaseIterable, Sendable {
 
     /// The allocatable amount of the first worker that could run a server.
     func ofWorker(in loaded: LoadedModel) -> Double? {
+        if let host = loaded.model.firstHost { return self == .memory ? host.memoryBytes : host.cores }
         let name = loaded.model.kubernetes?.usableWorkers.first
         guard let node = loaded.model.kubernetes?.objects.nodes.first(where: { $0.name == name }) else { return nil }
         return self == .memory ? Double(node.allocatable.memoryBytes) : Double(node.allocatable.cpuMilli) / 1000
@@ -56,11 +57,19 @@ extension InputDraft {
     }
 
     mutating func setWorkerSize(_ resource: PodResource, _ amount: Double) throws(SettingError) {
-        guard today.model.kubernetes != nil, today.model.evidence.workers.isKnown else {
+        guard today.model.kubernetes == nil || today.model.evidence.workers.isKnown else {
             throw SettingError("the input has no Node objects to change")
         }
         layout.workerSizes[resource] = amount
         layout.hasNewRules = true
+    }
+
+    mutating func setHostDisk(_ bytes: Double) throws(SettingError) {
+        guard today.model.kubernetes == nil else {
+            throw SettingError(
+                "pods keep their files on volumes", correction: ["volume=\(AmountUnit.bytes.text(bytes))"])
+        }
+        layout.hostDisk = bytes
     }
 
     mutating func finishResources() {

@@ -1,3 +1,4 @@
+import Capacity
 import Kubernetes
 import ModelFile
 import RedisCluster
@@ -69,6 +70,13 @@ package struct Word: Sendable {
         Word(
             "shards", example: "+1", label: "shards", aliases: ["masters", "primaries"], key: "cluster.masters",
             .amount(.count, 1...1000, today: { Double($0.model.shape.masters) }, edit: { $0.shards = Int($1) })),
+        Word(
+            "slots", example: "even", label: "slots", aliases: ["rebalance"],
+            .choice(
+                ["even"],
+                parse: { text, _ in text.lowercased() == "even" || Names.boolean(text) == true ? "even" : nil },
+                today: { $0.model.hasUnevenSlots ? "uneven" : "even" },
+                edit: { draft, _ in draft.layout.evensSlots = true })),
         Word(
             "replicas", example: "2", label: "replicas per master",
             aliases: ["replicas-per-master", "replicas-per-shard", "slaves", "cluster-replicas"],
@@ -148,15 +156,19 @@ package struct Word: Sendable {
             .amount(
                 .cores, coreRange, today: { PodResource.cpu.request(in: $0) }, edit: { try $0.setRequest(.cpu, $1) })),
         Word(
-            "worker-memory", example: "16Gi", label: "allocatable memory of a worker", aliases: ["node-memory"],
+            "worker-memory", example: "16Gi", label: "allocatable memory of a worker",
+            aliases: ["node-memory", "host-memory"],
             .amount(
                 .bytes, byteRange, today: { PodResource.memory.ofWorker(in: $0) },
                 edit: { try $0.setWorkerSize(.memory, $1) })),
         Word(
-            "worker-cpu", example: "8", label: "allocatable CPU of a worker", aliases: ["node-cpu"],
+            "worker-cpu", example: "8", label: "allocatable CPU of a worker", aliases: ["node-cpu", "host-cpu"],
             .amount(
                 .cores, coreRange, today: { PodResource.cpu.ofWorker(in: $0) }, edit: { try $0.setWorkerSize(.cpu, $1) }
             )),
+        Word(
+            "host-disk", example: "500Gi", label: "disk of a host", aliases: [],
+            .amount(.bytes, byteRange, today: { $0.model.firstHost?.diskBytes }, edit: { try $0.setHostDisk($1) })),
         Word(
             "volume", example: "10Gi", label: "size of a volume",
             aliases: ["volume-size", "disk", "disk-size", "pvc", "pvc-size", "pv", "storage-size"],

@@ -81,7 +81,7 @@ package struct LoadSetup: Sendable {
 
     /// The multiple of its load at which the first server's thread uses all the CPU time that it can get; nil without
     /// requests.
-    var saturatingFactor: Double? {
+    package var saturatingFactor: Double? {
         let requestCores = thread.leastCores(reads: servers[0].reads, writes: servers[0].writes)
         let cores = min(1, coreLimit ?? 1)
         let housekeeping = Self.housekeeping(of: process, hz: hz, packetsPerSecond: packetsPerSecond)

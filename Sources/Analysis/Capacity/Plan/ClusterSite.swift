@@ -12,6 +12,7 @@ package struct ClusterSite: Sendable {
         package var cores: Double?
         // Bytes of memory that unrelated pods request on this worker.
         package var requestedByOthers: Double
+        package var coresRequestedByOthers = 0.0
         /// The size of the disk shared by its servers; nil if they have volumes, or if it is unknown.
         package var diskBytes: Double?
 
@@ -160,11 +161,13 @@ package struct ClusterSite: Sendable {
         let unrelatedPods = deployment.objects.pods.filter { pod in
             pod.nodeName == node.name && !pod.isFinished && !deployment.roster.owns(pod)
         }
-        let requested = unrelatedPods.reduce(0.0) { $0 + Double($1.spec.requests(deployment.version).memoryBytes) }
+        let requests = unrelatedPods.map { $0.spec.requests(deployment.version) }
         // An assumed worker's resources are made up: just enough for its pods.
         return Worker(
             name: node.name, memoryBytes: node.isAssumed ? nil : Double(node.allocatable.memoryBytes),
-            cores: node.isAssumed ? nil : Double(node.allocatable.cpuMilli) / 1000, requestedByOthers: requested)
+            cores: node.isAssumed ? nil : Double(node.allocatable.cpuMilli) / 1000,
+            requestedByOthers: requests.reduce(0) { $0 + Double($1.memoryBytes) },
+            coresRequestedByOthers: requests.reduce(0) { $0 + Double($1.cpuMilli) / 1000 })
     }
 
     /// The servers that survive the loss of some workers, with their roles after failover.

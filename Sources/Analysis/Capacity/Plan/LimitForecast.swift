@@ -21,8 +21,10 @@ package struct LimitForecast: Sendable {
     private static let precision = 1 + 1e-9
 
     /// Every limit that formulas can compute.
-    package static func all(of model: CapacityModel) -> [LimitForecast] {
-        CapacityModel.LimitGroup.allCases.flatMap { group in
+    package static func all(
+        of model: CapacityModel, in groups: [CapacityModel.LimitGroup] = CapacityModel.LimitGroup.allCases
+    ) -> [LimitForecast] {
+        groups.flatMap { group in
             model.limits(model.demand, group).map { LimitForecast($0, of: model, in: group) }
         }
     }

@@ -1,4 +1,4 @@
-import SystemModel
+package import SystemModel
 
 /// How the use of one resource grows in the cluster as it is today.
 package struct UsageTrend: Sendable {
@@ -10,7 +10,7 @@ package struct UsageTrend: Sendable {
         package let limit: Double?
     }
 
-    package let resource: Sizing.Resource
+    package let resource: SizedResource
     package let points: [Point]
 
     /// The slower and the faster growth behind `Point.range`, as multiples of the stated rate.
@@ -44,13 +44,13 @@ package struct UsageTrend: Sendable {
     /// The busiest server's or worker's use of each resource that can fill.
     private static func reading(
         of model: CapacityModel, at amounts: Demand
-    ) -> [Sizing.Resource: (use: Double, limit: Double?)] {
+    ) -> [SizedResource: (use: Double, limit: Double?)] {
         let uses = model.uses(amounts)
         let limits = model.limits(amounts)
         func tightest(_ names: String...) -> (use: Double, limit: Double?)? {
             limits.filter { names.contains($0.name) }.max { $0.ratio < $1.ratio }.map { ($0.use, $0.capacity) }
         }
-        let readings: [Sizing.Resource: (use: Double, limit: Double?)?] = [
+        let readings: [SizedResource: (use: Double, limit: Double?)?] = [
             .memoryLimit: tightest("memory.limit") ?? (uses.largest(\.largest.resident), nil),
             .maxMemory: tightest("memory.maxmemory"), .replicaBuffer: tightest("resync.buffer"),
             .cpuRequest: tightest("cpu.thread"),
@@ -105,4 +105,20 @@ package struct LossLoad: Sendable {
 
     /// The memory utilisation of the fullest worker. A worker of unknown size counts with its used bytes.
     private var utilisation: Double { workers.map { $0.load.largestWithAll / ($0.worker.room ?? 1) }.max() ?? 0 }
+}
+
+extension CapacityModel {
+    /// Whether the other zones have the memory, the threads and the links for a workload, whichever zone is lost.
+    package func holdsWithoutAnyZone(_ amounts: Demand) -> Bool {
+        let normalUses = uses(amounts)
+        return model.zones.allSatisfy { zone in
+            let lost = Set(site.workers.indices.filter { zone.workers.contains(site.workers[$0].name) })
+            let loads = situations(amounts, normalUses, without: lost)
+            let workersHold = loads.indices.filter { !lost.contains($0) }.allSatisfy { index in
+                loads[index].largestWithAll <= site.workers[index].room ?? .infinity
+                    && max(loads[index].sent, loads[index].received) <= demand.hardware.workerBandwidth
+            }
+            return workersHold && uses(amounts, without: lost).largest(\.thread) <= 1
+        }
+    }
 }

@@ -1,7 +1,7 @@
 import Glibc
 package import SystemModel
 
-/// The sizes that one server needs for a workload, with a margin and rounded up, in bytes and cores.
+/// The sizes that one server needs for a workload, with its `headroom` and rounded up, in bytes and cores.
 ///
 /// They apply to every server, because any replica may become the master of the busiest shard.
 package struct ServerSizes: Sendable, Equatable {
@@ -22,9 +22,6 @@ package struct ServerSizes: Sendable, Equatable {
 
     /// The backlog allows a partial resync after a disconnection of this many seconds, the default `repl-timeout`.
     package static let backlogSeconds = 60.0
-    /// Memory is sized for this multiple of the workload.
-    package static let memoryMargin = 1.05
-    private static let volumeMargin = 1.1
     /// Probes, hooks and the container runtime count against the limit too.
     private static let smallestLimit = 64 * mebibyte
     private static let mebibyte: Double = 0x1p20
@@ -42,14 +39,14 @@ package struct ServerSizes: Sendable, Equatable {
     ///
     /// - Parameter amounts: the workload, spread over the model's shards.
     package init(_ model: CapacityModel, for amounts: Demand, backlogSeconds: Double = Self.backlogSeconds) {
-        let padded = amounts.scaled(by: Self.memoryMargin)
+        let padded = amounts.withHeadroom
         let slowdown = Self.slowdown(model.demand.server)
         var configured = model
         if model.model.shape.isReplicated {
             let uses = model.uses(amounts)
             let backlog = Self.rounded(uses.largest(\.memory.streamPerSecond) * backlogSeconds)
             // A server ignores a buffer limit below its backlog.
-            let buffer = max(backlog, Self.rounded(uses.largest(\.memory.resyncBuffer) * slowdown))
+            let buffer = max(backlog, Self.rounded(model.uses(padded).largest(\.memory.resyncBuffer) * slowdown))
             self.backlog = backlog
             replicaBuffer = buffer
             configured = model.withAtLeast(backlog: backlog, replicaBuffer: buffer)
@@ -64,13 +61,13 @@ package struct ServerSizes: Sendable, Equatable {
         // A cache fills any `maxmemory`, so its own is never raised.
         maxMemory =
             configured.evictsEnough(paddedUses) ? min(neededMaxMemory, model.directives.maxMemory) : neededMaxMemory
-        memoryRequest = Self.rounded(uses.largest(\.largest.resident))
+        memoryRequest = Self.rounded(paddedUses.largest(\.largest.resident))
         let slowPeak = paddedUses.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
         memoryLimit = max(
             Self.smallestLimit, Self.rounded(slowPeak + (maxMemory - used) * model.demand.server.fragmentation))
         peak = uses.max { $0.largest.resident < $1.largest.resident }?.largest.state ?? .steady
-        let files = uses.largest(\.files.peak)
-        let volumeGibibytes = (files * Self.volumeMargin / Self.gibibyte).rounded(.up)
+        let files = paddedUses.largest(\.files.peak)
+        let volumeGibibytes = (files / Self.gibibyte).rounded(.up)
         volume = files > 0 && files.isFinite ? volumeGibibytes * Self.gibibyte : nil
         let tenthsOfCore = (uses.largest(\.mainThread.leastCores) * 10).rounded(.up)
         cores = max(0.1, tenthsOfCore / 10)

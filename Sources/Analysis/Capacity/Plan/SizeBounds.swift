@@ -1,4 +1,6 @@
-/// The largest servers and workers that Rehearse recommends.
+package import SystemModel
+
+/// The largest servers and workers that Rehearse recommends, and its default margin.
 package enum SizeBounds {
     /// Above this utilisation of a server's thread, clients notice the queueing.
     package static let thread = 0.7
@@ -6,4 +8,35 @@ package enum SizeBounds {
     package static let serverMemory = 32 * 0x1p30
     package static let workerGibibytes = 256
     package static let workerCores = 32
+    package static let shards = 1000
+    /// The default of `demand.headroom`.
+    package static let headroom = 0.1
+}
+
+extension Demand {
+    /// The additional workload that new sizes must hold, as a fraction.
+    package var headroom: Double { purchasing.headroom ?? SizeBounds.headroom }
+
+    /// The workload with that margin added.
+    package var withHeadroom: Demand {
+        var padded = scaled(by: 1 + headroom).withoutHeadroom
+        padded.connections.value *= 1 + headroom
+        return padded
+    }
+
+    /// The same workload, to be sized without a margin.
+    package var withoutHeadroom: Demand {
+        var exact = self
+        exact.purchasing.headroom = 0
+        return exact
+    }
+
+    /// The workload with each amount at its peak within the next `months`. For one that shrinks, that is today's value.
+    package func largest(within months: Double) -> Demand {
+        var largest = after(months: months)
+        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
+            largest[keyPath: amount].value = max(largest[keyPath: amount].value, self[keyPath: amount].value)
+        }
+        return largest
+    }
 }

@@ -1,45 +1,16 @@
 package import SystemModel
 
-/// The size of each resource today, and the size that lasts for `months` of growth, in bytes, cores or counts.
-/// `SizeTable` computes the rows.
-///
-/// Normally a resource must grow if, and only if, it would fill within that time. A row's `cause` explains an
-/// exception.
+/// The table of sizes: for each resource, today's size and the one that lasts for `months` of growth.
 package struct Sizing: Sendable {
-    package enum Resource: String, Sendable, CaseIterable {
-        case memoryRequest = "memory.request"
-        case memoryLimit = "memory.limit"
-        case maxMemory = "maxmemory"
-        case backlog = "repl-backlog-size"
-        case replicaBuffer = "replica-buffer"
-        case cpuRequest = "cpu.request"
-        case cpuLimit = "cpu.limit"
-        case volume, shards, workers
-        case workerMemory = "worker.memory"
-        case workerCores = "worker.cpu"
-        case workerDisk = "worker.disk"
-    }
-
-    /// The reason for a size, if it is not the date on which the resource fills.
-    package enum Cause: Sendable, Equatable {
-        /// It never fills, but the cluster is safer with more.
-        case advice
-        /// It would fill, but more shards relieve it.
-        case moreShards
-        /// It would last, but has to make room for other sizes that grow.
-        case otherSizes
-    }
-
     package struct Size: Sendable {
-        package let resource: Resource
+        package let resource: SizedResource
         /// Nil if it is not set, or not known.
         package let today: Double?
         package let needed: Double
+        /// The size to choose for a new cluster. It is below `needed` if today's is kept although less would do.
+        package let wanted: Double
         /// The limits that today's size sets, the earliest first.
         package let limits: [LimitForecast]
-        package let cause: Cause?
-        /// Today's size holds the forecast use, but not the usual margin.
-        package let lacksMargin: Bool
 
         package var isShort: Bool { today.map { needed > $0 } ?? false }
     }
@@ -47,51 +18,75 @@ package struct Sizing: Sendable {
     package let months: Double
     /// The workload at its largest within that time.
     package let demand: Demand
-    package let sizes: [Size]
+    package private(set) var sizes: [Size] = []
     /// The number of servers with the needed shards.
     package let servers: Int
     /// The state in which a server's memory peaks.
     package let peak: MemoryState
-    /// The memory limit that this peak needs. The table has more if today's request is larger.
-    package let limitForPeak: Double
     /// The most servers on one worker, also after another worker is lost.
     package let serversPerWorker: Int
     /// The limits that are reached within that time, the earliest first.
     package let reached: [LimitForecast]
+    package let followsOption: Bool
 
-    /// More shards as an alternative to a higher memory limit; nil if today's limit is enough, or if they are not
-    /// cheaper.
-    package let moreShards: MoreShards?
+    package subscript(resource: SizedResource) -> Size? { sizes.first { $0.resource == resource } }
 
-    package subscript(resource: Resource) -> Size? { sizes.first { $0.resource == resource } }
-
-    /// The reached limits that no size in the table lifts, such as the bandwidth of the storage.
-    package var unsolved: [LimitForecast] {
-        let solved = Set(sizes.flatMap(\.limits).map(\.limit.name))
-        return reached.filter { !solved.contains($0.limit.name) }
-    }
-
-    /// Nil without a workload, or if no number of shards is enough.
-    ///
-    /// - Parameter limits: the forecasts of all limits of the model, the earliest first.
-    package init?(_ model: CapacityModel, limits: [LimitForecast], months: Double) {
+    /// - Parameters:
+    ///   - limits: the forecasts of all limits of the model, the earliest first.
+    ///   - option: a changed cluster and the sizes that it changes, which the table then shows. Without one, the table
+    ///     has the needs of today's shards and workers.
+    package init(
+        _ model: CapacityModel, limits: [LimitForecast], months: Double,
+        following option: (model: CapacityModel, change: Sizes)? = nil
+    ) {
         let demand = model.demand.largest(within: months)
-        guard demand.keys.value > 0 || demand.reads.value + demand.writes.value > 0 else { return nil }
-        let reached = limits.filter { $0.isReached(within: months) }
-        guard let shards = ShardCount(model, for: demand, reached: reached) else { return nil }
-        var table = SizeTable(model, shards: shards, limits: limits, months: months)
-        table.addServerSizes()
-        table.addShards()
-        limitForPeak = table.wanted.memoryLimit
-        let needsLimit = table.sizes.contains { $0.resource == .memoryLimit && ($0.isShort || $0.today == nil) }
-        moreShards = needsLimit ? MoreShards(model, than: shards, each: table.wanted.memoryLimit) : nil
-        serversPerWorker = table.addWorkerSizes()
+        var today = model.sizes
+        let changed = option?.model ?? model
+        let needs = ServerNeeds(
+            changed, for: demand, over: today.changed(by: option?.change ?? [:]), keepsMargin: false)
+        var change = option?.change ?? needs.raised
+        let workers = WorkerNeeds(model).running(
+            needs, sized: today.changed(by: change), bandwidth: demand.hardware.workerBandwidth)
+        let count = Int(change[.workers] ?? today[.workers] ?? 1)
+        if option == nil, !needs.raised.isEmpty || limits.contains(where: { $0.isReached(within: months) }) {
+            change = change.changed(by: workers.change(toExactly: count))
+        }
+        // A long resync may exceed the soft limit although it stays below the hard one.
+        if let buffer = change[.replicaBuffer], buffer <= model.directives.replicaBufferHard {
+            today[.replicaBuffer] = model.directives.replicaBufferSoft
+        }
+        var wanted = needs.wanted.changed(by: workers.size(ofEachOf: count))
+        wanted[.shards] = Double(changed.shardShares.count)
+        wanted[.workers] = Double(min(count, needs.uses.count))
+        // Kubernetes refuses a limit below the request, and no patch lowers the request.
+        let request = change[.memoryRequest] ?? today[.memoryRequest] ?? 0
         self.months = months
         self.demand = demand
-        self.reached = reached
-        sizes = table.sizes
-        servers = table.servers
-        peak = table.wanted.peak
+        followsOption = option != nil
+        reached = limits.filter { $0.isReached(within: months) }
+        servers = needs.uses.count
+        peak = needs.sizes.peak
+        serversPerWorker = workers.servers(onEachOf: count).all
+        for resource in SizedResource.allCases where Self.shows(resource, today, change, isBare: model.site.isBare) {
+            guard let size = wanted[resource] ?? change[resource] else { continue }
+            // Bursts of writes are larger than the average, and a child process uses the CPU that the server leaves.
+            let isKept = option != nil || [.backlog, .replicaBuffer, .cpuLimit].contains(resource)
+            let least = resource == .memoryLimit ? max(size, request) : size
+            let unchanged = today[resource].map { isKept ? $0 : min($0, least) } ?? least
+            sizes.append(
+                Size(
+                    resource: resource, today: today[resource], needed: change[resource] ?? unchanged, wanted: size,
+                    limits: limits.filter { resource.limitNames.contains($0.limit.name) }))
+        }
+    }
+
+    private static func shows(_ resource: SizedResource, _ today: Sizes, _ change: Sizes, isBare: Bool) -> Bool {
+        switch resource {
+        case .memoryRequest: !isBare
+        case .cpuLimit, .replicaBuffer: today[resource] != nil
+        case .maxClients: change[resource] != nil
+        default: true
+        }
     }
 }
 
@@ -99,16 +94,5 @@ extension LimitForecast {
     /// Eviction does not count, because a full cache needs no change.
     package func isReached(within months: Double) -> Bool {
         limit.kind != .eviction && (self.months ?? .infinity) <= months
-    }
-}
-
-extension Demand {
-    /// The workload with each amount at its peak within the next `months`. For one that shrinks, that is today's value.
-    package func largest(within months: Double) -> Demand {
-        var largest = after(months: months)
-        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
-            largest[keyPath: amount].value = max(largest[keyPath: amount].value, self[keyPath: amount].value)
-        }
-        return largest
     }
 }

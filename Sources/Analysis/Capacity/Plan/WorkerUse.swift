@@ -78,13 +78,6 @@ extension CapacityModel {
         return movable.prefix(allowsOnlyOne ? min(1, podsPerWorker) : podsPerWorker)
     }
 
-    /// The most servers that one worker runs, also after the loss of another.
-    func maxServersPerWorker(_ amounts: Demand) -> Int {
-        let normalUses = uses(amounts)
-        let losses = [Set<Int>()] + usedWorkers(normalUses).map { [$0] }
-        return max(1, losses.flatMap { situations(amounts, normalUses, without: $0).map(\.podsWithAll) }.max() ?? 1)
-    }
-
     /// The indices in `site.workers` of the workers that have a server.
     func usedWorkers(_ normalUses: [ServerUse]) -> [Int] {
         var isUsed = [Bool](repeating: false, count: site.workers.count)

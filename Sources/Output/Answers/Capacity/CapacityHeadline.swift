@@ -34,7 +34,7 @@ struct CapacityHeadline {
     /// The first words of `text`, from which a page takes its colour.
     var outcome: CapacitySummary.Outcome {
         if reachedLimits.contains(where: { $0.limit.kind == .hard }) { return .doesNotFit }
-        if !unknownResources.isEmpty { return .unknown }
+        if !unknownResources.isEmpty || demand.missingMeasurements != nil { return .unknown }
         return reachedLimits.isEmpty ? .fits : .atRisk
     }
 

@@ -18,6 +18,8 @@ struct CapacityReport {
     let months: Double
     /// Nil without a workload, or if no number of shards is enough.
     let sizing: Sizing?
+    /// Nil without a workload.
+    let purchase: Purchase?
     let modelPath: [String]
     /// The values of `--set`.
     let overrides: [String]
@@ -32,7 +34,12 @@ struct CapacityReport {
 
     var headline: CapacityHeadline { CapacityHeadline(plan: plan, months: months) }
 
-    var resizing: Resizing? { sizing.flatMap { Resizing($0, of: plan.model) } }
+    var resizing: Resizing? {
+        sizing.flatMap { Resizing($0, of: plan.model, evensSlots: purchase?.evensSlots == true) }
+    }
+
+    /// The names of the reached limits that no sizes lift.
+    var unsolved: [String] { purchase?.obstacles.map(\.name) ?? [] }
 
     /// The breaking points: the workloads at which the cluster stops coping with each event.
     var eventLimits: [EventLimit] {
@@ -50,7 +57,7 @@ struct CapacityReport {
 
     var notes: [String] {
         guard sizing != nil else { return [] }
-        return [expiryNote, slowCommandNote, threadNote, shardNote, marginNote].compactMap(\.self)
+        return [expiryNote, slowCommandNote, threadNote, marginNote].compactMap(\.self)
     }
 
     /// A note on the key count at which expiry balances new keys; nil if keys have no TTL or stay below that count.
@@ -76,24 +83,19 @@ struct CapacityReport {
             + "To stop their growth there, set demand.newKeys."
     }
 
-    /// Describes the safety margins in the recommended sizes.
+    /// Describes the safety margins in the recommended sizes. An order names its own margin on the workload.
     private var marginNote: String {
-        func percent(_ factor: Double) -> String { "\(Digits.fixed((factor - 1) * 100, 0)) %" }
-        guard ServerSizes.slowdown(demand.server) > 1 else {
-            return "The margin: \(percent(ServerSizes.memoryMargin)) more workload. The speeds from a live cluster "
-                + "already allow for forks and resyncs that take 20 % longer than measured."
+        func percent(_ fraction: Double) -> String { "\(Digits.shortest(fraction * 100, 1)) %" }
+        let source = demand.purchasing.headroom == nil ? "the default of demand.headroom" : "demand.headroom"
+        let margin =
+            purchase?.outcome == .needed ? "" : "The margin: \(percent(demand.headroom)) more workload (\(source)). "
+        let slowdown = ServerSizes.slowdown(demand.server)
+        guard slowdown > 1 else {
+            return
+                "\(margin)The speeds from a live cluster allow for forks and resyncs that take 20 % longer than measured."
         }
-        return "The margin: \(percent(ServerSizes.memoryMargin)) more workload, and forks and resyncs that take "
-            + "\(percent(ServerSizes.slowdown(demand.server))) longer than at "
-            + "\(Digits.shortest(plan.model.speeds.server.snapshotRate / 1e6, 1)) MB/s "
-            + "(demand.server.snapshotRate)."
-    }
-
-    private var shardNote: String? {
-        sizing?.moreShards.map {
-            "More shards are cheaper: \($0.shards) shards with \(KubernetesUnits.bytes($0.memoryLimit)) "
-                + "for each server need \(Digits.fixed($0.saving * 100, 0)) % less memory in all."
-        }
+        return "\(margin)The memory allows for forks and resyncs that take \(percent(slowdown - 1)) longer than at "
+            + "\(Digits.shortest(plan.model.speeds.server.snapshotRate / 1e6, 1)) MB/s (demand.server.snapshotRate)."
     }
 
     /// Explains a wide range of the throughput, if the thread or the latency is near enough to its limit to matter.
@@ -125,7 +127,7 @@ struct CapacityReport {
             let measure = Measure(
                 name: "limits that are reached", unit: .amount,
                 before: Estimate(exactly: Double(sizing.reached.count)),
-                after: Estimate(exactly: Double(sizing.unsolved.count)))
+                after: Estimate(exactly: Double(unsolved.count)))
             let apply = resizing.proposal.instructions(for: plan.model.model)
             change = BestChange(title: resizing.title, measure: measure, apply: apply, command: nil)
         }

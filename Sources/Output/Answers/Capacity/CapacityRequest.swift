@@ -16,6 +16,8 @@ package import SystemModel
 
 /// Finds out whether a cluster is large enough, and which sizes it needs.
 package struct CapacityRequest {
+    package typealias Measurement = (demand: Demand, directives: [String])
+
     /// The time to size for, in months from now.
     package var months = 0.0
     /// True with `--fail-on full`.
@@ -23,7 +25,7 @@ package struct CapacityRequest {
     /// The risks that the user accepts. They apply to the simulated events.
     package var risks = Gate()
     /// Measures a live cluster. It gets the workload from the files, and returns it with the measured values.
-    package var measure: ((Demand) throws -> (demand: Demand, directives: [String]))?
+    package var measure: ((Demand) throws -> Measurement)?
     /// The options that choose the workload, for the command that reproduces the result.
     package var arguments: [String] = []
     private let options: StudyOptions
@@ -34,7 +36,7 @@ package struct CapacityRequest {
 
     /// Returns the result, and the conditions of `--fail-on full`, which are evaluated even without that option.
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
-        let loaded = try load()
+        let (loaded, measured) = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         // This throws if a directive that sizing needs is invalid.
         _ = try loaded.sizingDirectives()
@@ -57,14 +59,16 @@ package struct CapacityRequest {
         }
         let plan = CapacityPlan(
             model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
-        let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
-        if sizing == nil {
-            let hotKey = model.demand.hotKey > 0 ? ", and shards don't divide the requests for a hot key" : ""
-            input.host.report("warning: no sizes: the workload is empty or needs more than 1,000 shards\(hotKey)")
+        let isDecided = CapacityHeadline(plan: plan, months: months).outcome != .unknown
+        let purchase = Purchase(plan, months: months, isDecided: isDecided, shouldStop: options.shouldStop) { words in
+            try read(adding: words, measured: measured).model
         }
+        let sizing = purchase?.sizing
+        if purchase == nil { input.host.report("warning: no sizes: the workload is empty") }
         let study = loaded.isTooLargeToSimulate ? nil : events(of: loaded.model, within: plan.limits)
         let report = CapacityReport(
-            plan: plan, months: months, sizing: sizing, modelPath: input.arguments, overrides: input.overrides,
+            plan: plan, months: months, sizing: sizing, purchase: purchase, modelPath: input.arguments,
+            overrides: input.overrides,
             arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
             study: study)
@@ -76,7 +80,10 @@ package struct CapacityRequest {
         // A measured workload is today's, so it has not grown since a stated date.
         if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
-        result.cures = CapacityCures(report)?.all
+        let order = purchase.map {
+            OrderText(purchase: $0, isDecided: isDecided, start: model.demand.asOf ?? loaded.today)
+        }
+        if !input.host.isInterrupted { (result.order, result.cures) = (order?.order, order?.cures) }
         if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
         if isGate { result.gate = .init(conditions) }
@@ -99,13 +106,11 @@ package struct CapacityRequest {
 
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
     /// cluster's directives are treated as part of the model. The user's settings override both.
-    private func load() throws -> LoadedModel {
-        var readerInput = input.forReader
-        readerInput.isForSizing = true
+    private func load() throws -> (loaded: LoadedModel, measured: Measurement?) {
         // Read the model first, so that typos are reported before a live cluster is queried.
-        let loaded = try AlternativeReader.read(readerInput).withDataset
+        let loaded = try read(measured: nil)
         reportWarnings(of: loaded)
-        guard let measure else { return loaded }
+        guard let measure else { return (loaded, nil) }
         // Relative settings such as `traffic=10x` have already been converted to `demand.` keys in the draft.
         let converted = try input.draft()?.overrides.filter { $0.hasPrefix("demand.") } ?? []
         // A peak and a hot key are ratios, which hold for any measurement.
@@ -121,8 +126,20 @@ package struct CapacityRequest {
         if changesStorage, measured.demand.source(of: "server.fsyncTime") != "--set" {
             measured.demand.server.fsyncTime = 0
         }
-        readerInput.observed = measured.directives
-        return try AlternativeReader.read(readerInput).replacingDemand(by: measured.demand).withDataset
+        return (try read(measured: measured), measured)
+    }
+
+    /// Reads the cluster as another command would that has these further `--set` options.
+    private func read(adding words: [String] = [], measured: Measurement?) throws -> LoadedModel {
+        var readerInput = input.forReader
+        readerInput.isForSizing = true
+        readerInput.overrides += words
+        readerInput.observed = measured?.directives ?? []
+        let draft = try AlternativeReader.draft(for: readerInput)
+        let loaded = try AlternativeReader.read(readerInput, with: draft)
+        guard let measured else { return loaded.withDataset }
+        let live = loaded.replacingDemand(by: measured.demand)
+        return (draft.map { live.measured(on: $0.today.model, movesSlots: $0.movesSlots) } ?? live).withDataset
     }
 
     private func reportWarnings(of loaded: LoadedModel) {

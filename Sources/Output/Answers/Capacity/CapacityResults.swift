@@ -32,7 +32,7 @@ extension CapacityReport {
             result.sizes = SizeRows(sizing: sizing, model: plan.model).rows
             result.trends = UsageTrend.all(of: plan.model, sizing: sizing).map(trend)
             result.losses = LossLoad.worst(of: plan.model, sizing: sizing).map(load)
-            result.unsolved = sizing.unsolved.map(\.limit.name)
+            result.unsolved = unsolved
         }
         return result
     }
@@ -44,7 +44,7 @@ extension CapacityReport {
 
     /// The workload at the requested time, and the sizes that it needs.
     private func future(_ sizing: Sizing) -> FutureCapacity {
-        func needed(_ resource: Sizing.Resource) -> Double? { sizing[resource]?.needed }
+        func needed(_ resource: SizedResource) -> Double? { sizing[resource]?.needed }
         let futureDemand = demand.atNormalLoad.after(months: months)
         return FutureCapacity(
             months: months.rounded(decimals: 2), date: date(in: months), keys: rounded(futureDemand.keys.value),

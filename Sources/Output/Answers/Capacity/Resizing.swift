@@ -12,19 +12,21 @@ struct Resizing {
     private let model: CapacityModel
     /// The resources to raise, with their current and needed sizes.
     private var rows: [ResourceSize]
+    private let evensSlots: Bool
 
     private static let mebibyte: Double = 1024 * 1024
 
     /// Nil if nothing has to change.
-    init?(_ sizing: Sizing, of model: CapacityModel) {
+    init?(_ sizing: Sizing, of model: CapacityModel, evensSlots: Bool = false) {
         self.model = model
+        self.evensSlots = evensSlots
         // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
         // only a forecast.
         rows = SizeRows(sizing: sizing, model: model).rows.filter { row in
-            let isMissingRequest = row.today == nil && row.resource == Sizing.Resource.memoryRequest.rawValue
+            let isMissingRequest = row.today == nil && row.resource == SizedResource.memoryRequest.rawValue
             return row.isShort || isMissingRequest
         }
-        if rows.isEmpty { return nil }
+        if rows.isEmpty, !evensSlots { return nil }
     }
 
     /// The memory and buffer sizes that a full resync needs, as a step of a plan. Nil if today's sizes are large
@@ -39,12 +41,11 @@ struct Resizing {
         var limitNames = ["resync.buffer"]
         if !workloadModel.isSizedByMemoryLimit { limitNames.append("memory.limit") }
         let isShort = model.limits(demand, .server).contains { $0.isViolated && limitNames.contains($0.name) }
-        guard isShort || model.limits(baseDemand, .server).worstViolation?.isFatal == true,
-            let sizing = Sizing(model, limits: LimitForecast.all(of: model), months: 0),
-            sizing[.shards]?.isShort != true
-        else { return nil }
-        self.init(sizing, of: model)
-        var resources: [Sizing.Resource] = []
+        guard isShort || model.limits(baseDemand, .server).worstViolation?.isFatal == true else { return nil }
+        let largest = max(SizeBounds.serverMemory, model.site.memoryLimit ?? 0, model.site.memoryRequest ?? 0)
+        guard model.uses(demand).allSatisfy({ $0.thread <= 1 && $0.largest.resident <= largest }) else { return nil }
+        self.init(Sizing(model, limits: [], months: 0), of: model)
+        var resources: [SizedResource] = []
         // A dataset that is assumed to fill a limit would grow with it.
         if !workloadModel.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }
         if workload.isSizeKnown { resources += [.maxMemory, .backlog] }
@@ -53,9 +54,9 @@ struct Resizing {
         if rows.isEmpty { return nil }
     }
 
-    private func row(_ resource: Sizing.Resource) -> ResourceSize? { rows.first { $0.resource == resource.rawValue } }
+    private func row(_ resource: SizedResource) -> ResourceSize? { rows.first { $0.resource == resource.rawValue } }
 
-    private func text(_ resource: Sizing.Resource) -> String? {
+    private func text(_ resource: SizedResource) -> String? {
         row(resource).map { KubernetesUnits.text($0.needed, $0.unit) }
     }
 
@@ -63,7 +64,11 @@ struct Resizing {
         "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
     }
 
-    var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.phrase)) }
+    var title: String {
+        let sizes = Phrase.list(rows.map(Self.phrase))
+        guard evensSlots else { return "Increase sizes: \(sizes)" }
+        return rows.isEmpty ? "Rebalance the slots" : "Rebalance the slots, and increase sizes: \(sizes)"
+    }
 
     /// The file edits, and steps that first resize and then reconfigure the running servers. Those servers need the
     /// new sizes too, because they serve the full resyncs during the rollout.
@@ -114,7 +119,7 @@ struct Resizing {
     }
 
     private var containerEdits: [FileChange.Edit] {
-        func entries(cpu: Sizing.Resource, memory: Sizing.Resource) -> [Fragment.Entry] {
+        func entries(cpu: SizedResource, memory: SizedResource) -> [Fragment.Entry] {
             [("cpu", cpu), ("memory", memory)].compactMap { key, resource in
                 text(resource).map { Fragment.Entry(key, .string($0)) }
             }
@@ -128,34 +133,22 @@ struct Resizing {
     }
 
     private var directives: [(name: String, value: String)] {
-        // In redis.conf, gb and mb are powers of 1024 too.
-        func amount(_ bytes: Double) -> String {
-            let mebibytes = Int((bytes / Self.mebibyte).rounded(.up))
-            return mebibytes.isMultiple(of: 1024) ? "\(mebibytes / 1024)gb" : "\(mebibytes)mb"
-        }
-        var directives = [Sizing.Resource.maxMemory, .backlog].compactMap { resource in
-            row(resource).map { (name: resource.rawValue, value: amount($0.needed)) }
-        }
-        if let buffer = row(.replicaBuffer)?.needed {
-            // The directive takes a hard limit (0 for none), a soft limit, and the seconds allowed above the soft one.
-            let currentHardLimit = model.directives.replicaBufferHard
-            let hardLimit = currentHardLimit > 0 ? amount(max(currentHardLimit, buffer)) : "0"
-            let limits = "\(hardLimit) \(amount(buffer)) 60"
-            // Redis 4 knows only the older name of the class.
-            let replica = RedisCLI(model.model).isRedis4 ? "slave" : "replica"
-            directives.append(("client-output-buffer-limit", "\(replica) \(limits)"))
-        }
-        return directives
+        let sizes = SizedResource.allCases.compactMap { resource in row(resource).map { (resource, $0.needed) } }
+        return SizeChange.directives(of: Sizes(uniqueKeysWithValues: sizes), for: model)
     }
 
     /// Hardware and shards can't be added by a patch.
     private func manualSteps(volume: String?) -> [Step] {
-        let workers = [Sizing.Resource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
+        let workers = [SizedResource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
         var steps: [Step] = []
         if !workers.isEmpty {
             steps.append(.manual("provision for the servers: \(Phrase.list(workers.map(Self.phrase)))"))
         }
         if let volume { steps.append(.manual(volume)) }
+        if evensSlots {
+            steps.append(
+                .manual("rebalance the slots (redis-cli --cluster rebalance); the other sizes assume even slots"))
+        }
         if let shards = text(.shards) {
             let resharding = "add servers and move slots until there are \(shards) shards"
             steps.append(.manual("\(resharding); the other sizes assume this shard count"))

@@ -30,11 +30,11 @@ struct SizeRows {
         }
     }
 
-    func name(of resource: Sizing.Resource) -> String {
+    func name(of resource: SizedResource) -> String {
         switch resource {
         case .memoryRequest: "memory request"
         case .memoryLimit: isBare ? "memory per server" : "memory limit"
-        case .maxMemory, .backlog, .shards: resource.rawValue
+        case .maxMemory, .backlog, .maxClients, .shards: resource.rawValue
         case .replicaBuffer: "replica buffer"
         case .cpuRequest: isBare ? "CPU per server" : "CPU request"
         case .cpuLimit: "CPU limit"
@@ -46,36 +46,43 @@ struct SizeRows {
         }
     }
 
-    private static func unit(of resource: Sizing.Resource) -> ResourceSize.Unit {
+    private static func unit(of resource: SizedResource) -> ResourceSize.Unit {
         switch resource {
         case .cpuRequest, .cpuLimit, .workerCores: .cores
-        case .shards, .workers: .count
+        case .maxClients, .shards, .workers: .count
         default: .bytes
         }
     }
 
     /// The text of the table's "reason" column. A size without a special cause is explained by its usual purpose.
     private func reason(for size: Sizing.Size) -> String {
-        switch (size.cause, size.resource) {
-        case (.moreShards, _): needsMoreShards ? "enough with more shards" : "enough with more \(worker)s"
-        case (.otherSizes, .workers): needsMoreShards ? "for the new shards" : "limits their size"
-        case (.otherSizes, .workerMemory), (.otherSizes, .workerCores): "for the larger \(server)s"
-        case (.otherSizes, _): "for the larger backlog and buffer"
-        case (.advice, .shards): "limits the size of a server"
-        case (.advice, _): "advised: \(purpose(of: size.resource))"
-        case (nil, .memoryLimit) where size.lacksMargin, (nil, .workerMemory) where size.lacksMargin:
-            "enough, but without the usual margin"
-        case (nil, .memoryLimit) where size.needed > sizing.limitForPeak:
-            "today's request; the peak fits \(KubernetesUnits.bytes(sizing.limitForPeak))"
-        case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
-            "the soft limit, for a full resync"
-        case (nil, .backlog) where hasShortBacklog && !needsMoreShards:
-            "a longer one would need more memory"
-        case (nil, _): purpose(of: size.resource)
+        let purpose = purpose(of: size.resource)
+        let isReached = size.limits.contains { $0.isReached(within: sizing.months) }
+        if size.isShort {
+            switch size.resource {
+            case .backlog, .cpuRequest: return "advised: \(purpose)"
+            case .shards where !isReached: return "limits the size of a server"
+            case .workers where needsMoreShards: return "for the new shards"
+            case .replicaBuffer where size.today != model.directives.replicaBufferHard:
+                return "the soft limit, for a full resync"
+            default: return purpose
+            }
+        }
+        if isReached, sizing.followsOption {
+            return needsMoreShards ? "enough with more shards" : "enough after the change"
+        }
+        switch size.resource {
+        case .backlog where hasShortBacklog && !needsMoreShards: return "a longer one would need more memory"
+        case .memoryLimit where size.needed < size.wanted && !sizing.followsOption:
+            return "enough, but without the usual margin"
+        case .memoryLimit where size.needed > size.wanted:
+            let kept = size.needed == size.today ? "unchanged" : "the request"
+            return "\(kept); the peak fits \(KubernetesUnits.bytes(size.wanted))"
+        default: return purpose
         }
     }
 
-    private func purpose(of resource: Sizing.Resource) -> String {
+    private func purpose(of resource: SizedResource) -> String {
         let serversPerWorker = Phrase.count(sizing.serversPerWorker, server)
         return switch resource {
         case .memoryRequest: "the peak (\(sizing.peak.rawValue))"
@@ -84,6 +91,7 @@ struct SizeRows {
         case .maxMemory: "keys, clients and the backlog"
         case .backlog: "\(Int(ServerSizes.backlogSeconds)) s of writes"
         case .replicaBuffer: "writes during a full resync"
+        case .maxClients: "clients, replicas and the cluster bus"
         case .cpuRequest, .cpuLimit: "the busiest thread"
         case .volume: model.model.conf.appendOnly ? "the peak of an AOF rewrite" : "two snapshots"
         case .shards: "one thread each"

@@ -8,7 +8,7 @@ extension LoadedModel {
     /// Empty if no workload is given.
     var capacityLimits: [LimitForecast] {
         guard model.workload?.isSizeKnown == true else { return [] }
-        return CapacityModel(model).map(LimitForecast.all) ?? []
+        return CapacityModel(model).map { LimitForecast.all(of: $0) } ?? []
     }
 
     /// Describes the hard limits that this model exceeds, unless the other one exceeds them within 10 % as much.

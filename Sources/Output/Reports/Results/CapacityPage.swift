@@ -16,16 +16,15 @@ struct CapacityPage {
     private var isOnHosts: Bool { pods.isEmpty }
 
     var report: Report {
-        let verdict = result.verdict
         var report = Report(
             title: "\(result.model): capacity", question: "Does the workload fit, and which sizes does it need?",
-            answer: [verdict])
+            answer: openingLines)
         report.caption = demand
         Envelope(
             result.header, result.provenance, seed: result.seed, replications: result.replications,
             engine: result.engine, settings: result.set, advice: result.advice
         ).fill(&report)
-        report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
+        report.opening = [Report.Section(report.title, (openingLines + [demand]).map { .paragraph($0) })]
         let sizes = SizeSections(result: result)
         let events = BreakingPointSection(result.breakingPoints, failing: result.failingEvents).section(
             withChart: room == .file)
@@ -54,6 +53,13 @@ struct CapacityPage {
         }
         report.showsAssumptions = true
         return report
+    }
+
+    /// An order that is needed comes before the verdict, which is its reason.
+    private var openingLines: [String] {
+        guard let order = result.order else { return [result.verdict] }
+        let text = ([order.summary] + order.details).joined(separator: " ")
+        return order.outcome == .needed ? [text, result.verdict] : [result.verdict, text]
     }
 
     private var patchHint: [String] {

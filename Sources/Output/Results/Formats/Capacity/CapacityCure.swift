@@ -12,7 +12,7 @@ package struct CapacityCure: Codable, Sendable {
     package var serverMemory: Double
     /// The memory to add to the cluster as a whole, in bytes.
     package var addedMemory: Double
-    /// The whole change as text, such as `5 shards of 8Gi on 10 workers`.
+    /// The whole change as text, such as `go to 5 shards of 8Gi on 10 workers`.
     package var order: String
     /// An estimate of the time to carry it out with today's data, in seconds.
     package var seconds: Double

@@ -1,0 +1,106 @@
+import RedisCluster
+package import SystemModel
+
+/// The needs of each server under a workload, and the sizes that have to rise for them.
+package struct ServerNeeds: Sendable {
+    /// The size to choose for each resource, with the margin.
+    package private(set) var wanted: Sizes = [:]
+    /// The sizes that are too small, with their new values.
+    package private(set) var raised: Sizes = [:]
+    package let sizes: ServerSizes
+    /// The servers under the workload, with the backlog and the replica buffer that they need.
+    package let uses: [ServerUse]
+    private let resized: CapacityModel
+
+    /// A longer backlog is only advice, so it is left out if it would need more memory or reach a limit.
+    ///
+    /// - Parameters:
+    ///   - today: the sizes to compare with. `model` may have other shards, and lack the pods' sizes.
+    ///   - keepsMargin: whether a size rises if it holds the workload, but not the margin.
+    package init(_ model: CapacityModel, for amounts: Demand, over today: Sizes, keepsMargin: Bool) {
+        let tested = keepsMargin ? amounts.withHeadroom : amounts
+        let advised = Self(model, amounts, tested, today, backlogSeconds: ServerSizes.backlogSeconds)
+        let lean = advised.raised[.backlog] == nil ? nil : Self(model, amounts, tested, today, backlogSeconds: 0)
+        func harm(_ needs: ServerNeeds) -> Int {
+            let memory: [SizedResource] = [.memoryRequest, .memoryLimit, .maxMemory]
+            let limits = [CapacityModel.LimitGroup.server, .worker].flatMap { needs.resized.limits(tested, $0) }
+            return memory.count { needs.raised[$0] != nil } + limits.count { $0.ratio > 1 }
+        }
+        if let lean, harm(advised) > harm(lean) { self = lean } else { self = advised }
+    }
+
+    /// - Parameter tested: the workload that today's sizes must hold.
+    private init(_ model: CapacityModel, _ amounts: Demand, _ tested: Demand, _ today: Sizes, backlogSeconds: Double) {
+        sizes = ServerSizes(model, for: amounts, backlogSeconds: backlogSeconds)
+        resized = model.withAtLeast(backlog: sizes.backlog ?? 0, replicaBuffer: sizes.replicaBuffer ?? 0)
+        uses = resized.uses(tested)
+        let limits = model.limits(tested, .server)
+        func use(of resource: SizedResource) -> LimitUse? { limits.first { resource.limitNames.contains($0.name) } }
+        func add(_ resource: SizedResource, use: Double, wanted size: Double?) {
+            wanted[resource] = size
+            if let size, let current = today[resource], use > current, size > current { raised[resource] = size }
+        }
+        let peak = uses.largest(\.largest.resident)
+        add(.memoryLimit, use: peak, wanted: ServerSizes.rounded(sizes.memoryLimit, steps: 16))
+        add(.memoryRequest, use: peak, wanted: sizes.memoryRequest)
+        let evicts = resized.evictsEnough(uses)
+        add(.maxMemory, use: evicts ? 0 : uses.largest(\.memory.used), wanted: sizes.maxMemory)
+        add(.backlog, use: uses.largest(\.memory.streamPerSecond) * backlogSeconds, wanted: sizes.backlog)
+        add(.replicaBuffer, use: 0, wanted: sizes.replicaBuffer)
+        // The soft limit may be too small although the hard one is not.
+        if let buffer = use(of: .replicaBuffer), buffer.ratio > 1 { raised[.replicaBuffer] = sizes.replicaBuffer }
+        if let clients = use(of: .maxClients) {
+            add(.maxClients, use: clients.use, wanted: ((clients.use + 1) / 1000).rounded(.up) * 1000)
+        }
+        add(.volume, use: uses.largest(\.files.peak), wanted: sizes.volume)
+        // A thread takes more than it needs for its throughput, and a limit below that throttles it in each period.
+        let cores = min(1, uses.largest(\.mainThread.cores))
+        func roundedUp(_ cores: Double) -> Double { (cores * 10).rounded(.up) / 10 }
+        add(.cpuLimit, use: cores, wanted: min(1, roundedUp(cores / SizeBounds.thread)))
+        add(.cpuRequest, use: cores, wanted: min(1, max(sizes.cores, roundedUp(cores))))
+        // One server may be short because its own value is lower than the cluster's.
+        raised[.maxMemory] = raised[.maxMemory].map { max($0, model.directives.maxMemory) }
+        raised[.maxClients] = raised[.maxClients].map { max($0, model.directives.maxClients) }
+        raised = raised.consistent(with: today)
+    }
+
+    /// The sizes of servers that are just large enough. A size that is not set today stays unset, and so does one
+    /// that would fall by less than a quarter.
+    package func fitted(to today: Sizes) -> Sizes {
+        var change = raised
+        for resource: SizedResource in [.memoryLimit, .memoryRequest, .maxMemory, .volume] {
+            guard let current = today[resource], let size = wanted[resource] else { continue }
+            let rounded = ServerSizes.rounded(max(size, Self.smallestLowered), steps: 16)
+            if rounded <= 0.75 * current { change[resource] = rounded }
+        }
+        // A server must still refuse writes before it is OOM-killed.
+        if change[.memoryLimit] != nil, let current = today[.maxMemory], let size = wanted[.maxMemory] {
+            change[.maxMemory] = size == current ? nil : size
+        }
+        if let limit = today[.memoryLimit], today[.memoryRequest] == limit { change[.memoryRequest] = nil }
+        return change.consistent(with: today)
+    }
+
+    /// Below this many bytes, a smaller size saves nothing that matters.
+    private static let smallestLowered: Double = 256 * 0x1p20
+}
+
+extension Sizes {
+    /// This change with no request and no `maxmemory` above its limit. A request that equals its limit today follows
+    /// it, because the pod's QoS class depends on that.
+    package func consistent(with today: Sizes) -> Sizes {
+        var change = self
+        let pairs: [(SizedResource, SizedResource)] = [(.memoryRequest, .memoryLimit), (.cpuRequest, .cpuLimit)]
+        for (request, limit) in pairs {
+            guard let bound = change[limit] ?? today[limit], let asked = change[request] ?? today[request] else {
+                continue
+            }
+            let new = today[request] == today[limit] ? bound : Swift.min(asked, bound)
+            change[request] = new == today[request] ? nil : new
+        }
+        if let maxMemory = change[.maxMemory], let limit = change[.memoryLimit] ?? today[.memoryLimit] {
+            change[.maxMemory] = Swift.min(maxMemory, limit)
+        }
+        return change
+    }
+}

@@ -1,0 +1,93 @@
+import RedisCluster
+package import SystemModel
+
+/// The bound that a server exceeds, so that the cluster needs more shards.
+package enum ServerExcess: Sendable {
+    case thread, memory
+
+    /// Nil if servers of these sizes are not too large.
+    ///
+    /// - Parameters:
+    ///   - largest: the most memory for a server, in bytes.
+    ///   - allowsBusyThread: whether only the thread's own limit applies. It does to a hot key, which shards don't divide.
+    package init?(of sizes: ServerSizes, largest: Double = SizeBounds.serverMemory, allowsBusyThread: Bool) {
+        if sizes.cores > (allowsBusyThread ? 1 : SizeBounds.thread) + 1e-9 {
+            self = .thread
+        } else if sizes.memoryRequest > largest {
+            self = .memory
+        } else {
+            return nil
+        }
+    }
+}
+
+extension CapacityModel {
+    /// A cluster with the servers of `sample`, in another shape. It has even slots and a host for each server, which is
+    /// enough to size the servers, and takes no time to schedule.
+    ///
+    /// - Parameter sizes: the servers' sizes, if they are known already.
+    package init(
+        sketchOf sample: SystemModel, shape: ClusterShape, directives: SizingDirectives, demand: Demand,
+        sizes: Sizes = [:]
+    ) {
+        var hosts = ProcessDeployment(
+            hosts: (1...shape.nodes).map { "worker-\($0)" }, placement: Array(0..<shape.nodes),
+            storage: sample.isOnNFS ? .nfs : .local)
+        if let bytes = sizes[.memoryLimit] {
+            for host in hosts.hosts { hosts.resources[host] = HostResources(memoryBytes: bytes) }
+        }
+        var model = SystemModel(
+            name: sample.name, engine: sample.engine, conf: sample.conf, shape: shape, deployment: .processes(hosts),
+            environment: sample.environment)
+        var directives = directives
+        directives.maxMemory = sizes[.maxMemory] ?? directives.maxMemory
+        directives.maxClients = sizes[.maxClients] ?? directives.maxClients
+        if !sizes.isEmpty { directives.overridden.formUnion(["maxmemory", "maxclients"]) }
+        if let backlog = sizes[.backlog] { model.conf.replicationBacklogBytes = Int64(min(backlog, 0x1p60)) }
+        if let buffer = sizes[.replicaBuffer] {
+            if directives.replicaBufferHard > 0 {
+                directives.replicaBufferHard = max(directives.replicaBufferHard, buffer)
+            }
+            directives.replicaBufferSoft = buffer
+        }
+        self.init(
+            model, directives: directives, volumeBytes: sizes[.volume].map { Int(min($0, 0x1p60)) }, demand: demand)
+    }
+}
+
+extension SystemModel {
+    /// Whether some master has more than 2 % more slots than the average.
+    package var hasUnevenSlots: Bool {
+        let largest = initialState.layout(shape).parts.map(\.count).max() ?? 0
+        return Double(largest) > 1.02 * (Double(SlotLayout.slotCount) / Double(shape.masters)).rounded(.up)
+    }
+}
+
+extension Demand {
+    /// The workload after the slots of `old` are spread evenly over `count` shards. Each slot takes along an equal part
+    /// of the amounts that were measured on its shard.
+    package func rebalanced(from old: SystemModel, to count: Int) -> Demand {
+        let slots = old.initialState.layout(old.shape).parts.map { Double($0.count) / Double(SlotLayout.slotCount) }
+        guard shards.count == slots.count, count > 0 else { return self }
+        let even = 1 / Double(count)
+        // The fraction of its own slots that each shard keeps, and the fraction of all slots that each new one lacks.
+        let kept = slots.indices.map { $0 < count ? min(1, even / slots[$0]) : 0 }
+        let lacking = (0..<count).map { max(0, even - ($0 < slots.count ? slots[$0] : 0)) }
+        let moved = lacking.reduce(0, +)
+        func spread(_ amount: (Shard) -> Double) -> [Double] {
+            let pool = zip(shards, kept).reduce(0) { $0 + amount($1.0) * (1 - $1.1) }
+            return (0..<count).map { index in
+                let own = index < shards.count ? amount(shards[index]) * kept[index] : 0
+                return own + (moved > 0 ? pool * lacking[index] / moved : 0)
+            }
+        }
+        let (memory, snapshot, writes, reads) = (
+            spread(\.memory), spread(\.snapshot), spread(\.writes), spread(\.reads)
+        )
+        var rebalanced = self
+        rebalanced.shards = (0..<count).map {
+            Shard(memory: memory[$0], snapshot: snapshot[$0], writes: writes[$0], reads: reads[$0])
+        }
+        return rebalanced
+    }
+}

@@ -1,0 +1,145 @@
+import Assessment
+import Capacity
+import DiscreteEvent
+import RedisCluster
+import Results
+import RolloutSimulation
+import Rollouts
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// Describes one option: the change, the time that it takes, its risk and its cost.
+struct CureText {
+    let option: SizeOption
+    let today: SizeComparison
+    /// The workload that it is sized for.
+    let amounts: Demand
+    /// The day from which the months count.
+    let start: CivilDate?
+
+    private var change: Sizes { option.change.sizes }
+    private var model: SystemModel { today.model.model }
+    private var shards: Int { today.shards(after: option.change) }
+    private var workers: Int { Int(change[.workers] ?? today.sizes[.workers] ?? 0) }
+    private var worker: String { today.model.site.isBare ? "host" : "worker" }
+    private var serverMemory: Double { today.serverMemory(after: option.change) }
+    private var movesSlots: Bool { option.change.evensSlots || change[.shards] != nil }
+    private var changesWorkerSize: Bool { SizedResource.ofWorker.contains { change[$0] != nil } }
+
+    private var restartsServers: Bool {
+        let ofPods: [SizedResource] = [.memoryLimit, .memoryRequest, .cpuLimit, .cpuRequest]
+        return ofPods.contains { change[$0] != nil } || changesWorkerSize || (change[.workers] != nil && !movesSlots)
+    }
+
+    var cure: CapacityCure {
+        let before = (today.sizes.serverMemory ?? serverMemory) * Double(model.shape.nodes)
+        let months = option.months.map { ($0 * 10).rounded(.down) / 10 }
+        var cure = CapacityCure(
+            id: option.change.id, shards: shards, serverMemory: serverMemory,
+            addedMemory: serverMemory * Double(today.servers(after: option.change)) - before,
+            order: Phrase.list(actions),
+            seconds: seconds.rounded(), risk: risk, months: months,
+            date: option.months.flatMap { start?.adding(months: $0) }?.description)
+        cure.set = option.change.words(for: today.model)
+        cure.workers = workers
+        cure.headroomPercent = ((option.factor - 1) * 100).finite(decimals: 0)
+        if option.isReadBack, option.model.model.zones.count > 1 { cure.holdsWithoutZone = zoneProblem == nil }
+        if let cost = today.cost(after: option.change), let current = today.cost {
+            cure.monthlyCost = cost.rounded(decimals: 2)
+            cure.addedMonthlyCost = (cost - current).rounded(decimals: 2)
+        }
+        return cure
+    }
+
+    // MARK: The change
+
+    /// "5 shards of 8Gi on 10 workers"
+    var cluster: String {
+        let hasSize = today.sizes.changed(by: change).serverMemory != nil
+        return "\(shards) shards" + (hasSize ? " of \(KubernetesUnits.bytes(serverMemory))" : "") + " on \(workersText)"
+    }
+
+    private var workersText: String {
+        let sizes = [
+            change[.workerMemory].map(KubernetesUnits.bytes),
+            change[.workerCores].map { "\(KubernetesUnits.cores($0)) cores" },
+            change[.workerDisk].map { "\(KubernetesUnits.bytes($0)) of disk" },
+        ].compactMap(\.self)
+        return Phrase.count(workers, worker) + (sizes.isEmpty ? "" : " of \(Phrase.list(sizes))")
+    }
+
+    /// The steps, each in the imperative. Requests and the backlog appear only if nothing else does.
+    private var actions: [String] {
+        func bytes(_ resource: SizedResource) -> String? { change[resource].map(KubernetesUnits.bytes) }
+        let changesWorkers = change[.workers] != nil || changesWorkerSize
+        var actions: [String?] = [option.change.evensSlots ? "rebalance the slots" : nil]
+        if change[.shards] != nil || (changesWorkers && change[.memoryLimit] != nil) {
+            actions.append("go to \(cluster)")
+        } else {
+            actions.append(changesWorkers ? "go to \(workersText)" : nil)
+            actions.append(bytes(.memoryLimit).map { "give each pod \($0) of memory" })
+        }
+        var settings: [String?] = []
+        // Without a memory limit, the size of the new shards is their maxmemory.
+        if change[.shards] == nil || today.sizes[.memoryLimit] != nil {
+            settings.append(bytes(.maxMemory).map { "maxmemory to \($0)" })
+        }
+        if today.sizes[.memoryLimit] == nil || change[.memoryLimit] == nil {
+            settings.append(bytes(.memoryRequest).map { "the memory request to \($0)" })
+        }
+        settings += [
+            change[.cpuLimit].map { "the CPU limit to \(KubernetesUnits.cores($0))" },
+            change[.maxClients].map { "maxclients to \(Phrase.amount($0))" },
+            bytes(.replicaBuffer).map { "the replica buffer to \($0)" }, bytes(.volume).map { "each volume to \($0)" },
+        ]
+        if (actions + settings).allSatisfy({ $0 == nil }) {
+            settings += [
+                change[.cpuRequest].map { "the CPU request to \(KubernetesUnits.cores($0))" },
+                bytes(.backlog).map { "the backlog to \($0)" },
+            ]
+        }
+        let values = settings.compactMap(\.self)
+        return actions.compactMap(\.self) + (values.isEmpty ? [] : ["set \(Phrase.list(values))"])
+    }
+
+    // MARK: Time and risk
+
+    /// The time to carry it out with today's data.
+    var seconds: Double {
+        let servers = Double(model.shape.nodes)
+        let podSeconds = model.kubernetes.map { Double(PodReplacementTime(model, $0).all) / 1e9 / servers } ?? 0
+        var seconds = restartsServers ? servers * (podSeconds + model.environment.process.fullCopy.mean / 1e9) : 0
+        guard movesSlots else { return seconds }
+        let moved = today.model.site.shardShares.enumerated().reduce(0.0) { sum, shard in
+            sum + max(0, shard.element - (shard.offset < shards ? 1 / Double(shards) : 0))
+        }
+        let slots = Int(moved * Double(SlotLayout.slotCount))
+        seconds += ReshardingTime(model).seconds(toMove: slots, MigrationMethod(model.engine.version), masters: shards)
+        return seconds + (change[.shards] == nil ? 0 : podSeconds)
+    }
+
+    private var risk: String {
+        if movesSlots {
+            let isKeyByKey = MigrationMethod(model.engine.version) == .keyByKey
+            return isKeyByKey ? "a failure leaves a slot open" : "a failure restarts the move"
+        }
+        guard restartsServers else { return change[.maxMemory] == nil ? "none is known" : "later resyncs take longer" }
+        guard model.conf.appendOnly || model.conf.savePoints else { return "a plain rollout loses all keys" }
+        guard model.shape.isReplicated else { return "each restart stops writes" }
+        return "each \(model.kubernetes == nil ? "server" : "pod") restarts and resyncs"
+    }
+
+    /// The reason why the changed cluster does not hold with a zone lost; nil if it does.
+    var zoneProblem: String? {
+        let changed = option.model.model
+        func survives(_ situation: Situation) -> Bool { changed.zones.allSatisfy { situation.losing($0).recovers } }
+        guard survives(changed.safestSituation) else { return "some slots would get no master again" }
+        let situations = Situations(changed)
+        if situations.isKnown, !survives(situations.likeliest) {
+            return "the masters and replicas are not spread over the zones (see rehearse check)"
+        }
+        return option.model.holdsWithoutAnyZone(amounts) ? nil : "the other \(worker)s could not carry the load"
+    }
+}

@@ -1,0 +1,199 @@
+import Capacity
+import Results
+import Statistics
+import SystemModel
+import Wording
+
+/// Turns a `Purchase` into the order and the cures of a result.
+struct OrderText {
+    let purchase: Purchase
+    /// False if the input does not show whether the cluster fits.
+    let isDecided: Bool
+    /// The day from which the months count; nil if it is not known.
+    let start: CivilDate?
+
+    private static let secondsPerMonth = 30.436_875 * 86_400
+
+    private var demand: Demand { purchase.plan.model.demand }
+    private var leadTime: Double { demand.purchasing.leadTime }
+    /// The months that the options are sized for.
+    private var period: Double {
+        purchase.outcome == .needed ? purchase.months : max(purchase.months, Purchase.outlook)
+    }
+
+    private func text(of option: SizeOption) -> CureText {
+        CureText(option: option, today: purchase.today, amounts: demand.largest(within: period), start: start)
+    }
+
+    var cures: [CapacityCure]? { purchase.options.isEmpty ? nil : purchase.options.map { text(of: $0).cure } }
+
+    var order: CapacityOrder {
+        var order = CapacityOrder(
+            outcome: purchase.outcome, summary: "", details: [], headroom: purchase.headroom, leadTime: leadTime)
+        order.monthlyCostToday = purchase.today.cost?.rounded(decimals: 2)
+        order.currency = demand.purchasing.prices.currency
+        if let first = purchase.options.first.map(text) {
+            let cure = first.cure
+            let due = max(0, (purchase.monthsLeft ?? 0) - (cure.seconds + leadTime) / Self.secondsPerMonth)
+            order.months = (due * 10).rounded(.down) / 10
+            let date = start.map { CivilDate(days: $0.days + Int(due * Self.secondsPerMonth / 86_400)) }
+            order.date = date?.description
+            order.summary = sentences([instruction(cure, due: due, date: date), duration(cure), cost(cure)])
+            order.details = details(first, cure, isLate: due == 0)
+        } else if purchase.outcome == .nothingHelps {
+            order.summary = refusal
+        } else if let smaller = purchase.smaller.map(text) {
+            var cure = smaller.cure
+            cure.id = .smaller
+            cure.order = "go to \(smaller.cluster)"
+            order.smaller = cure
+            let margin = cure.headroomPercent.map { ", with room for \(Phrase.amount($0)) % more workload" } ?? ""
+            let when = demand.grows ? " for \(Phrase.months(period))" : ""
+            order.summary = sentences([
+                "Nothing to buy: the cluster is much larger than it needs to be.",
+                "\(smaller.cluster) would do\(when)\(margin).", cost(cure),
+            ])
+            order.details = [zone(smaller, cure), "--patch lowers nothing."].compactMap(\.self)
+        } else {
+            order.summary = noOrder
+        }
+        return order
+    }
+
+    private func sentences(_ parts: [String?]) -> String { parts.compactMap(\.self).joined(separator: " ") }
+
+    // MARK: The summary
+
+    private var noOrder: String {
+        guard isDecided else { return "No known limit calls for an order, but the input is incomplete." }
+        guard let left = purchase.monthsLeft, left <= period, !purchase.preventsEviction else {
+            return demand.grows ? "Nothing to buy for the next \(Phrase.months(period))." : "Nothing to buy."
+        }
+        if left <= purchase.months { return "No limit is reached, but no sizes give the margin of demand.headroom." }
+        return "Nothing to buy yet, but no sizes were found that last for \(Phrase.months(period))."
+    }
+
+    private func instruction(_ cure: CapacityCure, due: Double, date: CivilDate?) -> String {
+        let days = Int(due * Self.secondsPerMonth / 86_400)
+        let span = due >= 2 ? Phrase.months((due * 10).rounded(.down) / 10) : Phrase.count(days, "day")
+        let deadline = days < 1 ? nil : date.map { "by \($0.spelled)" } ?? "within \(span)"
+        if purchase.preventsEviction {
+            return "Nothing has to be bought. To keep all keys, \(cure.order) \(deadline ?? "now")."
+        }
+        let delivery = leadTime > 0 && deadline != nil ? " That leaves \(leadTimeText) for the delivery." : ""
+        return "\((deadline ?? "now").capitalizedFirst), \(cure.order).\(delivery)"
+    }
+
+    private var leadTimeText: String {
+        let days = Int((leadTime / 86_400).rounded(.up))
+        return days.isMultiple(of: 7) ? Phrase.count(days / 7, "week") : Phrase.count(days, "day")
+    }
+
+    private func duration(_ cure: CapacityCure) -> String? {
+        guard let months = cure.months else {
+            return cure.headroomPercent.map { "That leaves room for \(Phrase.amount($0)) % more workload." }
+        }
+        guard let date = cure.date.flatMap({ CivilDate($0) }) else {
+            return "The cluster then lasts until \(Phrase.months(months)) from today."
+        }
+        return "The cluster then lasts until \(date.monthAndYear)."
+    }
+
+    private func cost(_ cure: CapacityCure) -> String? {
+        guard let total = cure.monthlyCost, let added = cure.addedMonthlyCost else { return nil }
+        return demand.purchasing.prices.sentence(total: total, added: added)
+    }
+
+    private var refusal: String {
+        guard let limit = purchase.obstacles.first else {
+            if purchase.readError != nil { return "No option could be checked, because --set can't resize this input." }
+            return "No option was found with up to \(Phrase.amount(Double(SizeBounds.shards))) shards."
+        }
+        let isOfLoad = SizedResource(setting: limit) == .shards || SizedResource(setting: limit) == .workers
+        if demand.hotKey > 0, isOfLoad {
+            return "Nothing that you can buy helps: \(Phrase.use(demand.hotKey)) of the requests go to one hot key, "
+                + "and one server answers them, however many shards there are. Cache that key in the clients, or split it."
+        }
+        let remedy: String =
+            switch limit.name {
+            case LimitUse.latencyName: "Look at slow commands, at the storage and appendfsync, or at the target itself."
+            case "command.nodeTimeout": "Shorten that command, or raise cluster-node-timeout above its time."
+            case "storage.bandwidth", "storage.commits": "Use faster storage, or a disk for each server."
+            case "storage.volume", "storage.disk": "Let the server rewrite its AOF."
+            default: "Remove the cause, or split the workload."
+            }
+        return "No sizes help: the \(limit.subject) stays over its limit, with any number of shards. \(remedy)"
+    }
+
+    // MARK: Details
+
+    private func details(_ text: CureText, _ cure: CapacityCure, isLate: Bool) -> [String] {
+        var details: [String?] = [margin, zone(text, cure)]
+        if isLate, let left = purchase.monthsLeft, left > 0 {
+            details.append(
+                "The order is late: today's cluster lasts \(Phrase.months(left)), which is less than it takes.")
+        } else if !isLate {
+            let delivery = leadTime > 0 ? "" : ", and none for a delivery (demand.leadTime)"
+            details.append("The date allows \(RolloutResult.time(cure.seconds)) for the change\(delivery).")
+        }
+        let change = text.option.change.sizes
+        if change.contains(where: { $0.key != .replicaBuffer && $0.value < purchase.today.sizes[$0.key, default: 0] }) {
+            details.append("Lower the sizes only after the slots have moved. --patch lowers nothing.")
+        }
+        let hasOverhead = demand.observed.servers.contains { server in
+            server.clientMemory + server.linkMemory + server.scriptMemory + server.excessMemory > server.usedMemory / 2
+        }
+        if hasOverhead {
+            details.append("It makes room for measured memory that is not keys. Removing its cause may be cheaper.")
+        }
+        if !text.option.isReadBack {
+            details.append("So many servers take too long to place, so the loss of a worker was not checked.")
+        }
+        return details.compactMap(\.self)
+    }
+
+    private var margin: String {
+        let peak = demand.peak.factor > 1 ? "the peak" : "the workload"
+        let when = period > 0 ? " in \(Phrase.months(period))" : ""
+        let basis =
+            "It is sized for \(peak)\(when), with one \(purchase.plan.model.site.isBare ? "host" : "worker") lost"
+        let percent = "\(Digits.shortest(demand.headroom * 100, 1)) %"
+        guard purchase.headroom == demand.headroom else {
+            return "\(basis). No sizes add a margin of \(percent) to that."
+        }
+        let source = demand.purchasing.headroom == nil ? "the default of demand.headroom" : "demand.headroom"
+        return "\(basis), and with a margin of \(percent) (\(source))."
+    }
+
+    private func zone(_ text: CureText, _ cure: CapacityCure) -> String? {
+        guard let holds = cure.holdsWithoutZone else { return nil }
+        guard holds else { return "It does not hold with a zone lost: \(text.zoneProblem ?? "")." }
+        return "It also holds with a zone lost, if the masters and their replicas are spread over the zones."
+    }
+}
+
+extension Purchasing.Prices {
+    /// "It costs 420 EUR a month more: 1,200 EUR in all."
+    func sentence(total: Double, added: Double) -> String {
+        func money(_ amount: Double) -> String {
+            let number = amount < 100 && amount != amount.rounded() ? Digits.fixed(amount, 2) : Phrase.amount(amount)
+            return number + (currency.map { " \($0)" } ?? "")
+        }
+        guard added.magnitude >= 0.005 else { return "The cost stays at \(money(total)) a month." }
+        return "It costs \(money(added.magnitude)) a month \(added > 0 ? "more" : "less"): \(money(total)) in all."
+    }
+}
+
+extension CivilDate {
+    private static let monthNames: [String] = [
+        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
+        "December",
+    ]
+
+    private var numbers: [Int] { description.split(separator: "-").compactMap { Int($0) } }
+
+    /// "March 2028"
+    fileprivate var monthAndYear: String { "\(Self.monthNames[numbers[1] - 1]) \(numbers[0])" }
+    /// "14 March 2028"
+    fileprivate var spelled: String { "\(numbers[2]) \(monthAndYear)" }
+}

@@ -1,0 +1,173 @@
+import Capacity
+import RedisCluster
+import Results
+import SystemModel
+
+/// The one search for sizes: over settings, even slots, memory, CPU, volumes, shards and workers.
+///
+/// Formulas propose a change for each number of shards. The best changes are then read back as the user would write
+/// them, and judged by `OptionCheck`.
+struct SizeSearch {
+    enum Aim {
+        /// No limit is reached.
+        case fit
+        /// Nor does a cache evict keys.
+        case keepAllKeys
+        /// No limit is reached by a much smaller cluster.
+        case shrink
+    }
+
+    /// The options that have passed, the best first.
+    private(set) var options: [SizeOption] = []
+    /// If there is none, the limits that the last candidate exceeded.
+    private(set) var obstacles: [LimitUse] = []
+    /// The error with which a candidate could not be read back, if any.
+    var readError: String? { check.readError }
+
+    private var check: OptionCheck
+    private let workers: WorkerNeeds
+    private var today: SizeComparison { check.today }
+    private var amounts: Demand { check.amounts }
+
+    private static let maxOptions = 3
+    private static let maxFailures = 8
+
+    init(_ check: OptionCheck) {
+        self.check = check
+        workers = WorkerNeeds(check.today.model)
+        var candidates = proposals()
+        var failures = 0
+        let wanted = check.aim == .shrink ? 1 : Self.maxOptions
+        // Once there is an option, the others are not worth many trials.
+        while options.count < wanted, failures < (options.isEmpty && wanted > 1 ? Self.maxFailures : 2),
+            !check.shouldStop(), let index = candidates.firstIndex(where: isAlternative)
+        {
+            let oldBound = self.check.maxRequests
+            switch self.check.judge(candidates.remove(at: index)) {
+            case .passed(let option):
+                if isAlternative(option.change), isWorthwhile(option.change) {
+                    options.append(option)
+                } else {
+                    failures += 1
+                }
+            case .failed(let limits):
+                failures += 1
+                if !limits.isEmpty { obstacles = limits }
+                if self.check.maxRequests < oldBound { candidates = proposals() }
+            }
+        }
+        let comparison = today
+        options.sort { comparison.isBetter($0.change, than: $1.change) }
+    }
+
+    private func isAlternative(_ change: SizeChange) -> Bool {
+        options.allSatisfy { change.isAlternative(to: $0.change) }
+    }
+
+    /// A smaller cluster must save half of the memory, and at least 2 GiB.
+    private func isWorthwhile(_ change: SizeChange) -> Bool {
+        guard check.aim == .shrink else { return !change.sizes.isEmpty || change.evensSlots }
+        func memory(_ sizes: Sizes, servers: Int) -> Double {
+            sizes.serverMemory.map { $0 * Double(servers) } ?? sizes[.workerMemory, default: 0]
+                * sizes[.workers, default: 0]
+        }
+        let before = memory(today.sizes, servers: today.model.model.shape.nodes)
+        let after = memory(today.sizes.changed(by: change.sizes), servers: today.servers(after: change))
+        return after <= before / 2 && before - after >= 2 * 0x1p30
+    }
+
+    // MARK: Proposals
+
+    /// The changes that the formulas expect to pass, the best first.
+    private mutating func proposals() -> [SizeChange] {
+        let current = today.model.shardShares.count
+        var changes = proposals(shards: current, evensSlots: false)
+        if check.aim == .shrink {
+            // Without a known load, nothing shows that fewer threads would do.
+            let isLoadKnown =
+                amounts.provenance.contains { $0.path == "reads" && !$0.isGuess } && amounts.reads.value > 0
+            for shards in Self.counts(from: 3, through: current - 1) where isLoadKnown && keepsZones(shards) {
+                changes += proposals(shards: shards, evensSlots: false)
+            }
+            changes = changes.filter(isWorthwhile)
+        } else {
+            if today.model.model.hasUnevenSlots { changes += proposals(shards: current, evensSlots: true) }
+            changes += proposalsWithMoreShards(fewestThatFit: changes.isEmpty ? nil : current)
+        }
+        let comparison = today
+        return changes.sorted(by: comparison.isBetter)
+    }
+
+    /// It stops at four times the fewest shards that fit, or when servers of today's sizes are enough.
+    private mutating func proposalsWithMoreShards(fewestThatFit: Int?) -> [SizeChange] {
+        var fewest = fewestThatFit
+        var changes: [SizeChange] = []
+        for shards in Self.counts(from: today.model.shardShares.count + 1, through: SizeBounds.shards) {
+            if shards > 4 * (fewest ?? SizeBounds.shards) + 4 { break }
+            guard keepsZones(shards) else { continue }
+            let found = proposals(shards: shards, evensSlots: false)
+            if fewest == nil, !found.isEmpty { fewest = shards }
+            changes += found
+            // A few more counts are kept, in case the first ones fail their check.
+            if changes.count(where: { $0.kinds == [.moreShards] }) > Self.maxFailures { break }
+        }
+        return changes
+    }
+
+    /// Every number up to 40, and then steps of 5 %.
+    private static func counts(from first: Int, through last: Int) -> [Int] {
+        Array(sequence(first: first) { $0 + max(1, $0 / 20) }.prefix { $0 <= last })
+    }
+
+    /// Some numbers of masters lose their majority with a zone, however they are spread.
+    private func keepsZones(_ shards: Int) -> Bool {
+        let zones = check.zoneCount
+        return !today.model.model.shape.isReplicated || WorkerNeeds.keepsQuorum(masters: shards, spreadOver: zones)
+            || !WorkerNeeds.keepsQuorum(masters: today.model.shardShares.count, spreadOver: zones)
+    }
+
+    /// The changes with this many shards; empty if no sizes are enough for them.
+    private mutating func proposals(shards: Int, evensSlots: Bool) -> [SizeChange] {
+        let keepsShards = shards == today.model.shardShares.count
+        let model = check.forSizing(keepsShards && !evensSlots ? today.model : check.sketch(shards: shards))
+        let blocking = check.obstacles(in: model)
+        if !blocking.isEmpty || options.isEmpty { obstacles = blocking }
+        guard blocking.isEmpty else { return [] }
+        let needs = ServerNeeds(model, for: amounts, over: today.sizes, keepsMargin: true)
+        // Servers may stay as large as the user has already made them.
+        let largest = max(SizeBounds.serverMemory, today.sizes.serverMemory ?? 0, today.sizes[.memoryRequest] ?? 0)
+        let allowsBusyThread = amounts.hotKey > 0 || amounts.headroom == 0
+        switch ServerExcess(of: needs.sizes, largest: largest, allowsBusyThread: allowsBusyThread) {
+        case .thread where !keepsShards: return []
+        case .memory where !keepsShards || needs.raised[.memoryLimit] != nil || today.sizes[.memoryLimit] == nil:
+            return []
+        default: break
+        }
+        // With a price for memory, new shards need not be as large as today's.
+        let savesMemory = !keepsShards && amounts.purchasing.prices.memory != nil
+        var sizes = check.aim == .shrink || savesMemory ? needs.fitted(to: today.sizes) : needs.raised
+        if !keepsShards { sizes[.shards] = Double(shards) }
+        // A pod without a request is evicted first.
+        if !today.model.site.isBare, today.sizes[.memoryRequest] == nil {
+            sizes[.memoryRequest] = min(
+                needs.sizes.memoryRequest, sizes[.memoryLimit] ?? today.sizes[.memoryLimit] ?? .infinity)
+        }
+        let room = workers.running(
+            needs, sized: today.sizes.changed(by: sizes), bandwidth: amounts.hardware.workerBandwidth)
+        return room.changes.map { change in
+            SizeChange(
+                sizes: sizes.changed(by: change).changed(by: smallerWorkers(room, after: change)),
+                evensSlots: evensSlots,
+                neededMemory: needs.sizes.memoryLimit)
+        }
+    }
+
+    /// The sizes of workers that can be halved, if the aim is a smaller cluster and they serve nothing else.
+    private func smallerWorkers(_ room: WorkerNeeds, after change: Sizes) -> Sizes {
+        guard check.aim == .shrink, !workers.areShared, let current = today.sizes[.workerMemory] else { return [:] }
+        let count = Int(change[.workers] ?? today.sizes[.workers] ?? 1)
+        // The system needs some memory too.
+        let bytes = room.size(ofEachOf: count)[.workerMemory, default: current] + 0x1p30
+        return bytes <= current / 2 ? [.workerMemory: bytes] : [:]
+    }
+}
