@@ -180,7 +180,8 @@ struct HandEditTests {
     }
 
     @Test func everyWordHasACase() {
-        for word in Word.all {
+        // These have no file to edit on Kubernetes. `OrderTests` covers them.
+        for word in Word.all where !["slots", "host-disk"].contains(word.name) {
             #expect(Self.cases.contains { $0.testDescription.hasPrefix("\(word.name)=") }, "\(word.name)")
         }
     }

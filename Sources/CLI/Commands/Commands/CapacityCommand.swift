@@ -28,6 +28,10 @@ struct CapacityCommand: ParsableCommand {
             sizes, reads, writes and growth) comes from MODEL/demand.yaml or --demand. Use --set demand.PATH to change
             it. For the schema, see `rehearse man models`.
 
+            If a limit is reached within --in, the answer opens with one order and its date. demand.headroom sets its
+            margin (default 10%), and demand.leadTime the time for a delivery. With demand.prices, the cheapest option
+            comes first.
+
             --from measures the workload on a live cluster. It sends only read-only commands: INFO and LATENCY HISTOGRAM
             twice, CONFIG GET, CLUSTER NODES, MEMORY MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE,
             STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP. The minimal ACL is:

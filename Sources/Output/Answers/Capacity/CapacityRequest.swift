@@ -22,6 +22,8 @@ package struct CapacityRequest {
     package var months = 0.0
     /// True with `--fail-on full`.
     package var isGate = false
+    /// False leaves out the events and their breaking points, on which neither the verdict nor the order depends.
+    package var simulatesEvents = true
     /// The risks that the user accepts. They apply to the simulated events.
     package var risks = Gate()
     /// Measures a live cluster. It gets the workload from the files, and returns it with the measured values.
@@ -65,7 +67,8 @@ package struct CapacityRequest {
         }
         let sizing = purchase?.sizing
         if purchase == nil { input.host.report("warning: no sizes: the workload is empty") }
-        let study = loaded.isTooLargeToSimulate ? nil : events(of: loaded.model, within: plan.limits)
+        let study =
+            loaded.isTooLargeToSimulate || !simulatesEvents ? nil : events(of: loaded.model, within: plan.limits)
         let report = CapacityReport(
             plan: plan, months: months, sizing: sizing, purchase: purchase, modelPath: input.arguments,
             overrides: input.overrides,

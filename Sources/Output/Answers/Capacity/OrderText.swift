@@ -172,18 +172,6 @@ struct OrderText {
     }
 }
 
-extension Purchasing.Prices {
-    /// "It costs 420 EUR a month more: 1,200 EUR in all."
-    func sentence(total: Double, added: Double) -> String {
-        func money(_ amount: Double) -> String {
-            let number = amount < 100 && amount != amount.rounded() ? Digits.fixed(amount, 2) : Phrase.amount(amount)
-            return number + (currency.map { " \($0)" } ?? "")
-        }
-        guard added.magnitude >= 0.005 else { return "The cost stays at \(money(total)) a month." }
-        return "It costs \(money(added.magnitude)) a month \(added > 0 ? "more" : "less"): \(money(total)) in all."
-    }
-}
-
 extension CivilDate {
     private static let monthNames: [String] = [
         "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",

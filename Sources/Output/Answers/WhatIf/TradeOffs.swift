@@ -50,6 +50,7 @@ struct TradeOffs {
             countFigure("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
             countFigure("workers", .resource, "workers to run", \.workerCount),
             countFigure("servers", .resource, "servers to run", \.shape.nodes),
+            Figure(costOf: other.report.loaded.model, comparedWith: today.report.loaded.model),
         ]
         let survivors = survivorsToday.value { SurvivorFigures(today.onlyEvent) }
         return survivors.figures(with: SurvivorFigures(other.onlyEvent)) + figures.compactMap(\.self)

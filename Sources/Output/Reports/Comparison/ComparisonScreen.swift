@@ -30,8 +30,9 @@ package struct ComparisonScreen {
             func indices(of kind: DiffResult.Figure.Kind) -> [Int] {
                 rows.indices.filter { rows[$0].first.kind == kind }
             }
+            let resources = indices(of: .resource).filter { rows[$0].first.id != DiffResult.Figure.monthlyCostID }
             let extras: [Int] =
-                indices(of: .resource) + indices(of: .year).dropFirst() + indices(of: .limit).dropFirst(2)
+                resources + indices(of: .year).dropFirst() + indices(of: .limit).dropFirst(2)
             if let extra = extras.last { return extra }
             let events = indices(of: .event).dropFirst()
             let others = (indices(of: .load).dropFirst() + indices(of: .tradeOff).dropFirst()).sorted()

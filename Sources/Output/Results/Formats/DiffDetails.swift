@@ -37,6 +37,7 @@ extension DiffResult {
         }
 
         package static let firstLimitID: String = "firstLimit"
+        package static let monthlyCostID: String = "monthlyCost"
         package static let failedRequestsID: String = "failedRequests"
         package static let survivorsID: String = "survivors"
         package static let resyncSurvivorsID: String = "survivorsInResync"
@@ -48,7 +49,8 @@ extension DiffResult {
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
         /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`, and for the load `latency` (ms),
         /// `busiestThread` (a fraction), `highestTraffic` (per second) and `eviction` (months). A question about one
-        /// event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync` (ms).
+        /// event adds `failedRequests`, and the latency of `survivors` and `survivorsInResync` (ms). With
+        /// `demand.prices`, there is `monthlyCost`.
         package var id: String
         /// The kind of figure. No gate judges a `tradeOff` or a `resource`, and of the `load` only a stated target.
         package var kind: Kind
