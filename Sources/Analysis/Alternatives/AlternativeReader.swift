@@ -6,6 +6,7 @@ package import ModelSources
 import RedisCluster
 package import SavedText
 import Settings
+import SystemModel
 
 /// Translates `--set` options that `ModelReader` does not accept, and then reads the model.
 ///
@@ -57,9 +58,21 @@ package enum AlternativeReader {
                 return notes
             }
         }
-        let loaded = try ModelReader.read(edited)
+        var loaded = try ModelReader.read(edited)
+        if loaded.demand?.history != nil, let today = draft?.today ?? unchanged(input) {
+            loaded = loaded.withHistory(explainedBy: today)
+        }
         guard let draft, draft.newShape != nil || draft.movesSlots else { return loaded }
         return loaded.measured(on: draft.today.model, movesSlots: draft.movesSlots)
+    }
+
+    /// The cluster without the input's options and patch; nil if these change only the workload, or are needed to read it.
+    private static func unchanged(_ input: ModelInput) -> LoadedModel? {
+        var plain = input
+        plain.overrides = DemandReader.split(input.overrides).demand
+        plain.patch = nil
+        guard plain.overrides != input.overrides || input.patch != nil else { return nil }
+        return try? ModelReader.read(plain).withDataset
     }
 
     /// Translates the input's options; nil if none needs translation.

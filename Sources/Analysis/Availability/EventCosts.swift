@@ -63,4 +63,11 @@ package protocol EventCosts: AnyObject {
 
     /// Seconds until Kubernetes has moved the pods of a lost worker by itself; nil if it never does.
     func replacementTime() throws(Interrupted) -> Double?
+
+    /// The costs in the hours of the day that have less load; nil if all hours count as the peak.
+    var offPeak: (hours: Set<Int>, costs: any EventCosts)? { get }
+}
+
+extension EventCosts {
+    package var offPeak: (hours: Set<Int>, costs: any EventCosts)? { nil }
 }

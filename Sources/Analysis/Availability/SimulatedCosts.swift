@@ -15,6 +15,7 @@ package final class SimulatedCosts: EventCosts {
         fileprivate let drains: [CostedEvent: EventCost]
         /// It provides the time in which a lost worker's pods are replaced.
         fileprivate let assessment: Assessment
+        fileprivate var offPeakDrains: [CostedEvent: EventCost] = [:]
     }
 
     private let assessment: Assessment
@@ -22,20 +23,32 @@ package final class SimulatedCosts: EventCosts {
     private let workerLossAssessment: Assessment
     private var cachedCosts: [CostedEvent: EventCost]
     private var replacementTimes: [Double]?
+    private let quiet: (hours: Set<Int>, costs: SimulatedCosts)?
 
     package init(_ assessment: Assessment, runs: Runs, inheriting inherited: Inheritance? = nil) {
         self.assessment = assessment
         self.runs = runs
         cachedCosts = inherited?.drains ?? [:]
         workerLossAssessment = inherited?.assessment ?? assessment
+        let offPeak = OffPeak(hourlyLoad: assessment.model.workload?.demand.historyUse?.hourlyLoad ?? [])
+        guard let offPeak, let quietModel = offPeak.applied(to: assessment.model) else {
+            quiet = nil
+            return
+        }
+        let quietInheritance = inherited.map { Inheritance(drains: $0.offPeakDrains, assessment: $0.assessment) }
+        let costs = SimulatedCosts(assessment.assessing(quietModel), runs: runs, inheriting: quietInheritance)
+        quiet = (offPeak.hours, costs)
     }
+
+    package var offPeak: (hours: Set<Int>, costs: any EventCosts)? { quiet.map { ($0.hours, $0.costs) } }
 
     private var model: SystemModel { assessment.model }
 
     /// The drain costs computed so far, for reuse with a changed cluster.
     package var inheritance: Inheritance {
         let drains = cachedCosts.filter { if case .evacuation = $0.key { true } else { false } }
-        return Inheritance(drains: drains, assessment: workerLossAssessment)
+        return Inheritance(
+            drains: drains, assessment: workerLossAssessment, offPeakDrains: quiet?.costs.inheritance.drains ?? [:])
     }
 
     /// Simulates an event on first use. A kind of drain keeps the cost of the first `example` that it was asked with,

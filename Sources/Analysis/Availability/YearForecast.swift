@@ -132,8 +132,10 @@ package final class YearForecaster {
         return simulation.story ?? YearHistory()
     }
 
-    /// The costs that the forecasts so far have used.
-    package var usedCosts: [CostedEvent: EventCost] { simulation.usedCosts }
+    /// The costs that the forecasts so far have used; those at the peak, if an event has occurred there.
+    package var usedCosts: [CostedEvent: EventCost] {
+        simulation.usedCosts.merging(simulation.usedOffPeakCosts) { atPeak, _ in atPeak }
+    }
 
     /// The number of workers, zones or servers that a rate applies to.
     package func units(of cause: EventRate.Cause) -> Int { topology.units(of: cause) }

@@ -47,14 +47,17 @@ final class YearSimulation {
     /// The year's timeline; nil unless `keepsStory` was set.
     private(set) var story: YearHistory?
 
-    /// The costs that some year has used.
+    /// The costs that some year has used, at the peak and in the other hours.
     private(set) var usedCosts: [CostedEvent: EventCost] = [:]
+    private(set) var usedOffPeakCosts: [CostedEvent: EventCost] = [:]
+    private let offPeak: (hours: Set<Int>, costs: any EventCosts)?
     /// The number of events so far, in all years.
     private(set) var steps = 0
 
     init(_ topology: FixedTopology, costs: any EventCosts, seed: UInt64) {
         self.topology = topology
         self.costs = costs
+        offPeak = costs.offPeak
         self.seed = seed
         placer = PodPlacer(topology)
         layout = placer.begin(year: 0)
@@ -240,15 +243,19 @@ final class YearSimulation {
 
     func noteDamage(_ probability: Double) { record.damage += probability }
 
+    /// The cost at the load of the current hour of the day. Events arrive at random times, which draws that hour.
+    ///
     /// - Parameters:
     ///   - worker: the worker that the event hits.
     ///   - before: the layout in which the event began.
     func cost(of event: CostedEvent, on worker: Int? = nil, in before: Layout? = nil) throws(Interrupted) -> EventCost {
-        if let cost = usedCosts[event] { return cost }
-        let cost = try costs.cost(of: event) {
+        // The time of a long command does not depend on the load.
+        let quietCosts = event != .longCommand && offPeak?.hours.contains(Int(now / 3600) % 24) == true ? offPeak?.costs : nil
+        if let cost = quietCosts == nil ? usedCosts[event] : usedOffPeakCosts[event] { return cost }
+        let cost = try (quietCosts ?? costs).cost(of: event) {
             ((before ?? layout).situation(topology), worker.map { topology.workerNames[$0] })
         }
-        usedCosts[event] = cost
+        if quietCosts == nil { usedCosts[event] = cost } else { usedOffPeakCosts[event] = cost }
         return cost
     }
 

@@ -8,6 +8,10 @@ extension LoadedModel {
     package var withDataset: LoadedModel {
         // Saved INFO replies are turned into a workload first. The resulting model has no reports left.
         if workloadReplies != nil, demand != nil { return measured(on: model, movesSlots: false).withDataset }
+        return withHistory.withWorkloadDerived
+    }
+
+    private var withWorkloadDerived: LoadedModel {
         var model = model
         model.workload = workload
         let loaded = withDerivedSettings(demand == nil ? model : model.withWorkloadApplied)
@@ -22,8 +26,9 @@ extension LoadedModel {
     /// - Parameter movesSlots: whether the slots of `old` are now spread evenly over this cluster's masters.
     package func measured(on old: SystemModel, movesSlots: Bool) -> LoadedModel {
         guard let demand else { return self }
-        func with(_ demand: Demand) -> LoadedModel {
-            replacingDemand(by: movesSlots ? demand.rebalanced(from: old, to: model.shape.masters) : demand)
+        func with(_ stated: Demand) -> LoadedModel {
+            let demand = withHistory(stated, recordedOn: old)
+            return replacingDemand(by: movesSlots ? demand.rebalanced(from: old, to: model.shape.masters) : demand)
         }
         guard let replies = workloadReplies else { return with(demand) }
         let measured = WorkloadMeasurement(replies, of: old, directives: acceptedSizingDirectives).replacing(demand)

@@ -7,7 +7,10 @@ package import SystemModel
 extension CapacityModel {
     /// The factor by which the real throughput may be higher or lower than the forecast. It is wider if the costs of
     /// the thread are defaults, or come from servers that lack some counters.
-    package var throughputUncertainty: Double { hasMeasuredThread ? 1.3 : 2 }
+    package var throughputUncertainty: Double { max(usualThroughputUncertainty, demand.historyUse?.widening ?? 1) }
+
+    /// The same factor unless a history contradicts it.
+    var usualThroughputUncertainty: Double { hasMeasuredThread ? 1.3 : 2 }
 
     package var hasMeasuredThread: Bool { demand.provenance.contains { $0.path == "server.turnTime" && !$0.isGuess } }
 

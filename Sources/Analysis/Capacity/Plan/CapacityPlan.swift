@@ -23,6 +23,8 @@ package struct CapacityPlan: Sendable {
 
     /// Worker properties that the model does not state.
     package let unknown: [Unknown]
+    /// Nil if the workload has no history.
+    package let history: HistoryOutlook?
 
     package enum Unknown: String, Sendable { case memory, cores, disk }
 
@@ -69,6 +71,7 @@ package struct CapacityPlan: Sendable {
         commitsPerSecond = model.commitsPerSecond(now)
         bytesToStorage = now.reduce(0) { $0 + $1.files.written }
         unknown = model.unknown(at: demand)
+        history = HistoryOutlook(model, limits: forecasts)
     }
 
     /// The limits by the date on which growth reaches them. Those without a date follow in the order of `limits`.

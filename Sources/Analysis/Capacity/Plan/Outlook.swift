@@ -19,15 +19,18 @@ package struct UsageTrend: Sendable {
 
     /// One trend per resource, from today until 25 % beyond `sizing.months`, or for a year if that is 0. Empty if
     /// nothing grows.
-    package static func all(of model: CapacityModel, sizing: Sizing) -> [UsageTrend] {
+    ///
+    /// - Parameter history: its range replaces that of the growth rates.
+    package static func all(of model: CapacityModel, sizing: Sizing, history: HistoryOutlook? = nil) -> [UsageTrend] {
         guard model.demand.grows else { return [] }
         let spanMonths = sizing.months > 0 ? sizing.months * 1.25 : 12
         let times = (0...steps).map { spanMonths * Double($0) / Double(steps) }
         // For each time, three readings: at the stated growth, at the slower and at the faster one.
         let readingsByTime = times.map { time in
-            [1, growthRange.lowerBound, growthRange.upperBound].map { rate in
-                reading(of: model, at: model.demand.after(months: time * rate))
-            }
+            let ends =
+                history.map { [$0.amounts(after: time, at: .low), $0.amounts(after: time, at: .high)] }
+                ?? [growthRange.lowerBound, growthRange.upperBound].map { model.demand.after(months: time * $0) }
+            return ([model.demand.after(months: time)] + ends).map { reading(of: model, at: $0) }
         }
         return sizing.sizes.compactMap { size in
             let points = zip(times, readingsByTime).compactMap { time, readings -> Point? in

@@ -10,11 +10,21 @@ extension Demand {
             gaps == [.shards]
             ? "measure again when all of them answer"
             : "pass INFO all of each master twice, a few seconds apart, or use --from"
-        return gaps.map(\.clause).joined(separator: ", and ") + " (\(advice))"
+        let clauses = gaps.map { gap in history == nil ? gap.clause : gap.clauseWithHistory }
+        return clauses.joined(separator: ", and ") + " (\(advice))"
     }
 }
 
 extension Demand.Gap {
+    fileprivate var clauseWithHistory: String {
+        switch self {
+        case .keys: "neither the history nor the other input shows the data"
+        case .valueSizes: "the history counts the keys, but no input shows their memory"
+        case .requests: "neither the history nor the other input shows the requests per second"
+        case .replies, .shards: clause
+        }
+    }
+
     fileprivate var clause: String {
         switch self {
         case .keys: "the replies don't show the keys and how many of them expire"

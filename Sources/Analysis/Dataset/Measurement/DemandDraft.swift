@@ -17,6 +17,8 @@ struct DemandDraft {
         demand.hitRate = nil
         demand.provenance.removeAll { $0.path == "hitRate" }
         demand.observed = Demand.Observed()
+        // A history takes precedence, so it is applied to the new measurement too.
+        if base.isFromHistory { demand.provenance.removeAll { $0.path == "asOf" } }
         self.source = source
     }
 

@@ -71,7 +71,11 @@ extension LoadedModel {
             let isWorkloadRateHigher = demand.writes.value > load * Double(model.shape.masters)
             // An import has written the same measurement to both files, and only the workload is measured again.
             let isCopy = source.hasPrefix("live:") && loadSource.hasPrefix("INFO commandstats, watched")
-            return source == "--set" || isWorkloadRateHigher || isCopy ? .workload : .environment
+            let yieldsToHistory =
+                source.hasPrefix(Environment.Provenance.historyPrefix)
+                && (Environment.Provenance.isMeasurement(loadSource) || Environment.Provenance.isGuess(loadSource)
+                    || loadSource == Environment.Provenance.defaultSource)
+            return source == "--set" || isWorkloadRateHigher || isCopy || yieldsToHistory ? .workload : .environment
         }
         let isLoadStated =
             loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)

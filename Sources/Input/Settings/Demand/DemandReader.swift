@@ -148,6 +148,7 @@ package enum DemandReader {
         readSlowCommands(spec, &demand, log)
         demand.observed = Demand.Observed(spec, log)
         HitRateReader.read(spec, &demand, log)
+        HistorySettingsReader.read(spec, into: &demand, log)
         readServer(spec.section("server", "the server section"), &demand, log)
         readHardware(spec.section("hardware", "the hardware section"), &demand, log)
         readExpectations(spec.section("expect", "the expect section"), &demand, log)

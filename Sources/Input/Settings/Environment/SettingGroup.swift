@@ -35,6 +35,7 @@ package struct SettingGroup: Sendable {
                 "newKeys": "The rate at which keys are created.",
                 "growth": "The growth of these five, such as `5%/month`.",
                 "asOf": "The date of these numbers. They grow from then to the current date.",
+                "ignoreDays": "Days of a history to leave out, such as `2026-11-27,2026-11-28`.",
                 "keySize": "The size of a key's name.",
                 "expiring": "The fraction of keys that expire.",
                 "lifetime": "Their TTL.",

@@ -29,17 +29,23 @@ struct CapacityHeadline {
         [demand.reads, demand.writes].allSatisfy { $0.value == 0 || $0.growth == demand.keys.growth }
     }
 
-    var text: String { answer + rangeText + assumptionsText }
+    private var history: HistoryText? { HistoryText(plan) }
+    /// Why the verdict for the planning period is unknown, apart from the workers' sizes.
+    private var missingWorkload: String? { demand.missingMeasurements ?? (months > 0 ? history?.missingGrowth : nil) }
+
+    var text: String { ([answer] + caveats).joined(separator: " ") }
 
     /// The first words of `text`, from which a page takes its colour.
     var outcome: CapacitySummary.Outcome {
         if reachedLimits.contains(where: { $0.limit.kind == .hard }) { return .doesNotFit }
-        if !unknownResources.isEmpty || demand.missingMeasurements != nil { return .unknown }
+        if !unknownResources.isEmpty || missingWorkload != nil { return .unknown }
         return reachedLimits.isEmpty ? .fits : .atRisk
     }
 
     /// The sentences of `text` that qualify the answer.
-    var caveats: [String] { [rangeText, assumptionsText].filter { !$0.isEmpty }.map { String($0.dropFirst()) } }
+    var caveats: [String] {
+        [rangeText, assumptionsText].filter { !$0.isEmpty }.map { String($0.dropFirst()) } + (history?.caveats ?? [])
+    }
 
     /// A sentence, with a leading space, if the latency target is met at one end of its range and missed at the other.
     private var rangeText: String {
@@ -59,7 +65,10 @@ struct CapacityHeadline {
             let when = first.isExceeded ? peakText.map { " \($0)" } ?? "" : " \(period)"
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
-        if let missing = demand.missingMeasurements { return "UNKNOWN whether it fits: \(missing)." }
+        if let missing = missingWorkload {
+            let today = demand.missingMeasurements == nil && reachedLimits.isEmpty ? " Today's peak exceeds no known limit." : ""
+            return "UNKNOWN whether it fits: \(missing).\(today)" + (history == nil ? "" : firstLimitText)
+        }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
         if let first = reachedLimits.first {
             let when = months > 0 ? " within \(monthsText)" : ""
@@ -88,6 +97,9 @@ struct CapacityHeadline {
 
         let atWorkload = "at \(Phrase.factor(forecast.factor)) times this workload"
         guard let monthsLeft = forecast.months else { return "\(limit.reached) \(atWorkload)" }
+        if let range = history?.dates(of: forecast), let date = demand.asOf?.adding(months: monthsLeft) {
+            return "\(limit.reached) in \(date.monthAndYear) (\(range.text))"
+        }
         let date = demand.asOf.map { " (\($0.adding(months: monthsLeft)))" } ?? ""
         let separator = growsAlike ? ", " : ", or "
         return "\(limit.reached) in \(Phrase.months(monthsLeft))\(date)\(separator)\(atWorkload)"
@@ -121,7 +133,8 @@ struct CapacityHeadline {
             assumed.append("\(Phrase.amount(demand.writes.value)) writes a second")
         }
         if let clause = demand.unexplainedClause { assumed.append(clause) }
-        if months > 0, !statesGrowth { assumed.append("no growth (set it with --set demand.growth=5%/month)") }
+        if history != nil, demand.source(of: "reads") == nil { assumed.append("no reads, which the history lacks") }
+        if months > 0, !statesGrowth, history == nil { assumed.append("no growth (set it with --set demand.growth=5%/month)") }
         return assumed.isEmpty ? "" : " Assumed: \(assumed.joined(separator: "; "))."
     }
 
@@ -134,7 +147,7 @@ struct CapacityHeadline {
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
         guard reachedLimits.isEmpty else { return reachedLimits.map { condition($0.limit.name, .failed, finding($0)) } }
-        if let missing = demand.missingMeasurements { return [condition("full", .undecided, missing)] }
+        if let missing = missingWorkload { return [condition("full", .undecided, missing)] }
         guard unknownResources.isEmpty else { return [condition("full", .undecided, missingInputText)] }
         return [condition("full", .passed, "nothing is full." + assumptionsText)]
     }

@@ -129,7 +129,11 @@ package struct CapacityRequest {
         if changesStorage, measured.demand.source(of: "server.fsyncTime") != "--set" {
             measured.demand.server.fsyncTime = 0
         }
-        return (try read(measured: measured), measured)
+        // The measurement shows better which part of a history's memory is not keys.
+        measured.demand.historyUse?.fixedMemory = 0
+        let live = try read(measured: measured)
+        measured.demand.historyUse?.fixedMemory = live.demand?.historyUse?.fixedMemory ?? 0
+        return (live, measured)
     }
 
     /// Reads the cluster as another command would that has these further `--set` options.

@@ -28,9 +28,13 @@ extension CapacityReport {
             coreLimit: lowCoreLimit,
             later: months > 0 ? sizing.map(future) : nil,
             provenance: envelope.provenance)
+        if let history = HistoryText(plan) {
+            result.history = history.summary(months: months)
+            for (index, limit) in plan.limits.enumerated() { result.limits[index].range = history.dates(of: limit) }
+        }
         if let sizing {
             result.sizes = SizeRows(sizing: sizing, model: plan.model).rows
-            result.trends = UsageTrend.all(of: plan.model, sizing: sizing).map(trend)
+            result.trends = UsageTrend.all(of: plan.model, sizing: sizing, history: plan.history).map(trend)
             result.losses = LossLoad.worst(of: plan.model, sizing: sizing).map(load)
             result.unsolved = unsolved
         }

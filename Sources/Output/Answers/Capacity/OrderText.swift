@@ -21,6 +21,15 @@ struct OrderText {
         purchase.outcome == .needed ? purchase.months : max(purchase.months, Purchase.outlook)
     }
 
+    /// The months until today's cluster falls short. With a history, that is the early end of the range.
+    private var earliestShortage: Double {
+        let dates = purchase.plan.history?.dates ?? [:]
+        let early = purchase.plan.limits.filter { limit in
+            (limit.limit.kind == .eviction) == purchase.preventsEviction && limit.months ?? .infinity <= period
+        }.compactMap { dates[$0.limit.name]?.earliest }
+        return early.reduce(purchase.monthsLeft ?? 0, min)
+    }
+
     private func text(of option: SizeOption) -> CureText {
         CureText(option: option, today: purchase.today, amounts: demand.largest(within: period), start: start)
     }
@@ -34,7 +43,7 @@ struct OrderText {
         order.currency = demand.purchasing.prices.currency
         if let first = purchase.options.first.map(text) {
             let cure = first.cure
-            let due = max(0, (purchase.monthsLeft ?? 0) - (cure.seconds + leadTime) / Self.secondsPerMonth)
+            let due = max(0, earliestShortage - (cure.seconds + leadTime) / Self.secondsPerMonth)
             order.months = (due * 10).rounded(.down) / 10
             let date = start.map { CivilDate(days: $0.days + Int(due * Self.secondsPerMonth / 86_400)) }
             order.date = date?.description
@@ -129,7 +138,12 @@ struct OrderText {
 
     private func details(_ text: CureText, _ cure: CapacityCure, isLate: Bool) -> [String] {
         var details: [String?] = [margin, zone(text, cure)]
-        if isLate, let left = purchase.monthsLeft, left > 0 {
+        if let left = purchase.monthsLeft, earliestShortage < left {
+            details.append(
+                "The date is for the early end of the forecast's range. As expected, today's cluster lasts "
+                    + "\(Phrase.months(left)).")
+        }
+        if isLate, let left = purchase.monthsLeft, left > 0, left * Self.secondsPerMonth <= cure.seconds + leadTime {
             details.append(
                 "The order is late: today's cluster lasts \(Phrase.months(left)), which is less than it takes.")
         } else if !isLate {
@@ -181,7 +195,7 @@ extension CivilDate {
     private var numbers: [Int] { description.split(separator: "-").compactMap { Int($0) } }
 
     /// "March 2028"
-    fileprivate var monthAndYear: String { "\(Self.monthNames[numbers[1] - 1]) \(numbers[0])" }
+    var monthAndYear: String { "\(Self.monthNames[numbers[1] - 1]) \(numbers[0])" }
     /// "14 March 2028"
     fileprivate var spelled: String { "\(numbers[2]) \(monthAndYear)" }
 }

@@ -17,10 +17,12 @@ struct GrowthChart {
     private let calendar: PlanCalendar
     /// The end of the planning period; nil without one.
     private let plannedMonths: Double?
+    private let band: String
 
     init(_ result: CapacityResult) {
         calendar = PlanCalendar(result)
         plannedMonths = result.later?.months
+        band = result.history == nil ? "for 0.5 to 1.5 times the stated growth rate" : "the forecast's range"
         let sizes: [ResourceSize] = result.sizes ?? []
         let memoryLimit: Double? = sizes.first { $0.resource == "memory.limit" }?.today
         let all = sizes.compactMap { size -> Curve? in
@@ -65,6 +67,6 @@ struct GrowthChart {
         chart.ticks = calendar.ticks(upTo: span)
         let legend = shown.map { curve, ink in (ink, curve.size.unit == .cores ? "main thread" : curve.size.name) }
         return chart.markup + Markup.legend(legend)
-            + Markup.note("Today's cluster. The band is for 0.5 to 1.5 times the stated growth rate.")
+            + Markup.note("Today's cluster. The band is \(band).")
     }
 }

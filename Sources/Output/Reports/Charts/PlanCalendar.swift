@@ -16,6 +16,8 @@ struct PlanCalendar {
 
     init(_ result: CapacityResult) { start = (result.summary?.start ?? result.demand.asOf).flatMap(CivilDate.init) }
 
+    init(start: CivilDate) { self.start = start }
+
     /// `June 2027`, or `14 January 2027` within two months; nil without a first day.
     func date(_ months: Double, isShort: Bool = false) -> String? {
         guard let start, (0...Self.maxMonths).contains(months) else { return nil }

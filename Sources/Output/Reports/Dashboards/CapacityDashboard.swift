@@ -23,8 +23,9 @@ struct CapacityDashboard {
         var dashboard = Dashboard(
             tone: Tone(result.outcome), verdict: verdict, explanation: explanation, tiles: tiles,
             cards: [
-                cards.options, cards.cache, cards.growth(marking: firstLimit), cards.nearestLimits, cards.latency,
-                cards.shards, cards.sizes,
+                cards.options, cards.cache,
+            ] + result.historyCards + [
+                cards.growth(marking: firstLimit), cards.nearestLimits, cards.latency, cards.shards, cards.sizes,
             ])
         dashboard.lead = result.order?.summary
         // The command that reads the real roles is a detail.
@@ -64,7 +65,8 @@ struct CapacityDashboard {
         }
         let when: String =
             limit.months.map(calendar.when) ?? "at \(Phrase.factor(limit.factor ?? .infinity)) times this workload"
-        return ["The first limit is the \(limit.subject), \(when). Then \(limit.consequence)."]
+        let range: String = limit.range.map { " (\($0.text))" } ?? ""
+        return ["The first limit is the \(limit.subject), \(when)\(range). Then \(limit.consequence)."]
     }
 
     private var tiles: [Tile] {

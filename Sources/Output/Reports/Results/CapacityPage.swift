@@ -30,18 +30,19 @@ struct CapacityPage {
             withChart: room == .file)
         let cacheLines = (result.cache?.allSentences ?? []).filter { !result.verdict.contains($0) }
         let cache = Report.Section("The cache", cacheLines.isEmpty ? [] : [.list(cacheLines)])
+        let history = Report.Section("The history", result.history == nil ? [] : [.list(result.historyLines)])
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
         guard room != .narrow else {
             // Results of earlier releases have no sizes, and show their nearest limits instead.
             let limits = result.sizes == nil ? limitsSection : unsolved
-            report.sections = [cache, events, sizes.table, sizes.cures, notes, limits].filter { !$0.isEmpty }
+            report.sections = [cache, history, events, sizes.table, sizes.cures, notes, limits].filter { !$0.isEmpty }
             if result.sizes != nil { report.change = [] }
             let hints = patchHint + ["Use -o wide for all limits and per-server details."]
             report.closing = hints.map { .line($0) }
             return report
         }
         let workersTopic = isOnHosts ? "Hosts" : "Workers"
-        var sections = [cache.onDashboard()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
+        var sections = [cache.onDashboard(), history.onDashboard()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
         sections +=
             [notes, unsolved.prominent()]
             + (room == .file ? [sizes.trends.onDashboard(if: !GrowthChart(result).isEmpty)] : [])
@@ -147,7 +148,9 @@ struct CapacityPage {
     }
 
     private func when(_ limit: CapacityLimit) -> String {
-        limit.months == nil ? "never" : SizeSections.when(limit.months, date: limit.date)
+        guard limit.months != nil else { return "never" }
+        let range = limit.range.map { " (\($0.earliest ?? "?") to \($0.latest ?? "never"))" } ?? ""
+        return SizeSections.when(limit.months, date: limit.date) + (room == .narrow ? "" : range)
     }
 
     static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String { value.map(unit.text) ?? "-" }

@@ -105,7 +105,7 @@ struct SizeSections {
         }
         let limit = trend.points.compactMap { point in point.limit.map { Chart.Point(point.months, $0 / scale) } }
         var marks: [Chart.Mark] = [
-            .band(band, .muted, name: "at 0.5 to 1.5 times the stated growth rate"),
+            .band(band, .muted, name: result.history == nil ? "at 0.5 to 1.5 times the stated growth rate" : "range"),
             .line(band.map { Chart.Point($0.at, $0.value) }, .first, dashed: false, name: "use"),
         ]
         if !limit.isEmpty { marks.append(.line(limit, .alert, dashed: false, name: "today's limit")) }

@@ -256,6 +256,8 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var breakingPoints: [EventLimit]?
     /// The IDs of the events that are not survived today, and so have no breaking point.
     @OmittedIfNil package var failingEvents: [String]?
+    /// The recorded load and its forecast; nil without a history.
+    @OmittedIfNil package var history: HistorySummary? = nil
     /// What to buy, and when; nil if the workload is empty.
     @OmittedIfNil package var order: CapacityOrder? = nil
     /// Up to three options, each of which clears every limit, the recommended one first; nil if there is none.

@@ -36,6 +36,8 @@ package struct CapacityLimit: Codable, Sendable {
     package var months: Double?
     /// The date that `months` corresponds to.
     package var date: String?
+    /// The range of that date, if the forecast is from a history.
+    @OmittedIfNil package var range: LimitDates? = nil
 
     package init(
         name: String, subject: String, consequence: String, kind: Kind, unit: Unit, use: Numeral? = nil,

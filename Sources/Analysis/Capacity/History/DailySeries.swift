@@ -1,0 +1,75 @@
+package import SystemModel
+
+/// One metric of a history. Days without data are absent.
+package struct DailySeries: Sendable {
+    package struct Point: Sendable {
+        /// Days since 1970.
+        package let day: Int
+        package let peak: Double
+        package let usual: Double?
+
+        package var date: CivilDate { CivilDate(days: day) }
+    }
+
+    /// The days from which today's peak is taken.
+    package static let peakDays: Int = 28
+
+    /// Ascending, and never empty.
+    package let points: [Point]
+
+    package init?(_ points: [Point]) {
+        guard !points.isEmpty else { return nil }
+        self.points = points
+    }
+
+    package init?(_ metric: LoadHistory.Metric, in days: [LoadHistory.Day]) {
+        self.init(
+            days.compactMap { day in
+                day.figures[metric].map { Point(day: day.date.days, peak: $0.peak, usual: $0.usual) }
+            })
+    }
+
+    package var firstDay: Int { points[0].day }
+    package var lastDay: Int { points[points.count - 1].day }
+
+    package func filter(_ isIncluded: (Point) -> Bool) -> DailySeries? { DailySeries(points.filter(isIncluded)) }
+
+    /// The points of the last `days` days of the calendar.
+    package func last(days: Int) -> DailySeries { filter { $0.day > lastDay - days } ?? self }
+
+    package var recent: DailySeries { last(days: Self.peakDays) }
+
+    package var highest: Point { points.reduce(points[0]) { $1.peak > $0.peak ? $1 : $0 } }
+
+    /// The median of the days' usual values; nil if the source has none.
+    package var usual: Double? { points.compactMap(\.usual).median }
+
+    /// The third-highest peak, which a single incident does not set.
+    package var recurringPeak: Double { points.map(\.peak).sorted(by: >)[min(2, points.count / 3)] }
+
+    /// The sum of both series, on the days that both have.
+    package func adding(_ other: DailySeries) -> DailySeries? {
+        let others = Dictionary(other.points.map { ($0.day, $0) }) { first, _ in first }
+        return DailySeries(
+            points.compactMap { point in
+                others[point.day].map { other in
+                    let usual = point.usual.flatMap { own in other.usual.map { own + $0 } }
+                    return Point(day: point.day, peak: point.peak + other.peak, usual: usual)
+                }
+            })
+    }
+
+    /// The change of each peak since the same day of the week before.
+    var weeklyChanges: [(day: Int, change: Double)] {
+        let peaks = Dictionary(points.map { ($0.day, $0.peak) }) { first, _ in first }
+        return points.compactMap { point in peaks[point.day - 7].map { (point.day, point.peak - $0) } }
+    }
+}
+
+extension [Double] {
+    /// Nil if the array is empty.
+    var median: Double? {
+        let sorted = sorted()
+        return isEmpty ? nil : (sorted[count / 2] + sorted[(count - 1) / 2]) / 2
+    }
+}

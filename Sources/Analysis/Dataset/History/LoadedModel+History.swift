@@ -1,0 +1,54 @@
+import Capacity
+package import ModelFile
+import Settings
+import SystemModel
+
+extension LoadedModel {
+    /// The same files, with the workload that their history shows.
+    var withHistory: LoadedModel {
+        guard let demand, demand.history != nil else { return self }
+        let applied = withHistory(demand, recordedOn: model)
+        guard let statement = applied.historyStatement else { return self }
+        return replacingDemand(by: applied).statingHistory(statement)
+    }
+
+    /// A workload that has been taken from its history stays as it is, because it may have been rebalanced since.
+    func withHistory(_ demand: Demand, recordedOn cluster: SystemModel) -> Demand {
+        guard demand.history != nil, !demand.isFromHistory else { return demand }
+        return HistoryWorkload(demand, of: cluster, directives: acceptedSizingDirectives, today: today)?.demand ?? demand
+    }
+
+    /// A history was recorded on today's cluster. So today's backlog, shards and `maxmemory` must explain its memory,
+    /// and not those of a changed cluster.
+    ///
+    /// - Parameter today: the same input without changes, with its dataset.
+    package func withHistory(explainedBy today: LoadedModel) -> LoadedModel {
+        guard let recorded = today.demand, let fixedMemory = recorded.historyUse?.fixedMemory else { return self }
+        return changingDemand { demand in
+            var use = demand.historyUse ?? HistoryUse()
+            use.fixedMemory = fixedMemory
+            demand.historyUse = use
+            demand.history = recorded.history
+        }
+    }
+}
+
+extension Demand {
+    /// Whether the amounts have been taken from a history, and not measured again since.
+    var isFromHistory: Bool { source(of: "asOf")?.hasPrefix(Environment.Provenance.historyPrefix) == true }
+
+    /// The history's part in the workload, for the assumptions of any answer.
+    fileprivate var historyStatement: String? {
+        guard let use = historyUse, let forecast = HistoryForecast(self) else { return nil }
+        var clauses = [
+            "the workload is the peak of the 28 days up to \(forecast.lastDate) in \(forecast.history.source)"
+        ]
+        let typed = use.typed.sorted().map { "demand.\($0)" }
+        if !typed.isEmpty { clauses.append("typed values win for \(typed.joined(separator: ", "))") }
+        if forecast.isShort { clauses.append("it is too short to show the growth") }
+        if let hours = forecast.quietestHoursText {
+            clauses.append("the quietest hours, for maintenance, are \(hours)")
+        }
+        return clauses.joined(separator: "; ")
+    }
+}

@@ -1,0 +1,38 @@
+import InputFields
+import SavedText
+package import SystemModel
+
+/// Reads the settings of a workload that say how its history is used.
+enum HistorySettingsReader {
+    static func read(_ spec: Fields, into demand: inout Demand, _ log: DiagnosticLog) {
+        // A growth from --set leaves the source of its amount as it is, but must win over a history.
+        for (key, _) in Demand.growingAmounts {
+            guard case .option = spec.node[alike: key]?["growth"]?.location else { continue }
+            var use = demand.historyUse ?? HistoryUse()
+            use.typed.insert("\(key).growth")
+            demand.historyUse = use
+        }
+        guard let node = spec.take("ignoreDays") else { return }
+        for element in node.elements ?? [node] {
+            let texts = element.text?.split(separator: ",").map(\.trimmed) ?? [""]
+            let days = texts.compactMap { CivilDate($0) }
+            if days.count < max(1, texts.count) {
+                log.error(
+                    at: element.location, "\(element.displayName) as ignoreDays",
+                    "it must list days of the calendar, with the year first",
+                    instead: "write 2026-11-27, or several dates with commas between them")
+            }
+            demand.ignoredDays += days
+        }
+    }
+}
+
+extension Environment.Provenance {
+    /// The beginning of the source of a value from a history.
+    package static let historyPrefix: String = "history: "
+
+    /// Whether a source is one that Rehearse writes for a measurement, or says that it is one.
+    package static func isMeasurement(_ source: String) -> Bool {
+        ["live:", "info ", "redis-cli", "measured", historyPrefix].contains(where: source.lowercased().hasPrefix)
+    }
+}

@@ -1,0 +1,243 @@
+import Capacity
+import Results
+import SystemModel
+import Wording
+
+/// The sentences on the history behind a sizing.
+struct HistoryText {
+    typealias Metric = LoadHistory.Metric
+
+    let plan: CapacityPlan
+    let outlook: HistoryOutlook
+
+    init?(_ plan: CapacityPlan) {
+        guard let outlook = plan.history else { return nil }
+        self.plan = plan
+        self.outlook = outlook
+    }
+
+    var forecast: HistoryForecast { outlook.forecast }
+    var demand: Demand { plan.model.demand }
+
+    /// The metrics from which the keys, the reads and the writes are taken.
+    private var mainMetrics: [(key: String, metric: Metric)] {
+        [("keys", forecast.dataMetric), ("reads", .reads), ("writes", forecast.writeMetric)]
+    }
+
+    private var mainForecasts: [(metric: Metric, forecast: SeriesForecast)] {
+        mainMetrics.compactMap { _, metric in forecast[metric].map { (metric, $0) } }
+    }
+
+    /// The sentences that the headline does not have.
+    var sentences: [String] {
+        let all: [String?] = [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [gaps, quietHours]
+        return all.compactMap(\.self) + forecast.history.warnings
+    }
+
+    /// The sentences that qualify the verdict.
+    var caveats: [String] {
+        let all: [String?] = [typed, disagreement, age, otherMaxMemory, throttling, volume]
+        return all.compactMap(\.self) + outliers(settingPeak: true)
+    }
+
+    /// Why the future is unknown; nil if the growth is known or stated.
+    var missingGrowth: String? {
+        guard outlook.lacksGrowth else { return nil }
+        return "the growth is unknown, because the history has \(Phrase.count(forecast.dayCount, "day")) and needs "
+            + "\(SeriesForecast.fewestDays) without long gaps (state it, as in --set demand.growth=5%/month)"
+    }
+
+    // MARK: Peaks and growth
+
+    private var peaks: String {
+        let start = "The history has \(Phrase.count(forecast.dayCount, "day")), from \(forecast.firstDate) to "
+        let peaks = mainForecasts.map { metric, own in
+            "\(metric.text(own.series.recent.highest.peak)) on \(own.series.recent.highest.date)"
+        }
+        let period = forecast.dayCount > DailySeries.peakDays ? "The peaks of the last 28 days" : "Its peaks"
+        return "\(start)\(forecast.lastDate)." + (peaks.isEmpty ? "" : " \(period): \(Phrase.list(peaks)).")
+    }
+
+    private var growth: String? {
+        if let missingGrowth { return "\(missingGrowth.capitalizedFirst)." }
+        let parts = mainMetrics.compactMap { key, metric -> String? in
+            guard let own = forecast[metric] else { return nil }
+            guard !outlook.use.typed.contains("\(key).growth") else { return "\(metric.noun) as stated" }
+            guard let growth = own.monthlyGrowth else { return "\(metric.noun) unknown, unless stated" }
+            return growth > 0 ? "\(metric.noun) +\(Phrase.use(growth))" : "\(metric.noun) none"
+        }
+        guard !parts.isEmpty else { return nil }
+        let shard = forecast.followsOneShard ? " One shard's memory grows faster than the others, and sets that rate." : ""
+        let isRough = !forecast.isShort && forecast.dayCount < 2 * SeriesForecast.fewestDays
+        return "Growth per month, as a fraction of today's peak: \(parts.joined(separator: ", ")).\(shard)"
+            + (isRough ? " With less than 8 weeks of history, that is a rough estimate." : "")
+    }
+
+    private var lacking: String? {
+        let keys = mainMetrics.filter { forecast[$0.metric] == nil }.map(\.key)
+        guard !keys.isEmpty else { return nil }
+        return "The history lacks the \(Phrase.list(keys)). They come from the other input, if it has them, and grow "
+            + "only as stated."
+    }
+
+    private var full: String? {
+        guard let (since, growth) = forecast.full else { return nil }
+        let basis: String =
+            switch growth {
+            case .earlierDays: "The data is taken to grow as it did before."
+            case .writes: "The data is taken to grow as the writes do."
+            case .unknown: "The growth of the data is unknown."
+            }
+        return "The cluster has been at maxmemory since \(since), so its memory no longer shows growth. \(basis)"
+    }
+
+    private var steps: [String] {
+        mainForecasts.compactMap { metric, own in
+            own.step.map { step in
+                "Around \(step.date), the \(metric.noun) stepped \(step.factor > 1 ? "up" : "down") by "
+                    + "\(Phrase.use(abs(step.factor - 1))). A step does not count as growth."
+            }
+        }
+    }
+
+    /// One sentence for each event, which often shows in several metrics.
+    private func outliers(settingPeak: Bool) -> [String] {
+        var named: [CivilDate] = []
+        return mainForecasts.compactMap { metric, own in
+            guard let outlier = own.outlier, outlier.setsPeak == settingPeak, !outlier.dates.allSatisfy(named.contains)
+            else { return nil }
+            named += outlier.dates
+            let finding =
+                "On \(Phrase.list(outlier.dates.map(\.description))), the \(metric.noun) peaked at "
+                + "\(Phrase.factor(outlier.factor)) times any other day."
+            guard settingPeak else {
+                return "\(finding) That is more than 28 days ago, so the sizes don't allow for it."
+            }
+            let days = (demand.ignoredDays + named).map(\.description).joined(separator: ",")
+            return "\(finding) If that won't recur, leave it out with --set demand.ignoreDays=\(days)."
+        }
+    }
+
+    private var gaps: String? {
+        guard !demand.ignoredDays.isEmpty else { return nil }
+        return "Left out by demand.ignoreDays: \(Phrase.list(demand.ignoredDays.map(\.description)))."
+    }
+
+    private var quietHours: String? {
+        guard let load = forecast.quietestHours?.load else { return nil }
+        guard let hours = forecast.quietestHoursText else {
+            return "No hours of the day are much quieter than the others."
+        }
+        return "The quietest hours, for maintenance, are \(hours), with \(Phrase.use(load)) of the mean traffic."
+    }
+
+    // MARK: Caveats
+
+    private var typed: String? {
+        let all = outlook.use.typed.sorted()
+        let values = all.filter { !$0.hasSuffix(".growth") }.map { key in
+            let metric = mainMetrics.first { $0.key == key }?.metric
+            let peak = metric.flatMap { metric in forecast[metric].map { metric.text($0.series.recent.highest.peak) } }
+            return "demand.\(key)" + (peak.map { " (the history's peak is \($0))" } ?? "")
+        }
+        let growing = mainMetrics.filter { all.contains("\($0.key).growth") && forecast[$0.metric]?.slope != nil }
+        let parts = values + (growing.isEmpty ? [] : ["the growth of \(Phrase.list(growing.map(\.key)))"])
+        return parts.isEmpty ? nil : "Typed values win over the history: \(parts.joined(separator: "; "))."
+    }
+
+    private var disagreement: String? {
+        var sentences: [String] = []
+        if let (metric, check) = worstCheck, !check.agrees {
+            sentences.append(
+                "The forecast's range is widened: the older part of the history would have forecast the "
+                    + "\(metric.noun) \(Phrase.use(abs(1 / max(check.ratio, 0.01) - 1))) too "
+                    + "\(check.ratio > 1 ? "low" : "high").")
+        }
+        if let thread = outlook.thread, !thread.agrees {
+            sentences.append(
+                "The throughput's range is widened to a factor of \(Phrase.factor(thread.factor)): the main thread's "
+                    + "modelled load differs from the observed one (--from measures its speed).")
+        }
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    }
+
+    private var age: String? {
+        guard outlook.age > DailySeries.peakDays else { return nil }
+        return "The history ended \(Phrase.count(outlook.age, "day")) ago, so today's workload is a forecast too."
+    }
+
+    private var otherMaxMemory: String? {
+        guard plan.model.directives.maxMemory == 0, forecast[.maxMemory]?.series.lastDay == forecast.lastDate.days,
+            let limit = forecast.shardPeaks(.maxMemory)?.max(), limit > 0
+        else { return nil }
+        return "The servers have a maxmemory of \(Phrase.bytes(limit)), which the input lacks (--set maxmemory adds it)."
+    }
+
+    private var throttling: String? {
+        // This is the threshold of the alert CPUThrottlingHigh in kube-prometheus.
+        guard let fraction = forecast[.throttling]?.series.recent.recurringPeak, fraction > 0.25 else { return nil }
+        return "At the daily peaks, a server is throttled by its CPU limit in \(Phrase.use(fraction)) of the periods, "
+            + "which delays replies."
+    }
+
+    /// A volume may hold files that the model does not know of.
+    private var volume: String? {
+        guard let used = forecast[.volume]?.peak, let size = plan.model.volumeBytes, used > 0.8 * size,
+            let modelled = plan.now.map(\.files.peak).max(), used > 1.2 * modelled
+        else { return nil }
+        return "A volume of \(Phrase.bytes(size)) had \(Phrase.bytes(used)) in use, but the servers' files need only "
+            + "\(Phrase.bytes(modelled)). Look for other files on it."
+    }
+
+    // MARK: Checks
+
+    private var worstCheck: (metric: Metric, check: ForecastCheck)? {
+        func badness(_ check: ForecastCheck) -> (Int, Double) { (check.agrees ? 0 : 1, abs(check.ratio - 1)) }
+        return outlook.checks.max { badness($0.check) < badness($1.check) }
+    }
+
+    var checks: [HistorySummary.Check] { [forecastCheck, threadCheck] }
+
+    private func conclusion(_ agrees: Bool) -> String {
+        agrees ? "That is within the range." : "That is outside the usual range, which is widened."
+    }
+
+    private var forecastCheck: HistorySummary.Check {
+        guard let (metric, check) = worstCheck else {
+            let text = "The forecast was not checked, which needs two weeks of history below maxmemory."
+            return .init(kind: .forecast, agrees: nil, text: text)
+        }
+        let text =
+            "The history up to \(check.date) would have forecast \(metric.text(check.forecast)) for the next "
+            + "\(Phrase.count(check.days, "day")); the peak was \(metric.text(check.observed)). "
+        return .init(kind: .forecast, agrees: check.agrees, text: text + conclusion(check.agrees))
+    }
+
+    private var threadCheck: HistorySummary.Check {
+        guard let check = outlook.thread else {
+            let text = "The main thread's load was not checked, which needs a history of CPU, reads and writes."
+            return .init(kind: .thread, agrees: nil, text: text)
+        }
+        func span(_ text: (ThreadCheck.Reading) -> String) -> String {
+            text(check.low) == text(check.high) ? text(check.low) : "\(text(check.low)) to \(text(check.high))"
+        }
+        let text =
+            "At \(span { Phrase.amount($0.requests) }) requests a second, the busiest main thread is modelled at "
+            + "\(span { Phrase.use($0.modelled) }) of a core, and was observed at \(span { Phrase.use($0.observed) }). "
+        return .init(kind: .thread, agrees: check.agrees, text: text + conclusion(check.agrees))
+    }
+}
+
+extension LoadHistory.Metric {
+    fileprivate var noun: String { self == .streamBytes ? "replication stream" : rawValue }
+
+    /// A value of one of the metrics behind the keys, the reads and the writes.
+    fileprivate func text(_ value: Double) -> String {
+        switch self {
+        case .memory: "\(Phrase.bytes(value)) of memory"
+        case .keys: "\(Phrase.amount(value)) keys"
+        case .streamBytes: "\(Phrase.bytes(value)) of writes a second"
+        default: "\(Phrase.amount(value)) \(rawValue) a second"
+        }
+    }
+}

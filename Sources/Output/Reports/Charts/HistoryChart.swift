@@ -1,0 +1,80 @@
+import Results
+import SystemModel
+import Wording
+
+/// The daily peaks of a history, their forecast and the limits, on one time axis.
+struct HistoryChart {
+    let result: CapacityResult
+    let series: HistorySummary.Series
+
+    private static let daysPerMonth: Double = 30.436_875
+    private static let maxLimits: Int = 3
+
+    private var title: String {
+        switch series.metric {
+        case .memory: "Memory: history and forecast"
+        case .keys: "Keys: history and forecast"
+        case .requests: "Requests: history and forecast"
+        }
+    }
+
+    private func text(_ value: Double) -> String {
+        series.metric == .memory ? Phrase.bytes(value) : Phrase.amount(value) + (series.metric == .keys ? "" : "/s")
+    }
+
+    var card: Card { Card(title, width: result.history?.series.count == 1 ? .full : .half, [markup]) }
+
+    private var markup: String {
+        let days = series.days.compactMap { day in CivilDate(day.date).map { (date: $0, peak: day.peak) } }
+        guard let first = days.first?.date, let today = result.demand.asOf.flatMap(CivilDate.init) else { return "" }
+        func position(_ date: CivilDate) -> Double { Double(date.days - first.days) / Self.daysPerMonth }
+        let now = position(today)
+        func line(_ value: (HistorySummary.Series.Forecast) -> Double) -> [Chart.Point] {
+            series.forecast.map { Chart.Point(now + $0.months, value($0)) }
+        }
+        let highest: Double = (days.map(\.peak) + series.forecast.map(\.peak)).reduce(0, max)
+        // A limit far above the forecast would flatten the history.
+        let nearestLimit: Double = series.limits.first { $0.value < 4 * highest }?.value ?? 0
+        let top: Double = max(1.35 * highest, 1.15 * nearestLimit)
+        let span: Double = now + (series.forecast.last?.months ?? 0.1 * now)
+        var chart = LineChart(title: title, end: Chart.Point(span, top))
+        chart.lines = [(.navy, days.map { Chart.Point(position($0.date), $0.peak) }), (.first, line(\.peak))]
+        chart.band = line(\.low) + line(\.high).reversed()
+        chart.horizontalRules = rules(below: top)
+        chart.verticalRules = [LineChart.Mark(at: now, text: "today")]
+        chart.ticks = PlanCalendar(start: first).ticks(upTo: span)
+        let legend: [(Chart.Ink, String)] = [(.navy, "daily peak"), (.first, "forecast")]
+        let band = series.forecast.isEmpty ? "The growth is unknown." : "The band is the forecast's range."
+        return chart.markup + Markup.legend(series.forecast.isEmpty ? [legend[0]] : legend)
+            + Markup.note("The whole cluster. \(band) A line marks the total at which a limit is reached.")
+    }
+
+    /// The lowest limits whose labels don't overlap, or a line for the scale if no limit is near.
+    private func rules(below top: Double) -> [LineChart.Mark] {
+        var rules: [LineChart.Mark] = []
+        for limit in series.limits where limit.value < 0.92 * top && rules.count < Self.maxLimits {
+            guard rules.allSatisfy({ limit.value - $0.at > 0.12 * top }),
+                let details = result.limits.first(where: { $0.name == limit.name })
+            else { continue }
+            let name = details.subject.split(separator: " of ").first ?? ""
+            let place = limit.name.contains(".worker") ? "a worker's " : ""
+            let loss = limit.name.hasSuffix("Lost") ? " after a loss" : ""
+            let label = "\(place)\(name)\(loss), \(text(limit.value))"
+            rules.append(LineChart.Mark(at: limit.value, text: label, tone: details.kind == .hard ? .down : .unknown))
+        }
+        guard rules.isEmpty, let peak = series.days.map(\.peak).max() else { return rules }
+        return [LineChart.Mark(at: peak, text: "highest day, \(text(peak))")]
+    }
+}
+
+extension CapacityResult {
+    /// The sentences on the history, and its two checks.
+    var historyLines: [String] { history.map { $0.sentences + $0.checks.map(\.text) } ?? [] }
+
+    var historyCards: [Card] {
+        guard let history else { return [] }
+        let lines = historyLines.map { Markup.text("li", $0) }
+        return history.series.map { HistoryChart(result: self, series: $0).card }
+            + [Card("The history in \(history.source)", [Markup.element("ul", lines)])]
+    }
+}
