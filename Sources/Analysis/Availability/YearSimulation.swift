@@ -250,7 +250,8 @@ final class YearSimulation {
     ///   - before: the layout in which the event began.
     func cost(of event: CostedEvent, on worker: Int? = nil, in before: Layout? = nil) throws(Interrupted) -> EventCost {
         // The time of a long command does not depend on the load.
-        let quietCosts = event != .longCommand && offPeak?.hours.contains(Int(now / 3600) % 24) == true ? offPeak?.costs : nil
+        let quietCosts =
+            event != .longCommand && offPeak?.hours.contains(Int(now / 3600) % 24) == true ? offPeak?.costs : nil
         if let cost = quietCosts == nil ? usedCosts[event] : usedOffPeakCosts[event] { return cost }
         let cost = try (quietCosts ?? costs).cost(of: event) {
             ((before ?? layout).situation(topology), worker.map { topology.workerNames[$0] })

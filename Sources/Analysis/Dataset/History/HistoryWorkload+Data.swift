@@ -96,7 +96,9 @@ extension HistoryWorkload {
         guard memory != nil || writes != nil || reads != nil else { return }
         let typed = ["hottestShard", "hottestLoad"].filter(isTyped)
         use.typed.formUnion(typed)
-        func largest(_ amount: (Demand.Shard) -> Double) -> Double? { Self.relativeToMean(base.shards.map(amount))?.max() }
+        func largest(_ amount: (Demand.Shard) -> Double) -> Double? {
+            Self.relativeToMean(base.shards.map(amount))?.max()
+        }
         let statedLoad = [largest(\.reads), largest(\.writes)].compactMap(\.self).max() ?? base.hottestLoad
         if !typed.contains("hottestShard"), let size = memory?.max() ?? largest(\.memory) {
             demand.hottestShard = size
@@ -111,7 +113,8 @@ extension HistoryWorkload {
         demand.provenance.removeAll { $0.path == "shards" }
         guard typed.isEmpty, let order = shardOrder else { return }
         func amounts(_ own: [Double]?, or stated: (Demand.Shard) -> Double) -> [Double]? {
-            own.map { own in order.map { own[$0] } } ?? (base.shards.count == order.count ? base.shards.map(stated) : nil)
+            own.map { own in order.map { own[$0] } }
+                ?? (base.shards.count == order.count ? base.shards.map(stated) : nil)
         }
         // Without other evidence, a shard's requests follow its data.
         guard let sizes = amounts(memory, or: \.memory),
@@ -148,7 +151,8 @@ extension HistoryWorkload {
             guard let rank = state.part(ofMaster: server.shard) else { continue }
             let endpoint = state.endpoints.flatMap { $0.indices.contains(index) ? $0[index] : nil }
             let names = [server.name, endpoint.map { "\($0.ip):\($0.port)" }].compactMap(\.self)
-            matches[rank, default: []].formUnion(shards.indices.filter { shards[$0].servers.contains(where: names.contains) })
+            matches[rank, default: []].formUnion(
+                shards.indices.filter { shards[$0].servers.contains(where: names.contains) })
         }
         let order = (0..<matches.count).compactMap { matches[$0]?.count == 1 ? matches[$0]?.first : nil }
         return order.count == matches.count && order.sorted() == Array(shards.indices) ? order : nil

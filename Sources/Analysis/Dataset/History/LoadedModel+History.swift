@@ -15,7 +15,8 @@ extension LoadedModel {
     /// A workload that has been taken from its history stays as it is, because it may have been rebalanced since.
     func withHistory(_ demand: Demand, recordedOn cluster: SystemModel) -> Demand {
         guard demand.history != nil, !demand.isFromHistory else { return demand }
-        return HistoryWorkload(demand, of: cluster, directives: acceptedSizingDirectives, today: today)?.demand ?? demand
+        return HistoryWorkload(demand, of: cluster, directives: acceptedSizingDirectives, today: today)?.demand
+            ?? demand
     }
 
     /// A history was recorded on today's cluster. So today's backlog, shards and `maxmemory` must explain its memory,

@@ -66,7 +66,9 @@ struct CapacityHeadline {
             return "DOES NOT FIT\(when): \(sentence(first))\(more)"
         }
         if let missing = missingWorkload {
-            let today = demand.missingMeasurements == nil && reachedLimits.isEmpty ? " Today's peak exceeds no known limit." : ""
+            let today =
+                demand.missingMeasurements == nil && reachedLimits.isEmpty
+                ? " Today's peak exceeds no known limit." : ""
             return "UNKNOWN whether it fits: \(missing).\(today)" + (history == nil ? "" : firstLimitText)
         }
         if !unknownResources.isEmpty { return "UNKNOWN whether it fits: \(missingInputText)." + firstLimitText }
@@ -134,7 +136,9 @@ struct CapacityHeadline {
         }
         if let clause = demand.unexplainedClause { assumed.append(clause) }
         if history != nil, demand.source(of: "reads") == nil { assumed.append("no reads, which the history lacks") }
-        if months > 0, !statesGrowth, history == nil { assumed.append("no growth (set it with --set demand.growth=5%/month)") }
+        if months > 0, !statesGrowth, history == nil {
+            assumed.append("no growth (set it with --set demand.growth=5%/month)")
+        }
         return assumed.isEmpty ? "" : " Assumed: \(assumed.joined(separator: "; "))."
     }
 

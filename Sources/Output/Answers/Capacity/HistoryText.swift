@@ -30,7 +30,8 @@ struct HistoryText {
 
     /// The sentences that the headline does not have.
     var sentences: [String] {
-        let all: [String?] = [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [gaps, quietHours]
+        let all: [String?] =
+            [peaks, growth, lacking, full] + steps + outliers(settingPeak: false) + [gaps, quietHours]
         return all.compactMap(\.self) + forecast.history.warnings
     }
 
@@ -67,7 +68,8 @@ struct HistoryText {
             return growth > 0 ? "\(metric.noun) +\(Phrase.use(growth))" : "\(metric.noun) none"
         }
         guard !parts.isEmpty else { return nil }
-        let shard = forecast.followsOneShard ? " One shard's memory grows faster than the others, and sets that rate." : ""
+        let shard =
+            forecast.followsOneShard ? " One shard's memory grows faster than the others, and sets that rate." : ""
         let isRough = !forecast.isShort && forecast.dayCount < 2 * SeriesForecast.fewestDays
         return "Growth per month, as a fraction of today's peak: \(parts.joined(separator: ", ")).\(shard)"
             + (isRough ? " With less than 8 weeks of history, that is a rough estimate." : "")
@@ -170,7 +172,8 @@ struct HistoryText {
         guard plan.model.directives.maxMemory == 0, forecast[.maxMemory]?.series.lastDay == forecast.lastDate.days,
             let limit = forecast.shardPeaks(.maxMemory)?.max(), limit > 0
         else { return nil }
-        return "The servers have a maxmemory of \(Phrase.bytes(limit)), which the input lacks (--set maxmemory adds it)."
+        return
+            "The servers have a maxmemory of \(Phrase.bytes(limit)), which the input lacks (--set maxmemory adds it)."
     }
 
     private var throttling: String? {

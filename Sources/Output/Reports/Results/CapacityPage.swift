@@ -42,7 +42,9 @@ struct CapacityPage {
             return report
         }
         let workersTopic = isOnHosts ? "Hosts" : "Workers"
-        var sections = [cache.onDashboard(), history.onDashboard()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
+        var sections =
+            [cache.onDashboard(), history.onDashboard()]
+            + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
         sections +=
             [notes, unsolved.prominent()]
             + (room == .file ? [sizes.trends.onDashboard(if: !GrowthChart(result).isEmpty)] : [])
