@@ -165,12 +165,15 @@ struct RequestObserver: WorldObserver {
         let affected = writes + (failing.reads == .served ? 0 : readsAtMaster)
         let timeout = demand.expectations.timeout
         if failing.writes == .refused {
-            period.failed += affected * (downtime + (service.writes == .refused ? queues[piece] : 0))
-            if service.writes == .refused { queues[piece] = 0 }
-        } else if downtime > 0 {
-            let expired = waitedInVain ? queues[piece] + downtime : max(0, queues[piece] + downtime - timeout)
-            queues[piece] += downtime - expired
-            period.timedOut += affected * expired
+            period.failed += affected * downtime
+        } else {
+            period.timedOut += affected * downtime
+            queues[piece] = min(timeout, queues[piece] + downtime)
+        }
+        if service.writes == .refused || waitedInVain {
+            queues[piece] = 0
+        } else if service.writes == .served, failing.writes != .refused, downtime > 0 {
+            forgive(affected * queues[piece], upTo: &period)
         }
         guard service.writes == .served, load > 0 else { return }
         period.survivors.latency = max(period.survivors.latency, downtime == 0 ? queues[piece] * load : 0)
@@ -178,6 +181,18 @@ struct RequestObserver: WorldObserver {
         let expired = max(0, queues[piece] - timeout / load)
         queues[piece] -= expired
         period.timedOut += (reads + writes) * expired
+    }
+
+    /// Requests count as timed out when they arrive at a silent master. The last ones get a reply after all.
+    private mutating func forgive(_ requests: Double, upTo period: inout Period) {
+        var rest = requests - min(requests, period.timedOut)
+        period.timedOut -= requests - rest
+        for index in periods.indices.reversed() where rest > 0 {
+            // Rounding errors must not leave a fraction of a request.
+            let forgiven = periods[index].timedOut < rest + 0.01 ? periods[index].timedOut : rest
+            periods[index].timedOut -= forgiven
+            rest -= forgiven
+        }
     }
 
     /// Extends the last period instead if the figures differ by less than a fifth.

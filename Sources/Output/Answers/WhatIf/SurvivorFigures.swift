@@ -43,7 +43,7 @@ struct SurvivorFigures {
     private static func cell(of survivors: EventRequests.Survivors?, in requests: EventRequests) -> Figure.Cell {
         guard let survivors else { return .init(text: "-") }
         let load = "\(Phrase.use(survivors.threadLoad)) load"
-        guard survivors.threadLoad < 1 else { return .init(text: "\(load), overloaded", isDown: true) }
+        guard survivors.threadLoad < 1 else { return .init(text: "\(load) (overloaded)", isDown: true) }
         return .init(
             text: "\(load), \(requests.quantile) \(Phrase.duration(survivors.latency * 1e6))", value: survivors.latency)
     }

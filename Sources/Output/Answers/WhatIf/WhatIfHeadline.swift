@@ -104,6 +104,11 @@ struct WhatIfHeadline {
             case .year: clauses.append("\(figure.words) \(verb)s \(range)")
             case .limit where direction == .worse && exceededLimit != nil: continue
             case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
+            case .tradeOff where [Figure.survivorsID, Figure.resyncSurvivorsID].contains(figure.id):
+                let time = figure.id == Figure.survivorsID ? "while servers are away" : "during the resync"
+                clauses.append("the survivors have \(figure.after.text) \(time)")
+            case .tradeOff where figure.id == Figure.failedRequestsID:
+                clauses.append("the \(figure.words) \(verb) \(range)")
             case .tradeOff where figure.after.text == "1": clauses.append("the \(figure.words) \(verb) \(range)")
             case .tradeOff:
                 clauses.append("there are \(figure.after.text) \(figure.words) (\(baseline): \(figure.before.text))")

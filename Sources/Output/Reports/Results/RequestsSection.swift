@@ -15,13 +15,13 @@ struct RequestsSection {
     }
 
     /// For a terminal screen.
-    var summary: String {
+    var summary: [String] {
         let worst = [(requests.resync, "during the resync"), (requests.degraded, "while servers are away")]
             .compactMap { survivors, time in survivors.map { (survivors: $0, time: time) } }
             .max { $0.survivors.latency < $1.survivors.latency }
-        guard let (survivors, time) = worst else { return "Requests: \(losses)" }
-        return "Requests: \(losses). Survivors \(time): \(Phrase.use(survivors.threadLoad)) load, "
-            + (survivors.threadLoad < 1 ? "\(requests.quantile) \(latency(of: survivors))" : "overloaded")
+        guard let (survivors, time) = worst else { return ["Requests: \(losses)"] }
+        let latency = survivors.threadLoad < 1 ? "\(requests.quantile) \(latency(of: survivors))" : "overloaded"
+        return ["Requests: \(losses)", "Survivors \(time): \(Phrase.use(survivors.threadLoad)) load, \(latency)"]
     }
 
     private var losses: String {
@@ -82,7 +82,7 @@ struct RequestsSection {
         let marks: [Chart.Mark] = [
             .line(load, .first, dashed: true, name: "load of the busiest thread"),
             .line(
-                steps(from: 0) { percent($0.timedOut, in: $0) }, .second, dashed: false, name: "requests that time out"),
+                steps(from: 0) { percent($0.timedOut, in: $0) }, .fourth, dashed: false, name: "requests that time out"),
             .line(steps(from: 0) { percent($0.failed, in: $0) }, .alert, dashed: false, name: "requests that fail"),
         ]
         return Report.Picture(

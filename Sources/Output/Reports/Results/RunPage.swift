@@ -46,12 +46,13 @@ struct RunPage {
         report.opensWithSettings = true
         let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
         let details: [Report.Section?] = [
-            result.requests.map { RequestsSection(requests: $0).section },
             shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,
             stages(Milestone.allCases), observed, Report.Section("Server placement", [figures.placement].compact),
             sensitivity,
         ]
-        let sections = verdicts.sections + [ends, action, work] + outages(figures) + details.compactMap(\.self)
+        let requests = result.requests.map { [RequestsSection(requests: $0).section.prominent()] } ?? []
+        let sections =
+            verdicts.sections + requests + [ends, action, work] + outages(figures) + details.compactMap(\.self)
         report.sections = sections.filter { !$0.isEmpty }
         if room == .wide, let change = result.advice.change {
             report.change = [.paragraph(BestChangeText(change).sentence), .code(change.apply)]

@@ -62,7 +62,7 @@ struct RunScreen {
         if details.contains(.causes) { linesAboveOutcomes.append(mainCause) }
         linesAboveOutcomes += [page.workText, costs.dataLoss]
         var sideEffects: [String?] = []
-        if details.contains(.requests) { sideEffects.append(result.requests.map(RequestsSection.init)?.summary) }
+        if details.contains(.requests) { sideEffects += result.requests.map(RequestsSection.init)?.summary ?? [] }
         if details.contains(.nextLoss), let end = result.end { sideEffects.append(EndSection(end: end).nextLoss) }
         if details.contains(.storage) { sideEffects += [costs.stalls, costs.falseFailovers] }
         if details.contains(.reads) { sideEffects.append(costs.reads) }
