@@ -18,14 +18,13 @@ struct WhatIfLoadTests {
     private func text(_ result: Tool.Result) -> String { result.output.replacing(/\s+/, with: " ") }
 
     @Test(arguments: [
-        (cache, "connections=20000", ["with connections=20000, eviction begins"]),
+        (cache, "connections=9000", ["with connections=9000, eviction begins"]),
         (zones, "network-latency=50ms", ["cost p99 latency", "is at the server's socket"]),
         (zones, "traffic=2x --set cpu=100m", ["already missed today"]),
         (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "(cost)"]),
         (Tool.sixProcesses, "traffic=50k/s", ["load of the busiest thread unknown"]),
         (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
-        (Tool.twoNodes, "slow-command=1s", ["without a failover"]),
-        (Tool.twoNodes, "slow-command=30s", ["with a failover"]),
+        (Tool.twoNodes, "slow-command=1s,30s", ["without a failover; freeze-master for=30s", "with a failover."]),
         (Tool.twoNodes, "data=2x", [" needs ", "Try: rehearse capacity"]),
         (Tool.twoNodes, "shards=4", ["reshards 25 % of the slots", "rehearse diff"]),
         (Tool.twoNodes, "version=redis:8", ["restarts every pod", "rehearse diff"]),

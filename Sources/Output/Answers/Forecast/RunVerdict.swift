@@ -7,6 +7,7 @@ import Statistics
 import Studies
 import Survival
 import SystemModel
+import Wording
 
 /// The verdict on the runs of a forecast, from the judge of the overview's events.
 struct RunVerdict {
@@ -42,6 +43,7 @@ struct RunVerdict {
         // A resync that fails for a server which is still away leaves no trace in the runs.
         let isHidden =
             simulatedHarm == nil || (found == .resyncFails && worstRun?.outcome.obstacle.resyncFailure == nil)
-        caveat = isHidden ? harm.map { "The cluster does not survive this: \($0)." } : nil
+        let condition = found == .resyncFails ? "when a missing server returns, " : ""
+        caveat = isHidden ? harm.map { "\(condition)\($0).".capitalizedFirst } : nil
     }
 }

@@ -61,7 +61,8 @@ struct LoadFigures {
     ///   - baseline: the name of this side.
     func note(on figures: [DiffResult.Figure], of other: LoadFigures, isAsked: Bool, baseline: String) -> String? {
         guard other.requests != nil else {
-            return isAsked ? "The input shows no traffic, so there is no latency: add --set traffic=10k/s." : nil
+            return isAsked
+                ? "The input shows no traffic, so the latency is not forecast: add --set traffic=10k/s." : nil
         }
         let isShown = figures.contains { [Self.latencyID, "highestTraffic"].contains($0.id) && $0.differs }
         let isMissedAlready = requests?.meetsTarget == false

@@ -59,12 +59,11 @@ struct WhatIfHeadline {
         switch (gains.isEmpty, costs.isEmpty) {
         case (true, true):
             let limit = figures.first { $0.id == Figure.firstLimitID && $0.differs }
-            let load = figures.first { $0.kind == .load && $0.differs }
-            return (load.map { "the \($0.words) is \($0.after.text), and " } ?? "")
-                + "no event gets better or worse\(doubt)"
+            return "no event gets better or worse\(doubt)"
                 + (limit.map { ", and the first limit is the \($0.after.text)" } ?? "")
         case (false, true): return "\(gains), and no event gets worse\(doubt)"
-        case (true, false): return "\(costs), and no event \(changesEvents ? "gets better" : "changes\(doubt)")"
+        case (true, false):
+            return changesEvents ? "\(costs), and no event gets better" : "\(costs); no event changes\(doubt)"
         case (false, false): return "\(gains), but \(costs)"
         }
     }
@@ -81,7 +80,11 @@ struct WhatIfHeadline {
         -> [String]
     {
         let baseline = cluster.alternative?.baseline ?? "today"
-        let figures = (cluster.figures ?? []).filter { $0.verdict == direction }
+        let figures = (cluster.figures ?? []).filter { figure in
+            // The load of a cluster that has no traffic today counts as a cost.
+            let isNewLoad = figure.kind == .load && figure.differs && figure.before.value == nil
+            return figure.verdict ?? (isNewLoad ? .worse : nil) == direction
+        }
         let verb = direction == .worse ? "rise" : "fall"
         // Of the rows about load, the headline has the first.
         let load = figures.filter { $0.kind == .load }.prefix(1).map { figure in

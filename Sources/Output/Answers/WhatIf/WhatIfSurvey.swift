@@ -252,7 +252,8 @@ package struct WhatIfSurvey {
         if let cacheNote = results.diffSide.overview.cache, tradeOffs.today.diffSide.overview.cache == nil {
             diff.notes.append(cacheNote)
         }
-        let shownEventIDs = diff.result.changes.map(\.id) + alternative.description.events
+        let shownEventIDs =
+            diff.changes.filter { $0.becomesUndecided != true }.map(\.id) + alternative.description.events
         if let note = try clientNote(about: shownEventIDs, in: results.report) { diff.notes.append(note) }
         var cluster = diff.result
         // Keep today's name: a generated name may include the number of StatefulSets, which the change can alter.

@@ -109,7 +109,7 @@ package struct ComparisonScreen {
             lines += [StyledLine(), StyledLine(table[0], .strong)] + table.dropFirst().map(Self.styled)
         }
         let summary = [
-            notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content, of: notes.table),
+            notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content),
         ]
         .compactMap(\.self)
         let linesBelowTable =
@@ -139,8 +139,8 @@ package struct ComparisonScreen {
     }
 
     /// A sentence on the rows, findings and notes that were left out; nil if none were.
-    private func omission(in content: Content, of table: ComparisonTable) -> String? {
-        let omittedRegressions = content.omitted.count { table.standings(of: $0).contains(.worse) }
+    private func omission(in content: Content) -> String? {
+        let omittedRegressions = content.omitted.count(where: \.isWorse)
         var parts: [String] = []
         if !content.omitted.isEmpty {
             parts.append(

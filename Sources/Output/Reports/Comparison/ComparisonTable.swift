@@ -11,9 +11,11 @@ struct ComparisonTable {
         let first: Figure
         /// Nil for an alternative that lacks the figure.
         let figures: [Figure?]
+        /// One for each alternative.
+        let standings: [DiffResult.Cluster.Standing?]
 
         var differs: Bool { figures.contains { $0?.differs == true } }
-        var isWorse: Bool { figures.contains { $0?.verdict == .worse } }
+        var isWorse: Bool { standings.contains(.worse) }
     }
 
     /// The alternatives that can run.
@@ -24,7 +26,9 @@ struct ComparisonTable {
         let clusters = alternatives.filter { $0.alternative?.obstacle == nil }
         var rows: [Row] = []
         for figure in clusters.flatMap({ $0.figures ?? [] }) where !rows.contains(where: { $0.first.id == figure.id }) {
-            rows.append(Row(first: figure, figures: clusters.map { $0.figures?.first { $0.id == figure.id } }))
+            let figures = clusters.map { $0.figures?.first { $0.id == figure.id } }
+            let standings = zip(clusters, figures).map { cluster, figure in figure.flatMap(cluster.standing) }
+            rows.append(Row(first: figure, figures: figures, standings: standings))
         }
         self.clusters = clusters
         // The rows about load lead only if the result lists them first.
@@ -91,7 +95,7 @@ struct ComparisonTable {
             let isUnexplained = row.first.kind == .event && rows[0].first.kind == .load
             let words = row.first.words + (isUnexplained ? " (median downtime)" : "")
             if hasVerdictColumn { return [label(of: row), words] + texts }
-            for case (let index, let standing?) in standings(of: row).enumerated() where !hasNoChange {
+            for case (let index, let standing?) in row.standings.enumerated() where !hasNoChange {
                 // The first cell is today's, and an undecided one says so itself.
                 guard standing != .undecided else { continue }
                 texts[index + 1] += " (\(hasInitials ? String(standing.rawValue.prefix(1)) : standing.rawValue))"
@@ -107,13 +111,8 @@ struct ComparisonTable {
     /// Explains the initials in a table with many alternatives.
     var legend: String? { hasInitials ? "(b) is better, (W) is WORSE, (c) is a cost, and (a) is accepted." : nil }
 
-    /// One for each alternative.
-    func standings(of row: Row) -> [DiffResult.Cluster.Standing?] {
-        zip(clusters, row.figures).map { cluster, figure in figure.flatMap(cluster.standing) }
-    }
-
     private func label(of row: Row) -> String {
-        switch clusters[0].standing(of: row.first) {
+        switch row.standings[0] {
         case let standing?: return standing.rawValue
         case nil where !row.differs: return row.first.before.text == row.first.after.text ? "same" : "similar"
         case nil:

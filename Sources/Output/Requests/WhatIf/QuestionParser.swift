@@ -204,8 +204,9 @@ private struct QuestionParser {
         return scenario?.parameters.first { $0.name == name }?.name
     }
 
-    /// The parameter that a value without a name must be.
-    private func parameter(withValue value: String) -> String? {
+    /// The parameter that a value without a name must be. Of a list, the last value decides, because it has the unit.
+    private func parameter(withValue values: String) -> String? {
+        let value = String(values.split(separator: ",").last ?? "")
         let state = ClusterState(today.model)
         if state.workers.contains(value) { return "node" }
         if state.zones.contains(where: { $0.name == value }) { return "zone" }
