@@ -15,9 +15,9 @@ package enum EventLoopCosts {
     /// Parsing and dispatching one command, which `INFO commandstats` does not count.
     package static let dispatch = 0.07
     /// The fraction of the thread's CPU time that `eventloop_duration_sum` includes if each turn has one request.
-    package static let fractionInsideTurns = 0.73
+    package static let fractionInsideTurns = 0.74
     /// The coefficient of variation of a thread's speed from one `speedWindow` to the next, on a virtual machine.
-    static let speedVariation = 0.2
+    static let speedVariation = 0.26
     /// In ns.
     static let speedWindow: Int64 = 100_000_000
     /// A server reads at most this many bytes from a client in one turn (server.h, PROTO_IOBUF_LEN).
