@@ -116,7 +116,7 @@ let package = Package(
         system("COpenSSL", "openssl", from: "libssl-dev"),
         // libyaml: the events of a YAML text.
         system("CYAML", "yaml-0.1", from: "libyaml-dev"),
-        // libevent: a small HTTP server.
+        // libevent: a small HTTP server and client.
         system("CEvent", "libevent_openssl", from: "libevent-dev"),
         // The names, units and meanings of a run's results. Imports nothing.
         optimised("Quantities"),
@@ -243,8 +243,8 @@ let package = Package(
         module(
             "Dataset",
             [
-                "Capacity", "DiscreteEvent", "InputFields", "ModelFile", "RedisCluster", "RedisText", "Settings",
-                "SystemModel",
+                "Capacity", "DiscreteEvent", "InputFields", "Kubernetes", "ModelFile", "RedisCluster", "RedisText",
+                "SavedText", "Settings", "SystemModel", "Wording",
             ]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
         module(
@@ -317,10 +317,13 @@ let package = Package(
         module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
         optimised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
-        // A live cluster's numbers for sizing.
+        // A live cluster's numbers for sizing, from its servers or from Prometheus.
         module(
             "LiveCapacity",
-            ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "RedisText", "SystemModel"]),
+            [
+                "CEvent", "COpenSSL", "Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "RedisText",
+                "SystemModel",
+            ]),
         // Writes a live cluster as the files of a model.
         module(
             "LiveModel",
@@ -430,12 +433,13 @@ let package = Package(
         module(
             "Commands",
             [
-                "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
+                "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder",
                 "HelmCharts", "InputFields", "JSON", "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel",
                 "ModelFile", "ModelSources", "OperatingSystem", "PatchFolders", "Planning", "Quantities", "Recording",
                 "RedisClient", "RedisCluster", "RedisText", "Replay", "Reports", "Requests", "Results", "Runbook",
-                "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival",
-                "SystemModel", "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Settings", "Statistics", "StatusServer",
+                "Survival", "SystemModel", "Watch", "Wording",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),

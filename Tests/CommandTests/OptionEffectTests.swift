@@ -66,7 +66,10 @@ struct OptionEffectTests {
 
     @Test func everyCommandIsCovered() {
         let tried = Self.lines.map { words($0)[0] }
-        let shared = Self.neutral + DeclaredOption.all(of: ConnectionArguments.self).map(\.name)
+        let shared =
+            Self.neutral
+            + (DeclaredOption.all(of: ConnectionArguments.self) + DeclaredOption.all(of: HistoryOptions.self)).map(
+                \.name)
         for command in Rehearse.configuration.subcommands where !tried.contains(command._commandName) {
             let known = shared + words(Self.reviewed[command._commandName] ?? "").map { "--\($0)" }
             let unknown = DeclaredOption.all(of: command).map(\.name).filter { !known.contains($0) }

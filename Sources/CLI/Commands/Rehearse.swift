@@ -1,5 +1,6 @@
 import ArgumentParser
 import Assessment
+import Dataset
 import Experiments
 import FoundationEssentials
 import Glibc
@@ -153,7 +154,7 @@ package enum Program {
         case let error as LabError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
         case let error as JournalError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
         case let error as LiveClusterError: error == .stopped ? Interruption.exitStatus : RecordCommand.noAnswer
-        case is ClusterReading.Failure, is MissingProgramError: RecordCommand.noAnswer
+        case is ClusterReading.Failure, is HistoryError, is MissingProgramError: RecordCommand.noAnswer
         case is OutputError: ResultStream.writeFailure
         default: nil
         }

@@ -77,6 +77,8 @@ package final class ModelDirectory {
     package var environment: YAMLNode? { chosen.environment }
     /// The workload file, which gives the size of the dataset.
     package var demand: SourceFile? { chosen.demand }
+    /// The history of the load, as CSV.
+    package var history: SourceFile? { found.history }
     /// Sorted by name.
     package var scenarios: [ScenarioFile] { found.scenarios }
 

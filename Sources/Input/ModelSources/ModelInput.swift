@@ -12,6 +12,7 @@ package struct ModelInput: Sendable {
     package var files: InputFiles
     /// A workload file that replaces any among the paths.
     package var demand: String?
+    package var history = HistoryInput()
     /// The date to which the workload grows from its `asOf`; nil leaves it as stated.
     package var today: CivilDate?
     /// A patch under evaluation. It is applied after the patch folders among the paths.

@@ -19,6 +19,7 @@ package struct ClusterInput: Sendable {
     package var overrides: [String]
     /// The path of the workload file (`--demand`).
     package let demand: String?
+    package var history = HistoryInput()
     /// Receives warnings, and supplies the current date.
     package let host: any StudyHost
     package private(set) var files: InputFiles
@@ -60,12 +61,14 @@ package struct ClusterInput: Sendable {
     package var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
         input.demand = demand
+        input.history = history
         input.traces = traces
         input.today = host.today
         return input
     }
 
-    package var demandOption: [String] { demand.map { ["--demand", $0] } ?? [] }
+    /// The options that choose the workload.
+    package var demandOption: [String] { (demand.map { ["--demand", $0] } ?? []) + history.arguments }
 
     /// The arguments that name this cluster in another command, apart from `--set`.
     package var arguments: [String] { paths + demandOption }

@@ -2,7 +2,7 @@
 package struct MonthsArgument {
     package let months: Double
 
-    private static let daysPerMonth: Double = 30.436_875
+    package static let daysPerMonth: Double = 30.436_875
     private static let units: [(names: [String], months: Double)] = [
         (["months", "month", "mo"], 1), (["years", "year", "y"], 12), (["weeks", "week", "w"], 7 / daysPerMonth),
         (["days", "day", "d"], 1 / daysPerMonth),

@@ -180,6 +180,9 @@ struct CapacityCommand: ParsableCommand {
         if designsNewCluster, system.chartOptions.chart == nil, !system.values.isEmpty {
             throw ValidationError("--values needs --chart PATH")
         }
+        if designsNewCluster, let option = input.demand.history.arguments.first {
+            throw ValidationError("\(option) needs the cluster that it describes: add its files")
+        }
         let cluster: ClusterInput
         if designsNewCluster {
             cluster = try ClusterInput(

@@ -46,7 +46,8 @@ struct CompareModelsCommand: ParsableCommand {
         let input = try ClusterInput(
             [first, second].map(ShippedModels.path), overrides: overrides, demand: demand.file,
             host: Terminal(isQuiet: runs.progress.isQuiet))
-        let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
+        let withHistory = try demand.history.added(to: input, ofCluster: [input.paths[0]])
+        let options = StudyOptions(withHistory, seed: runs.random.seed, threads: runs.threadCount)
         let answer = try ModelComparisonRequest(options, names: (first, second), scenario: scenario).answer(
             statistics: Expressions.statistics(statistic, option: "--statistic"), plan: runs.plan())
         try output.emit(answer.result)

@@ -96,7 +96,8 @@ struct DiffCommand: ParsableCommand {
             on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
             host: Terminal(isQuiet: options.progress.isQuiet))
         let chart = system.chartOptions.source(values: system.values)
-        let values = try options.values(for: sharedInput)
+        let running = on.isEmpty ? system.words.prefix(1).map(ShippedModels.path) : nil
+        let values = try options.values(for: system.demand.history.added(to: sharedInput, ofCluster: running))
         defer { work.report(values) }
         var survey = DiffSurvey(
             values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)

@@ -1,11 +1,14 @@
 import ArgumentParser
+import FoundationEssentials
 import InputFields
 import LiveCluster
 import LiveModel
 import ModelFile
+import OperatingSystem
 import RedisClient
 import Requests
 import SavedText
+import Settings
 import SystemModel
 import Wording
 
@@ -18,6 +21,7 @@ struct ImportCommand: ParsableCommand {
             EXAMPLES
               rehearse import 10.0.0.7:6379 -o my-cluster
               rehearse import 10.0.0.7:6379 -o my-cluster --kubernetes app=redis --namespace prod
+              rehearse import 10.0.0.7:6379 -o my-cluster --history http://localhost:9090
 
             Discovers all servers from the given addresses and queries each one. Writes environment.yaml, redis.conf and
             demand.yaml (with the source of each number), nodes.txt (CLUSTER NODES) and servers.yaml (each server's
@@ -73,6 +77,8 @@ struct ImportCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
+    @OptionGroup var history: HistoryOptions
+
     func validate() throws {
         guard !nodes.isEmpty else { throw ValidationError("specify at least one server, as HOST:PORT") }
         guard !output.isEmpty else { throw ValidationError("specify a directory for the model") }
@@ -86,6 +92,9 @@ struct ImportCommand: ParsableCommand {
             throw ValidationError("--sample \(sample) is out of range: use 0 to 10000")
         }
         if namespace != nil, kubernetes == nil { throw ValidationError("--namespace needs --kubernetes") }
+        if history.historyWindow != nil, history.source == nil {
+            throw ValidationError("--history-window needs --history")
+        }
     }
 
     func run() throws {
@@ -95,6 +104,7 @@ struct ImportCommand: ParsableCommand {
             let model = try read(as: folder.name)
             try folder.write(model.files)
             for remark in model.remarks { Console.error(remark) }
+            try saveHistory()
             try printSummary(model)
         } catch let error as ModelFolder.Failure {
             Console.error(error.description)
@@ -120,6 +130,24 @@ struct ImportCommand: ParsableCommand {
         }
     }
 
+    /// Saves the daily figures of --history. This comes last, because the model names the series.
+    private func saveHistory() throws {
+        let path = "\(output)/\(HistoryFile.name)"
+        let days: LoadHistory?
+        do { days = try history.read(for: ClusterInput([output], host: Terminal())) } catch {
+            Console.error("\(output): the model is written, but not its history; to try again, add --force")
+            throw error
+        }
+        guard let days else {
+            if SourceFile.exists(path) { Console.error("note: \(path) is kept, and still used; --history replaces it") }
+            return
+        }
+        do { try HistoryFile.text(of: days).write(toFile: path, atomically: true, encoding: .utf8) } catch {
+            Console.error("\(path): can't be written: \(error.systemMessage)")
+            throw ExitCode(ResultStream.writeFailure)
+        }
+    }
+
     /// Prints the known and the estimated values, reading the model as any command would.
     private func printSummary(_ model: LiveModel) throws {
         let loaded = try ClusterInput([output]).read()
@@ -131,8 +159,8 @@ struct ImportCommand: ParsableCommand {
         }
         let cluster = loaded.understood.first { $0.subject == "cluster" }?.text ?? ""
         stream.line("\(output): \(cluster)")
-        let files = model.files.map(\.name).joined(separator: ", ")
-        paragraph("Written", [files])
+        let files = model.files.map(\.name) + (history.source == nil ? [] : [HistoryFile.name])
+        paragraph("Written", [files.joined(separator: ", ")])
         paragraph("Measured", model.measured.map { "\($0.path): \($0.value) (\($0.source))" })
         let estimatedSettings = loaded.guessed.map(\.subject).joined(separator: ", ")
         paragraph("Still estimated", ["\(estimatedSettings). Add your own values to \(output)/environment.yaml."])

@@ -105,6 +105,9 @@ struct OverviewCommand: ParsableCommand {
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
+        if options.system.demand.history.source != nil, survey.choices.count > 1 {
+            throw ValidationError("--history describes one cluster: add --set environment.redis.statefulSet=NAME")
+        }
         let screen = ScreenInParts()
         // The events are printed as soon as they are known, while the plan is still being simulated.
         var answer = try survey.answer { cluster in

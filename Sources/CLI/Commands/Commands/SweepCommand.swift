@@ -146,7 +146,8 @@ struct SweepCommand: ParsableCommand {
         }
         let statistics = try Expressions.statistics(statistic, option: "--statistic")
         return try SweepRequest(
-            StudyOptions(input, seed: runs.random.given ?? file?.seed ?? 1, threads: runs.threadCount),
+            StudyOptions(
+                demand.history.added(to: input), seed: runs.random.given ?? file?.seed ?? 1, threads: runs.threadCount),
             model: modelName ?? input.name, scenario: scenario ?? file?.scenario, factors: factors,
             statistics: statistics.isEmpty ? file?.statistics ?? [] : statistics,
             expectations: (file?.expectations ?? []) + Expressions.expectations(expect, option: "--expect"),

@@ -8,7 +8,7 @@ enum Guide: String, CaseIterable {
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
     case whatIf = "what-if"
-    case changes, cache, clients, gitops, workers, passwords, measuring
+    case changes, cache, clients, gitops, workers, passwords, measuring, history
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -21,7 +21,7 @@ enum Guide: String, CaseIterable {
         switch self {
         case .models, .results, .recordings, .settings: 5
         case .scenarios, .availability, .watch, .capacity, .apply, .clients, .whatIf: 1
-        case .cache, .gitops, .workers, .passwords, .measuring: 7
+        case .cache, .gitops, .workers, .passwords, .measuring, .history: 7
         case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
@@ -46,6 +46,7 @@ enum Guide: String, CaseIterable {
         case .capacity: "the sizes that a workload needs"
         case .load: "failures with data and load, and the breaking point"
         case .measuring: "measure a workload, or read it from saved replies"
+        case .history: "take peaks and growth from Prometheus, or from a CSV file"
         case .tutorial: "from the example cluster to an applied fix in ten minutes"
         case .install: "build from source, and make packages"
         case .helm: "check a Helm chart before deploying"

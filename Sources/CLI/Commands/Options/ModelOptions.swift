@@ -59,9 +59,10 @@ struct ModelOptions: ParsableArguments {
     func inputBesideScenario(isQuiet: Bool = false) throws -> ClusterInput {
         try parts.refuseSecondScenario()
         warnIfTerminal()
-        return try ClusterInput(
+        let input = try ClusterInput(
             files, overrides: overrides, demand: demand.file, chart: chartOptions.source(values: values),
             host: Terminal(isQuiet: isQuiet))
+        return try demand.history.added(to: input)
     }
 
     func refuseScenario() throws {

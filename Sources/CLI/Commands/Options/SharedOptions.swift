@@ -21,7 +21,7 @@ struct WorkOption: ParsableArguments {
     }
 }
 
-/// `--demand`, for every command whose answer depends on the workload.
+/// `--demand` and `--history`, for every command whose answer depends on the workload.
 struct DemandOption: ParsableArguments {
     @Option(
         name: .customLong("demand"),
@@ -30,5 +30,7 @@ struct DemandOption: ParsableArguments {
         completion: .file())
     var file: String?
 
-    var arguments: [String] { file.map { ["--demand", $0] } ?? [] }
+    @OptionGroup var history: HistoryOptions
+
+    var arguments: [String] { (file.map { ["--demand", $0] } ?? []) + history.arguments }
 }

@@ -8,8 +8,12 @@ extension CivilDate {
     /// The date of `SOURCE_DATE_EPOCH` (https://reproducible-builds.org/specs/source-date-epoch/), or else that of the
     /// clock, in UTC.
     static func current(_ environment: [String: String] = ProcessInfo.processInfo.environment) -> CivilDate {
+        CivilDate(days: Int(currentSeconds(environment) / 86_400))
+    }
+
+    /// The same time, in seconds since 1970.
+    static func currentSeconds(_ environment: [String: String] = ProcessInfo.processInfo.environment) -> Double {
         let stated = environment["SOURCE_DATE_EPOCH"].flatMap(Double.init)
-        let seconds = if let stated, validSeconds.contains(stated) { stated } else { Date().timeIntervalSince1970 }
-        return CivilDate(days: Int(seconds / 86_400))
+        return if let stated, validSeconds.contains(stated) { stated } else { Date().timeIntervalSince1970 }
     }
 }

@@ -99,7 +99,10 @@ extension TimelineCommand: OptionIgnoring {
 
 extension ScenariosCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
-        [.scenarioSettings(), IgnoredOptions(["--demand"], because: "the scenarios don't depend on the workload")]
+        [
+            .scenarioSettings(),
+            IgnoredOptions(["--demand", "--history"], because: "the scenarios don't depend on the workload"),
+        ]
     }
 }
 

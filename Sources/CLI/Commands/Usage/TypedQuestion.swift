@@ -16,9 +16,10 @@ struct TypedQuestion {
     /// Nil if the cluster is invalid, or can't be read again.
     private let loaded: LoadedModel?
 
-    private static let sharedOptions = [
-        "--set", "--demand", "--chart", "--values", "--release", "--namespace", "--runs", "--seed",
-    ]
+    private static let sharedOptions =
+        [
+            "--set", "--demand", "--chart", "--values", "--release", "--namespace", "--runs", "--seed",
+        ] + DeclaredOption.all(of: HistoryOptions.self).map(\.name)
 
     /// Nil if no cluster is named.
     init?(_ typed: TypedArguments) {

@@ -64,6 +64,7 @@ package enum ModelReader {
             loaded.workloadReplies = replies
             if !replies.supplementsFile { loaded.demand = try DemandReader.read(overrides: demandOverrides) }
         }
+        try loaded.addHistory(input.history, of: directory)
         return loaded.demand == nil ? loaded.withoutDemand : loaded
     }
 

@@ -35,6 +35,7 @@ extension FoundFiles {
         }
         for (path, kind) in zip(paths, kinds) where kind == .file { add(path, log) }
         if let path = input.demand { replaceDemand(by: path, log) }
+        chooseHistory(input.history, in: directories.first, log)
     }
 
     /// The directory to read instead of `paths`, if they are a shell's expansion of `DIRECTORY/*` that includes
@@ -96,6 +97,7 @@ extension FoundFiles {
     private mutating func add(_ path: String, _ log: DiagnosticLog) {
         guard let file = texts.source(at: path, isNamed: true, log) else { return }
         if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
+        if takeHistory(file, log) { return }
         let firstObjectLine = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
         let hasPods: Bool = firstObjectLine == nil && takePodTable(file)
         if PastedListing.isOne(file), firstObjectLine == nil || !PastedListing.isWithinText(file) {

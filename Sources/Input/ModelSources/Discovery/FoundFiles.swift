@@ -41,6 +41,8 @@ struct FoundFiles {
     var candidates = Candidates()
     /// Sorted by name.
     var scenarios: [ScenarioFile] = []
+    /// The history of the load, as CSV.
+    var history: SourceFile?
     /// Pasted output of INFO and CONFIG GET.
     var reports: [ServerReport] = []
     /// Pasted output of `kubectl get pods -o wide`.

@@ -1,0 +1,136 @@
+import SavedText
+import Settings
+package import SystemModel
+import Wording
+
+/// A cluster's history, from the metrics of redis_exporter in a server with Prometheus' HTTP API.
+package struct ScrapedHistory {
+    package private(set) var history: LoadHistory
+    /// The history's warnings, and one for its gaps.
+    package private(set) var warnings: [String] = []
+
+    /// The metrics that every exporter has, and their names there.
+    private static let usualMetrics: [(metric: LoadHistory.Metric, name: String)] = [
+        (.keys, "redis_db_keys"), (.reads, "redis_commands_total"), (.writes, "redis_commands_total"),
+        (.connections, "redis_connected_clients"), (.cpu, "redis_cpu_user_seconds_total"),
+    ]
+
+    /// - Parameters:
+    ///   - source: the server's name in output.
+    ///   - now: in Unix seconds.
+    ///   - window: the number of whole days before today.
+    package init(
+        of target: HistoryTarget, source: String, now: Int, window: Int,
+        send: @escaping (RangeQuery) throws(HistoryError) -> RangeReply
+    ) throws(HistoryError) {
+        var queries = DailyQueries(now: now, window: window, send: send)
+        let servers = try ScrapedServers(target, &queries)
+        // The other queries leave out the days before the first sample and after the last.
+        let sampled = servers.samples.flatMap { $0.points.map(\.day) }
+        let (first, last) = (sampled.min() ?? 0, sampled.max() ?? 0)
+        queries.days = (queries.days.lowerBound + first)...(queries.days.lowerBound + last)
+        let samples = servers.samples.map { series in
+            DailyQueries.Series(labels: series.labels, points: series.points.map { ($0.day - first, $0.value) })
+        }
+        let metrics = try ServerMetrics(of: servers, target, queries)
+        let names = servers.values.map {
+            PrintableText.line(of: servers.label == "instance" ? target.name(ofInstance: $0) : $0)
+        }
+        let numbers = Dictionary(grouping: names.indices) { names[$0] }
+        let grouping = ShardGrouping(
+            servers, samples: samples, metrics, dayCount: queries.days.count,
+            inputShards: target.shards.map { $0.flatMap { numbers[$0] ?? [] } })
+        let cluster = ClusterDays(Self.days(queries.days, grouping, metrics, target))
+        history = LoadHistory(source: source, total: cluster.total, shards: cluster.shards { names[$0] })
+        guard !history.total.isEmpty else { throw Self.mismatch(cluster.mismatches.last, servers) }
+        history.hours = metrics.hours
+        history.findGaps()
+        history.warnings =
+            metrics.warnings + dayWarnings(cluster, today: queries.today) + metricWarnings(cluster, metrics)
+        if grouping.usesInput {
+            history.warnings.append(
+                "The metrics don't link replicas to their masters (redis_slave_info), so the input's shards are used.")
+        }
+        let explained = Set(cluster.reshardings + cluster.mismatches.map(\.number))
+        let missing = history.gaps.flatMap { $0.lowerBound.days...$0.upperBound.days }.filter {
+            !explained.contains($0)
+        }
+        let gaps = LoadHistory.text(ofDays: missing).map {
+            "Samples are missing \($0), so a peak there would be missed."
+        }
+        warnings = history.warnings + [gaps].compactMap(\.self)
+    }
+
+    private static func days(
+        _ numbers: ClosedRange<Int>, _ grouping: ShardGrouping, _ metrics: ServerMetrics, _ target: HistoryTarget
+    ) -> [ClusterDays.Day] {
+        // A shard that was never scraped shows only in the input.
+        let lacksShards = target.isListed && grouping.shards.allSatisfy { $0.count < target.shards.count }
+        return numbers.enumerated().compactMap { day, number in
+            let shards = grouping.shards[day]
+            guard !shards.isEmpty else { return nil }
+            let coverages = shards.map { metrics.coverage(of: $0, on: day) }
+            return ClusterDays.Day(
+                number: number, shards: shards.map { .init(servers: $0, figures: metrics.figures(of: $0, on: day)) },
+                coverage: (coverages.map(\.master).min() ?? 0, coverages.map(\.any).min() ?? 0),
+                expected: grouping.expected[day] ?? (lacksShards ? target.shards.count : nil))
+        }
+    }
+
+    private static func mismatch(_ day: ClusterDays.Day?, _ servers: ScrapedServers) -> HistoryError {
+        guard let day, let expected = day.expected else {
+            return HistoryError("no day of {\(servers.selector)} has figures for all shards; lengthen --history-window")
+        }
+        let found = "the series of {\(servers.selector)} form \(Phrase.count(day.shards.count, "shard"))"
+        let advice =
+            day.shards.count < expected
+            ? "scrape every server at an address of its own, or widen --history-selector"
+            : "narrow --history-selector to one cluster, and keep the metrics redis_slave_info and redis_cluster_my_epoch"
+        return HistoryError("\(found), but the cluster has \(expected); \(advice)")
+    }
+
+    private func dayWarnings(_ cluster: ClusterDays, today: Int) -> [String] {
+        var warnings: [String] = []
+        if let days = LoadHistory.text(ofDays: cluster.mismatches.map(\.number).filter { $0 != today }) {
+            warnings.append("The scraped servers don't form the cluster's shards \(days), so that time is left out.")
+        }
+        if let days = LoadHistory.text(ofDays: cluster.reshardings) {
+            warnings.append("Slots moved \(days). That time is left out, and the totals are used for the time before.")
+        }
+        if cluster.partialDays.count == cluster.days.count {
+            warnings.append(
+                "No day has samples of every master for most of its hours, so the daily peak may be higher.")
+        }
+        if let last = cluster.days.last?.number, last < today - 1 {
+            warnings.append("The history ends on \(CivilDate(days: last)): the load since then is unknown.")
+        }
+        return warnings
+    }
+
+    private func metricWarnings(_ cluster: ClusterDays, _ metrics: ServerMetrics) -> [String] {
+        var warnings: [String] = []
+        let absent = Self.usualMetrics.filter { usual in history.total.allSatisfy { $0.figures[usual.metric] == nil } }
+        if !absent.isEmpty {
+            let names = Set(absent.map(\.name)).sorted()
+            warnings.append(
+                "The history lacks \(Phrase.list(absent.map(\.metric.rawValue))): not every master has samples of "
+                    + "\(Phrase.list(names)).")
+        }
+        let edges = [cluster.days.first?.number, cluster.days.last?.number]
+        for (metric, _) in Self.usualMetrics where !absent.contains(where: { $0.metric == metric }) {
+            let days = history.total.filter { $0.figures[metric] == nil && !edges.contains($0.date.days) }
+            guard days.count > 1, let text = LoadHistory.text(ofDays: days.map(\.date.days)) else { continue }
+            warnings.append("The history lacks \(metric.rawValue) \(text).")
+        }
+        if !metrics.commands.isEmpty, !absent.contains(where: { $0.metric == .writes }) {
+            warnings.append(
+                "Without redis_commands_total, a replica's commands count as writes, and its master's others as reads.")
+        }
+        if metrics.rateMinutes > 15 {
+            warnings.append(
+                "The scrapes are so rare that rates are means of \(metrics.rateMinutes) minutes, which miss shorter peaks."
+            )
+        }
+        return warnings
+    }
+}

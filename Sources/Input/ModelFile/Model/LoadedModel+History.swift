@@ -1,0 +1,31 @@
+import ModelSources
+import SavedText
+import Settings
+import SystemModel
+
+extension LoadedModel {
+    /// Stores the history of `--history` or of the model's files in the workload, which is created if there is none.
+    mutating func addHistory(_ input: HistoryInput, of directory: ModelDirectory) throws(ModelError) {
+        let history: LoadHistory
+        if case .read(let read) = input.source {
+            history = read
+        } else {
+            guard let file = directory.history else {
+                guard input.window != nil else { return }
+                return warnings.append(
+                    Diagnostic(
+                        at: directory.location, "--history-window has no effect", "the model has no history",
+                        instead: "add --history URL"))
+            }
+            do {
+                let parsed = try input.parse(file)
+                history = parsed.history
+                warnings += parsed.warnings
+            } catch {
+                throw ModelError([error])
+            }
+        }
+        if demand == nil { demand = try DemandReader.read(overrides: []) }
+        demand?.history = history
+    }
+}

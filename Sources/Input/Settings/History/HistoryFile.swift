@@ -1,0 +1,128 @@
+package import SavedText
+package import SystemModel
+
+/// A history as CSV: the daily figures that `import --history` saves, or samples, as Grafana exports them.
+package struct HistoryFile: Sendable {
+    /// The file that a model's folder reads.
+    package static let name: String = "history.csv"
+    /// The value of the column `shard` for the whole cluster.
+    static let total: String = "total"
+    /// Rates that are further apart than this many seconds miss short peaks.
+    private static let coarseStep: Int = 900
+
+    package private(set) var history: LoadHistory
+    package private(set) var warnings: [Diagnostic]
+
+    /// Whether a file has the headings of a history.
+    package static func isOne(_ file: SourceFile) -> Bool { HistoryTable.layout(of: file) != nil }
+
+    /// - Parameter window: the number of days to keep, up to the file's last one; nil keeps all.
+    package init(_ file: SourceFile, window: Int? = nil) throws(Diagnostic) {
+        let table = try HistoryTable(file)
+        let location = InputLocation.start(of: file.path)
+        guard let end = table.rows.filter({ !$0.values.isEmpty }).compactMap(\.time).max() else {
+            throw Diagnostic(
+                at: location, "a history without data", "no row has a time and a value",
+                instead: "check the time range and the query, and export it again")
+        }
+        let start = window.map { (end / TimeText.secondsPerDay + 1 - $0) * TimeText.secondsPerDay } ?? 0
+        let byShard = Dictionary(grouping: table.rows.filter { $0.time ?? -1 >= start }, by: \.shard)
+        let totalRows = byShard[""] ?? []
+        let shards = byShard.filter { !$0.key.isEmpty }.sorted { $0.key < $1.key }.map { name, rows in
+            let servers = name.split(separator: " ").map { PrintableText.line(of: String($0)) }
+            return LoadHistory.Shard(servers: servers, days: Self.days(of: rows))
+        }
+        history = LoadHistory(source: file.path, total: Self.days(of: totalRows), shards: shards)
+        history.isUTC = table.isUTC
+        history.hours = Self.savedHours(in: table.rows) ?? Self.hours(of: totalRows)
+        history.findGaps()
+        warnings = table.warnings
+        let rates = totalRows.filter { $0.values[.values(.reads)] ?? $0.values[.values(.writes)] != nil }
+        if shards.isEmpty, let step = Self.step(of: rates), step > Self.coarseStep, step < TimeText.secondsPerDay {
+            warnings.append(
+                Diagnostic(
+                    at: location, "rates that are \(step / 60) minutes apart", "they miss shorter peaks",
+                    instead: "export them with an interval of 5 minutes, or use --history URL"))
+        }
+        history.warnings = warnings.map { "In the history, \($0.what): \($0.why)." }
+        if let gaps = history.gapText {
+            warnings.append(
+                Diagnostic(
+                    at: location, "no complete data \(gaps)", "a peak at that time would be missed",
+                    instead: "if there was one, set demand.peak"))
+        }
+    }
+
+    /// The median of the seconds between two rows; nil for a single time.
+    private static func step(of rows: [HistoryTable.Row]) -> Int? {
+        let times = Set(rows.compactMap(\.time)).sorted()
+        let steps = zip(times.dropFirst(), times).map { $0 - $1 }.sorted()
+        return steps.isEmpty ? nil : steps[steps.count / 2]
+    }
+
+    private static func days(of rows: [HistoryTable.Row]) -> [LoadHistory.Day] {
+        var days: [Int: LoadHistory.Day] = [:]
+        var partialDays: [LoadHistory.Metric: Set<Int>] = [:]
+        for metric in LoadHistory.Metric.allCases {
+            let samples = rows.filter { $0.values[.values(metric)] != nil }
+            let step = step(of: samples) ?? TimeText.secondsPerDay
+            let isSampled = step <= TimeText.secondsPerDay / 2
+            for (day, rows) in Dictionary(grouping: samples, by: { ($0.time ?? 0) / TimeText.secondsPerDay }) {
+                let values = rows.compactMap { $0.values[.values(metric)] }
+                let mean = isSampled ? values.reduce(0, +) / Double(values.count) : nil
+                days[day, default: .init(date: CivilDate(days: day))].figures[metric] = LoadHistory.Figure(
+                    peak: values.max() ?? 0, usual: rows[0].values[.usual(metric)] ?? mean)
+                let coverage = Double(Set(rows.map(\.time)).count * step) / Double(TimeText.secondsPerDay)
+                if isSampled, coverage < LoadHistory.leastCoverage { partialDays[metric, default: []].insert(day) }
+            }
+        }
+        return days.values.sorted { $0.date < $1.date }.withoutLowFigures { partialDays[$1]?.contains($0) == true }
+    }
+
+    private static func savedHours(in rows: [HistoryTable.Row]) -> [Double]? {
+        let hours = (0..<24).compactMap { hour in
+            rows.first { $0.time == nil && $0.values[.hour] == Double(hour) }?.values[.hourlyRequests]
+        }
+        return hours.count == 24 ? hours : nil
+    }
+
+    /// The mean reads and writes in each hour of the day; empty unless every hour has samples.
+    private static func hours(of rows: [HistoryTable.Row]) -> [Double] {
+        let byHour = Dictionary(grouping: rows) { ($0.time ?? 0) / 3600 % 24 }
+        let means: [[Double]] = [LoadHistory.Metric.reads, .writes].map { metric in
+            (0..<24).compactMap { hour in
+                let values = (byHour[hour] ?? []).compactMap { $0.values[.values(metric)] }
+                return values.isEmpty ? nil : values.reduce(0, +) / Double(values.count)
+            }
+        }
+        let complete = means.filter { $0.count == 24 }
+        return complete.isEmpty ? [] : (0..<24).map { hour in complete.reduce(0) { $0 + $1[hour] } }
+    }
+
+    // MARK: Writing
+
+    /// The text of history.csv, without the columns that have no value.
+    package static func text(of history: LoadHistory) -> String {
+        func number(_ value: Double) -> String {
+            value >= 1000 || value == value.rounded() ? "\(Int(value.rounded()))" : "\((value * 1e4).rounded() / 1e4)"
+        }
+        let series = [(total, history.total)] + history.shards.map { ($0.servers.joined(separator: " "), $0.days) }
+        var rows: [[HistoryColumn: String]] = []
+        for (name, days) in series {
+            // A spreadsheet would run a cell that begins with = or @.
+            let shard = String(name.map { $0.isLetter || $0.isNumber || " .:-_[]".contains($0) ? $0 : "_" })
+            for day in days {
+                var row: [HistoryColumn: String] = [.time: day.date.description, .shard: shard]
+                for (metric, figure) in day.figures {
+                    row[.values(metric)] = number(figure.peak)
+                    row[.usual(metric)] = figure.usual.map(number)
+                }
+                rows.append(row)
+            }
+        }
+        rows += history.hours.enumerated().map { [.shard: total, .hour: "\($0)", .hourlyRequests: number($1)] }
+        let columns = HistoryColumn.saved.filter { column in rows.contains { $0[column] != nil } }
+        let lines = [columns.map(\.heading)] + rows.map { row in columns.map { row[$0] ?? "" } }
+        return lines.map { $0.joined(separator: ",") + "\n" }.joined()
+    }
+}

@@ -1,0 +1,58 @@
+package import SystemModel
+
+extension LoadHistory {
+    /// A day with samples for less than this fraction of its time is partial.
+    package static let leastCoverage: Double = 0.7
+
+    /// Sets `gaps` to the days without a figure for the cluster. Without such figures, it uses those of the shards.
+    package mutating func findGaps() {
+        let days = Set((total.isEmpty ? shards.flatMap(\.days) : total).map(\.date.days)).sorted()
+        gaps = zip(days, days.dropFirst()).filter { $1 - $0 > 1 }.map {
+            CivilDate(days: $0 + 1)...CivilDate(days: $1 - 1)
+        }
+    }
+
+    /// Such as `from 2026-03-01 to 2026-03-04`; nil without gaps.
+    package var gapText: String? {
+        Self.text(ofDays: gaps.flatMap { $0.lowerBound.days...$0.upperBound.days })
+    }
+
+    /// Names the first periods of some days since 1970, which are ascending; nil if there are none.
+    package static func text(ofDays days: [Int]) -> String? {
+        var periods: [ClosedRange<Int>] = []
+        for day in days {
+            let start = periods.last?.upperBound == day - 1 ? periods.removeLast().lowerBound : day
+            periods.append(start...day)
+        }
+        let named = periods.prefix(3).map { period in
+            let (first, last) = (CivilDate(days: period.lowerBound), CivilDate(days: period.upperBound))
+            return first == last ? "on \(first)" : "from \(first) to \(last)"
+        }
+        let others = periods.dropFirst(3).joined().count
+        let rest = others == 0 ? "" : " and on \(others) more \(others == 1 ? "day" : "days")"
+        return named.isEmpty ? nil : named.joined(separator: ", ") + rest
+    }
+}
+
+extension [LoadHistory.Day] {
+    /// A partial day may have missed its peak. So it keeps a figure only if no complete day within a week has a higher
+    /// one, and it has no usual value.
+    ///
+    /// - Parameter isPartial: takes the days since 1970.
+    package func withoutLowFigures(isPartial: (Int, LoadHistory.Metric) -> Bool) -> [LoadHistory.Day] {
+        compactMap { day in
+            var kept = day
+            for (metric, figure) in day.figures where isPartial(day.date.days, metric) {
+                let complete = filter { $0.figures[metric] != nil && !isPartial($0.date.days, metric) }
+                let distances = complete.map { abs($0.date.days - day.date.days) }
+                let reach = Swift.max(7, distances.min() ?? 0)
+                let isLow = zip(complete, distances).contains { other, distance in
+                    distance <= reach && other.figures[metric]?.peak ?? 0 > figure.peak
+                }
+                kept.figures[metric] =
+                    isLow ? nil : .init(peak: figure.peak, usual: complete.isEmpty ? figure.usual : nil)
+            }
+            return kept.figures.isEmpty ? nil : kept
+        }
+    }
+}

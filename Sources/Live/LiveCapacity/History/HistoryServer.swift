@@ -1,0 +1,97 @@
+package import Dataset
+import FoundationEssentials
+package import RedisClient
+
+/// A server with Prometheus' HTTP API, such as Prometheus, Thanos, Mimir or VictoriaMetrics.
+package struct HistoryServer: Sendable {
+    package struct Limits: Sendable {
+        package var connectSeconds: Int = 10
+        /// A little longer than the time that the server is given for a query.
+        package var replySeconds: Int = 130
+        package var replyBytes: Int = 16 << 20
+    }
+
+    package var limits = Limits()
+    /// The local end of a port-forward to the server.
+    package var forward: ServerAddress?
+    private let address: HTTPAddress
+    private let tls: TLS?
+    /// Any header may be a secret. They are sent only to the origin of `address`.
+    private var headers: [(name: String, value: Password)] = []
+
+    private static let queryPath: String = "/api/v1/query_range"
+    private static let querySeconds: Int = 120
+    private static let maxRedirects: Int = 5
+
+    /// - Parameters:
+    ///   - address: its path is the prefix of the API, and its parameters are added to every request.
+    ///   - authority: a PEM file with the certificates to trust instead of the system's.
+    package init(_ address: HTTPAddress, authority: String? = nil) throws(ConnectionOptionsError) {
+        var endpoint = address
+        // People copy the URL from a browser or from another tool's configuration.
+        for suffix in ["/", "/query_range", "/query", "/api/v1", "/graph"] where endpoint.path.hasSuffix(suffix) {
+            endpoint.path.removeLast(suffix.count)
+        }
+        endpoint.path += Self.queryPath
+        self.address = endpoint
+        tls = address.isSecure || authority != nil ? try TLS(authority: authority) : nil
+    }
+
+    /// Adds `Name: value`. Returns false if the line is no header.
+    package mutating func addHeader(_ line: String) -> Bool {
+        guard let match = line.wholeMatch(of: /([A-Za-z0-9_.-]+): *([ -~]*[!-~]) */) else { return false }
+        headers.append((String(match.1), Password(String(match.2))))
+        return true
+    }
+
+    package mutating func logIn(user: String, password: Password) {
+        let pair = Data("\(user):\(password.secret)".utf8).base64EncodedString()
+        headers.append(("Authorization", Password("Basic \(pair)")))
+    }
+
+    package func send(_ query: RangeQuery) throws(HistoryError) -> RangeReply {
+        let body =
+            "query=\(Self.encoded(query.expression))&start=\(query.start)&end=\(query.end)&step=\(query.step)"
+            + "&timeout=\(Self.querySeconds)s"
+        var request = HTTPExchange.Request(
+            address: address, headers: headers.map { ($0.name, $0.value.secret) }, body: body, limits: limits, tls: tls,
+            forward: forward)
+        for _ in 0...Self.maxRedirects {
+            let reply = try HTTPExchange.send(request)
+            guard [301, 302, 303, 307, 308].contains(reply.status) else {
+                return RangeReply(
+                    status: reply.status, body: reply.status == 200 ? reply.body : withoutSecrets(reply.body))
+            }
+            guard let next = reply.location.flatMap(request.address.following) else {
+                throw HistoryError("HTTP \(reply.status) without a valid location; pass the API's own URL")
+            }
+            guard next.origin == address.origin else {
+                throw HistoryError(
+                    "a redirect to another server, \(next.origin), which is not followed; if that is a login page, "
+                        + "pass --history-token-file, and if it is the API, pass its URL")
+            }
+            request.address = next
+        }
+        throw HistoryError("more than \(Self.maxRedirects) redirects; pass the API's own URL")
+    }
+
+    /// An error page may repeat the request's headers.
+    private func withoutSecrets(_ body: [UInt8]) -> [UInt8] {
+        let secrets = headers.compactMap { $0.value.secret.split(separator: " ").last }.filter { $0.count >= 6 }
+        return Array(secrets.reduce(String(decoding: body, as: UTF8.self)) { $0.replacing($1, with: "...") }.utf8)
+    }
+
+    /// Percent-encodes all but letters and digits.
+    private static func encoded(_ text: String) -> String {
+        var result = ""
+        for byte in text.utf8 {
+            let character = Character(Unicode.Scalar(byte))
+            if byte < 0x80, character.isLetter || character.isNumber {
+                result.append(character)
+            } else {
+                result += (byte < 0x10 ? "%0" : "%") + String(byte, radix: 16)
+            }
+        }
+        return result
+    }
+}
