@@ -22,6 +22,7 @@ struct WhatIfLoadTests {
         (zones, "network-latency=50ms", ["cost p99 latency", "is at the server's socket"]),
         (zones, "traffic=2x --set cpu=100m", ["already missed today"]),
         (cache, "traffic=2x,5x", ["it has a cost with traffic=2x or traffic=5x", "(cost)"]),
+        (cache, "peak=2x,8x,20x,40x lose-worker kill-master drain", ["lose-worker", "-o wide shows"]),
         (Tool.sixProcesses, "traffic=50k/s", ["load of the busiest thread unknown"]),
         (Tool.twoNodes, "traffic=5x for=4h kill-master", ["demand.peakFor: 4h", "kill-master stops writes"]),
         (Tool.twoNodes, "slow-command=1s,30s", ["without a failover; freeze-master for=30s", "with a failover."]),
@@ -35,6 +36,13 @@ struct WhatIfLoadTests {
         let result = try ask(words, of: model)
         #expect(result.status == 0 && result.output.count { $0 == "\n" } <= 24, "\(result)")
         for phrase in phrases { #expect(text(result).contains(phrase), "\(result)") }
+    }
+
+    @Test func onlyAStatedTargetFailsTheGate() throws {
+        let words = "cpu=250m traffic=2x kill-master --fail-on worse"
+        #expect(try text(ask(words, of: Self.zones)).contains("cost p99 latency"))
+        let stated = try ask("\(words) --set demand.expect.latency.p99=5ms", of: Self.zones)
+        #expect(stated.status == 2 && text(stated).contains("WORSE p99 latency"), "\(stated)")
     }
 
     @Test func thePeakIsNeverCalledToday() throws {

@@ -102,8 +102,7 @@ package struct InputDraft: Sendable {
     package var replacesPods: Bool {
         let editsPods = workloads.edits.contains { edit in
             switch edit {
-            case .object: false
-            case .only(_, .workload): names.contains("storage")
+            case .object, .only(_, .workload): false
             default: true
             }
         }

@@ -174,7 +174,7 @@ package struct WhatIfSurvey {
     ) {
         consequences.addFailovers(to: &cluster, events: alternative.description.events)
         // A plan states the cost of its own rollout.
-        if !makesPlan, let note = consequences.transition(replacesPods: alternative.draft.replacesPods) {
+        if !makesPlan, let note = consequences.transition(by: alternative) {
             cluster.notes?.append(note)
         }
         let namedEvents = (cluster.figures ?? []).filter { alternative.description.events.contains($0.id) }

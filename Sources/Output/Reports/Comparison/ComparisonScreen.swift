@@ -23,20 +23,39 @@ package struct ComparisonScreen {
         var omittedFindings: Int = 0
         var omittedNotes: Int = 0
 
-        /// The index of the row to omit next; nil if none can go. The order is: limits after the first two, yearly
-        /// figures after the first, resources, events that don't get worse, other events, and further rows about load
-        /// and trade-offs. The first row of each of these three kinds always stays.
-        private var leastImportantRow: Int? {
-            func indices(of kind: DiffResult.Figure.Kind) -> [Int] {
-                rows.indices.filter { rows[$0].first.kind == kind }
+        /// The user has named the events.
+        let isNarrowed: Bool
+
+        /// From the first to be omitted to the last.
+        private enum Importance: Comparable { case extra, harmlessEvent, unchanged, cost, regression, firstOfKind }
+
+        /// Nil for the first event and the first row about load, which always stay.
+        private func importance(ofRow index: Int) -> Importance? {
+            let row = rows[index]
+            let kind = row.first.kind
+            let earlierRows = rows[..<index].count { $0.first.kind == kind }
+            if earlierRows == 0, kind == .event || kind == .load { return nil }
+            if row.isWorse || (kind == .event && isNarrowed) { return .regression }
+            switch kind {
+            case .event: return .harmlessEvent
+            case .resource: return .extra
+            case .year where earlierRows > 0, .limit where earlierRows > 1: return .extra
+            case .year, .limit, .load, .tradeOff:
+                guard row.differs else { return .unchanged }
+                return kind == .tradeOff && earlierRows == 0 && !isNarrowed ? .firstOfKind : .cost
             }
-            let resources = indices(of: .resource).filter { rows[$0].first.id != DiffResult.Figure.monthlyCostID }
-            let extras: [Int] =
-                resources + indices(of: .year).dropFirst() + indices(of: .limit).dropFirst(2)
-            if let extra = extras.last { return extra }
-            let events = indices(of: .event).dropFirst()
-            let others = (indices(of: .load).dropFirst() + indices(of: .tradeOff).dropFirst()).sorted()
-            return events.last { !rows[$0].isWorse } ?? events.last ?? others.last { !rows[$0].differs } ?? others.last
+        }
+
+        /// The last of the least important rows; nil if none can go.
+        private var leastImportantRow: (index: Int, importance: Importance)? {
+            let candidates = rows.indices.reversed().compactMap { index in importance(ofRow: index).map { (index, $0) }
+            }
+            return candidates.min { $0.1 < $1.1 }
+        }
+
+        private var notesToKeep: Int {
+            guard let next = leastImportantRow else { return 0 }
+            return next.importance < .regression ? 2 : 1
         }
 
         /// Leaves out the least important part; false if nothing can go.
@@ -51,10 +70,10 @@ package struct ComparisonScreen {
             } else if findings.count > 1 {
                 findings.removeLast()
                 omittedFindings += 1
-            } else if notes.count > 2 || (notes.count > 1 && leastImportantRow == nil) {
+            } else if notes.count > notesToKeep {
                 notes.removeLast()
                 omittedNotes += 1
-            } else if let index = leastImportantRow {
+            } else if let index = leastImportantRow?.index {
                 omitted.append(rows.remove(at: index))
             } else {
                 return false
@@ -87,7 +106,8 @@ package struct ComparisonScreen {
         let isFull = isWide || !result.isWhatIf
         var content = Content(
             changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
-            findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true), notes: notes.notes)
+            findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true), notes: notes.notes,
+            isNarrowed: notes.table.isNarrowed)
         let maxLines = Self.height - closingLines(width: Self.usualWidth).count
         while !isFull, lines(of: notes, content, width: Self.usualWidth).count > maxLines {
             guard content.shorten() else { break }

@@ -50,7 +50,9 @@ extension [DiffResult.Cluster] {
         let shown = differing.count > 2 ? [differing[0], differing[differing.count - 1]] : differing
         let values = shown.map { "\(figure(lead.id, in: $0)?.after.text ?? "") with \($0.alternative?.label ?? "it")" }
         let baseline = self[0].alternative?.baseline ?? "before"
-        let subject = lead.kind == .event ? "Downtime of \(lead.words)" : lead.words.capitalizedFirst
+        var subject = lead.kind == .event ? "Downtime of \(lead.words)" : lead.words.capitalizedFirst
+        // A name such as p99 keeps its case.
+        if lead.kind != .event, lead.words.dropFirst().first?.isNumber == true { subject = "The \(lead.words)" }
         let sentence = "\(subject): \(lead.before.text) \(baseline), \(values.joined(separator: ", "))"
         let opposite = ranked.first { other in
             shown.contains { cluster in
