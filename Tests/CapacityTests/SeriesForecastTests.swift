@@ -1,7 +1,8 @@
-import Capacity
 import Randomness
 import SystemModel
 import Testing
+
+@testable import Capacity
 
 @Suite("The forecast of a series")
 struct SeriesForecastTests {

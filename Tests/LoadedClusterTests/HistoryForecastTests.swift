@@ -22,7 +22,8 @@ struct HistoryForecastTests {
     private static func figures(_ memory: Double, requests: Double = 2000) -> Figures {
         [
             .memory: .init(peak: memory * mebibyte), .keys: .init(peak: memory * 2000),
-            .reads: .init(peak: requests, usual: requests / 2), .writes: .init(peak: requests / 10, usual: requests / 20),
+            .reads: .init(peak: requests, usual: requests / 2),
+            .writes: .init(peak: requests / 10, usual: requests / 20),
         ]
     }
 
