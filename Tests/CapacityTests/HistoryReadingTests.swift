@@ -1,0 +1,136 @@
+import SavedText
+import Settings
+import SystemModel
+import Testing
+
+@testable import Dataset
+
+@Suite("History files")
+struct HistoryFileTests {
+    private func read(_ lines: String..., window: Int? = nil) throws(Diagnostic) -> HistoryFile {
+        try HistoryFile(SourceFile(path: "h.csv", text: lines.joined(separator: "\n")), window: window)
+    }
+
+    private func peaks(_ file: HistoryFile, _ metric: LoadHistory.Metric) -> [String] {
+        file.history.total.compactMap { day in day.figures[metric].map { "\(day.date) \(Int($0.peak))" } }
+    }
+
+    @Test func aSavedHistoryReadsBack() throws {
+        let days = [20_500, 20_501, 20_505].map { number in
+            LoadHistory.Day(
+                date: CivilDate(days: number),
+                figures: [.memory: .init(peak: Double(number) * 1e5, usual: 2e9), .cpu: .init(peak: 0.125)])
+        }
+        var history = LoadHistory(source: "h.csv", total: days, shards: [.init(servers: ["a-0", "a-1"], days: days)])
+        history.hours = (0..<24).map { Double($0) * 1.5 }
+        history.findGaps()
+        let file = try read(HistoryFile.text(of: history))
+        #expect(file.history == history)
+        #expect(file.warnings.map(\.what) == ["no complete data from 2026-02-18 to 2026-02-20"])
+        #expect(try read(HistoryFile.text(of: history), window: 5).history.total == Array(days[1...]))
+    }
+
+    @Test(arguments: [
+        "\u{FEFF}\"Time\",\"Used memory\",\"writes\"\n1773446400000,1610612736,4100",
+        "sep=,\nTime,redis_memory_used_bytes,SETs\n2026-03-14 00:00:00,1.50 GiB,4.1K ops/s",
+        "Report\n\nDate;Memory (MiB);Writes per minute\n14.03.2026;1.536,0;246.000",
+        "Time\tmemory\twrites\n3/14/26 12:00 AM\t\"1,610,612,736\"\t4,100",
+        "time,memory,writes\n2026-03-13T19:00:00-05:00,1610612736,4.1e3\nTotal,1,1",
+        "Time,memory,writes\n\"Mar 14, 2026\",1536 MiB,4100",
+    ])
+    func formsOfOneExport(text: String) throws {
+        let file = try read(text)
+        #expect(peaks(file, .memory) == ["2026-03-14 1610612736"] && peaks(file, .writes) == ["2026-03-14 4100"])
+    }
+
+    @Test(arguments: [
+        ("Time,keys\n01/02/2026,5\n02/02/2026,6", "h.csv:2:1", "whether the day or the month comes first"),
+        ("Time,keys\n13/02/2026,5\n02/14/2026,6", "h.csv:3:1", "in the other order"),
+        ("Time,keys\n1.77345E+12,5", "h.csv:2:1", "expected a date"),
+        ("Time,keys\n2026-03-14,\"1,234\"", "h.csv:2:12", "thousands or a decimal"),
+        ("Time,keys\n2026-03-14,1,234", "h.csv:2:14", "more cells than headings"),
+        ("Time,keys\n2026-03-14,-4", "h.csv:2:12", "at least 0"),
+        ("Time,keys a,keys b\n2026-03-14,1,2", "h.csv:1:13", "the second one for keys"),
+        ("Time,\"redis_db_keys{pod=\"\"a-0\"\"}\"\n2026-03-14,1", "h.csv:1:6", "one server"),
+        ("Time,memory\n2026-03-14,1536", "h.csv:1:6", "too small to be bytes"),
+        ("Time,keys\n2026-03-14,", "h.csv:1:1", "without data"),
+        ("Time,cache-0\n2026-03-14,1", "h.csv:1:1", "not a history"),
+    ])
+    func refusals(text: String, location: String, cause: String) {
+        let message = #expect(throws: Diagnostic.self) { try read(text) }?.description ?? ""
+        #expect(message.hasPrefix(location) && message.contains(cause), "\(message)")
+    }
+
+    @Test("A partial day counts only if its peak is the highest")
+    func partialDays() throws {
+        // The rate is 100 times the hour. The first day has only its evening, and the last only its morning.
+        let rows = (20..<78).map { "\(1_773_446_400 + $0 * 3600),\($0 == 21 ? 9000 : $0 % 24 * 100)" }
+        let file = try read("Time,reads", rows.joined(separator: "\n"))
+        #expect(peaks(file, .reads) == ["2026-03-14 9000", "2026-03-15 2300", "2026-03-16 2300"])
+        #expect(file.history.total.map { $0.figures[.reads]?.usual } == [nil, 1150, 1150])
+        #expect(file.history.hours[7] == 700 && file.warnings.map(\.why) == ["they miss shorter peaks"])
+    }
+}
+
+@Suite("Replies of Prometheus' API")
+struct RangeReplyTests {
+    private static let now = 1_773_446_400 + 60
+    private static let empty = #""data":{"resultType":"matrix","result":[]}"#
+
+    @Test(arguments: [
+        (200, #"{"status":"success",\#(empty)}"#, "no series matches"),
+        (200, #"{"status":"success","warnings":["PromQL info: no counter"],\#(empty)}"#, "no series matches"),
+        (200, #"{"status":"success","warnings":["store a is down"],\#(empty)}"#, "a partial reply (store a is down)"),
+        (200, #"{"status":"success","isPartial":true,\#(empty)}"#, "a partial reply"),
+        (200, #"{"status":"success","data":{"result":[{"#, "cut off"), (200, "<html>Sign in</html>", "login page"),
+        (401, "no org id\u{1B}", "HTTP 401 (no org id\u{FFFD}); the credentials"),
+        (422, #"{"status":"error","error":"found duplicate series"}"#, "HTTP 422 (found duplicate series)"),
+        (422, #"{"status":"error","error":"would load too many samples"}"#, "exceeds a limit of the server"),
+    ])
+    func causes(status: Int, body: String, cause: String) {
+        let error = #expect(throws: HistoryError.self) {
+            try ScrapedHistory(of: HistoryTarget(selector: "a=\"b\""), source: "", now: Self.now, window: 90) { _ in
+                RangeReply(status: status, body: Array(body.utf8))
+            }
+        }
+        #expect(error?.description.contains(cause) == true, "\(error?.description ?? "")")
+    }
+
+    /// Reads ten days of masters whose every metric is 100, from a server that allows so many days in a query.
+    private func read(pods: Int, daysAllowed: Int = 90) throws -> (history: LoadHistory, queries: Int) {
+        var count = 0
+        let target = HistoryTarget(selector: "a=\"b\"")
+        let scraped = try ScrapedHistory(of: target, source: "", now: Self.now, window: 10) { query in
+            count += 1
+            guard query.end - query.start < daysAllowed * 86_400 || query.step == 3600 else {
+                return RangeReply(status: 422, body: Array("too many samples".utf8))
+            }
+            let isEmpty = query.expression.contains("cluster_") || query.expression.contains("master_host")
+            let values = stride(from: query.start, through: query.end, by: query.step).map { "[\($0),\"100\"]" }
+            let series = (0..<(isEmpty ? 0 : pods)).map {
+                #"{"metric":{"pod":"a-\#($0)"},"values":[\#(values.joined(separator: ","))]}"#
+            }
+            let body = #"{"status":"success","data":{"result":[\#(series.joined(separator: ","))]}}"#
+            return RangeReply(status: 200, body: Array(body.utf8))
+        }
+        return (scraped.history, count)
+    }
+
+    @Test func theNumberOfQueriesDoesNotDependOnThePods() throws {
+        let (few, many) = (try read(pods: 2), try read(pods: 20))
+        #expect(few.queries == many.queries)
+        #expect(many.history.total.map { $0.figures[.keys]?.peak } == Array(repeating: 2000, count: 10))
+    }
+
+    @Test func aQueryThatIsTooLargeIsSplit() throws {
+        #expect(try read(pods: 2, daysAllowed: 2).history == read(pods: 2).history)
+    }
+
+    @Test(
+        arguments: [
+            ("{job=\"a,b\", pod=~'c-.*'}", "job=\"a,b\",pod=~'c-.*'"), ("job=redis", "job=\"redis\""), ("redis", nil),
+            ("{}", nil),
+            ("job=\"a\"} or up{a=\"b\"", nil),
+        ] as [(String, String?)])
+    func selectors(text: String, expected: String?) { #expect(HistoryTarget.selector(from: text) == expected) }
+}
