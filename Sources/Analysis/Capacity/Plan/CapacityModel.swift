@@ -34,9 +34,12 @@ package struct CapacityModel: Sendable {
     package let snapshotPerKey: Double
     package let bus: ClusterBus
 
-    /// - Parameter placesPods: false leaves out the workers, which saves the time to schedule the pods.
+    /// - Parameters:
+    ///   - placesPods: false leaves out the workers, which saves the time to schedule the pods.
+    ///   - isSketch: the traffic of the cluster bus is only estimated.
     package init(
-        _ model: SystemModel, directives: SizingDirectives, volumeBytes: Int?, demand: Demand, placesPods: Bool = true
+        _ model: SystemModel, directives: SizingDirectives, volumeBytes: Int?, demand: Demand, placesPods: Bool = true,
+        isSketch: Bool = false
     ) {
         self.model = model
         self.directives = directives
@@ -58,7 +61,7 @@ package struct CapacityModel: Sendable {
         bus = ClusterBus(
             nodes: model.shape.nodes, nodeTimeout: Double(model.conf.nodeTimeout) / 1000,
             pingInterval: Double(model.conf.pingInterval) / 1000, gossipPercentage: model.conf.gossipPercentage,
-            extensionBytes: model.engine.rules.pingExtensionBytes)
+            extensionBytes: model.engine.rules.pingExtensionBytes, isRough: isSketch)
         updateKeysOfFullCache()
     }
 

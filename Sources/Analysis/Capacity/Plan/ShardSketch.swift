@@ -51,7 +51,8 @@ extension CapacityModel {
             directives.replicaBufferSoft = buffer
         }
         self.init(
-            model, directives: directives, volumeBytes: sizes[.volume].map { Int(min($0, 0x1p60)) }, demand: demand)
+            model, directives: directives, volumeBytes: sizes[.volume].map { Int(min($0, 0x1p60)) }, demand: demand,
+            isSketch: true)
     }
 }
 
