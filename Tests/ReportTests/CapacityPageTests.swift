@@ -66,9 +66,9 @@ struct CapacityPageTests {
         let banner = HTMLArticle.top(of: top)
         #expect(top.verdict == "The cluster runs out of capacity in July 2031")
         #expect(banner.contains("By June, go to 4 shards.") && !banner.contains("restart-all"))
-        #expect(top.tiles.prefix(3).map(\.value) == ["Jun 2031", "Sep 2032", "+250 EUR"])
+        #expect(top.tiles.prefix(3).map(\.value) == ["Jun 2031", "Sep 2032", "+250\u{A0}EUR"])
         let options = try card("The order", of: result)
-        #expect(options.contains("4 shards &lt;b&gt;") && options.contains("900 EUR a month, 250 EUR more than today"))
+        #expect(options.contains("4 shards &lt;b&gt;") && options.contains("a month, 250\u{A0}EUR more than today"))
     }
 
     @Test("Growth has calendar dates, or months if the result has no first day")
@@ -80,6 +80,13 @@ struct CapacityPageTests {
         }
         result.summary?.start = nil
         #expect(try card("Growth against the limits", of: result).contains("first limit: 6 months"))
+    }
+
+    @Test("Whole months from the end of a month don't spill into the next one")
+    func endOfMonth() throws {
+        var result = try sizing()
+        result.summary?.start = "2030-12-31"
+        #expect(PlanCalendar(result).date(11) == "November 2031")
     }
 
     @Test("Latency has marks for the normal load, the peak and the goal")
@@ -94,7 +101,7 @@ struct CapacityPageTests {
         result.limits[0].factor = 2
         result.summary?.latency = [100, 60_000].map { .init(requestsPerSecond: $0, seconds: $0 / 3e6) }
         let chart = try card("Latency against traffic", of: result)
-        for part in ["normal: 10k", "peak: 30k", "goal: 20", "up to about 60k requests"] {
+        for part in ["normal: 10k", "peak: 30k", "goal 20", "up to about 60k requests"] {
             #expect(chart.contains(part), "\(part)")
         }
     }

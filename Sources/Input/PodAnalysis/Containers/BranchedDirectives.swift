@@ -150,8 +150,8 @@ extension PodConfigurationReader {
         }
         notes.doubt(
             "announce",
-            "the start script chooses \(addresses.joined(separator: " and ")) in branches, so it is unknown whether "
-                + "the servers reach each other",
+            "the servers may or may not reach each other, because the start script chooses "
+                + "\(addresses.joined(separator: " and ")) in branches",
             of: set.reference, at: commandLocation, settledBy: .replicasInSync)
     }
 

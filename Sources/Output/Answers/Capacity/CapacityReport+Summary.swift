@@ -40,8 +40,8 @@ extension CapacityReport {
         }
         if let failingEvents {
             sentences.append(
-                "Regardless of its size, the cluster does not recover intact if \(clause(failingEvents)). "
-                    + "That needs a fix, and not more hardware.")
+                "Apart from its capacity, today's cluster does not recover intact if \(clause(failingEvents)). "
+                    + "The report of rehearse overview has the fixes.")
         }
         return sentences
     }

@@ -52,8 +52,9 @@ struct GrowthChart {
         let top: Double = 1.4 * curves.map { $0.line(\.use)[0].y }.reduce(1, max)
         var chart = LineChart(title: "Use over time", end: Chart.Point(span, top))
         chart.lines = shown.map { curve, ink in (ink, curve.line(\.use)) }
+        chart.hasLabelsOutside = true
         chart.band = first.line(\.low) + first.line(\.high).reversed()
-        chart.horizontalRules = [LineChart.Mark(at: 1, text: "limit, 100 %", tone: .down)]
+        chart.horizontalRules = [LineChart.Mark(at: 1, text: "limit 100\u{A0}%", tone: .down)]
         // On a taller scale, the line at 50 % would be too close to the limit's.
         if top < 4 { chart.horizontalRules.append(LineChart.Mark(at: 0.5, text: "50 %")) }
         if let months = limit?.months, months > 0 {

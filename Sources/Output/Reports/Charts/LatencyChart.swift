@@ -5,7 +5,7 @@ import Wording
 struct LatencyChart {
     let result: CapacityResult
 
-    private static let limitName: String = "expectation.latency"
+    static let limitName: String = "expectation.latency"
 
     /// Requests per second, as are the next two.
     private var normalLoad: Double { result.demand.readsPerSecond + result.demand.writesPerSecond }
@@ -29,9 +29,10 @@ struct LatencyChart {
         let end: Double = 1.15 * max(peakLoad, laterLoad ?? 0, highestLoad ?? 0)
         var chart = LineChart(title: "Latency against traffic", end: Chart.Point(end, 1.6 * goal))
         chart.lines = [(.first, points.map { Chart.Point($0.requestsPerSecond, $0.seconds) })]
+        chart.hasLabelsOutside = true
         chart.exceededFrom = highestLoad
         chart.horizontalRules = [
-            LineChart.Mark(at: goal, text: "goal: \(Phrase.duration(goal * 1e9))", tone: .down),
+            LineChart.Mark(at: goal, text: "goal \(Phrase.duration(goal * 1e9).replacing(" ", with: "\u{A0}"))", tone: .down),
             LineChart.Mark(at: goal / 2, text: Phrase.duration(goal / 2 * 1e9)),
         ]
         chart.verticalRules = loadMarks

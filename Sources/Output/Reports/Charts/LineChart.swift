@@ -19,6 +19,8 @@ struct LineChart {
     /// The position from which the plot is shaded as beyond a limit.
     var exceededFrom: Double?
     var horizontalRules: [Mark] = []
+    /// The labels of the horizontal rules are short, and go to the left of the plot, where no line crosses them.
+    var hasLabelsOutside: Bool = false
     /// Each has a row of its own above the plot, so that their labels never overlap.
     var verticalRules: [Mark] = []
     var ticks: [Chart.Tick] = []
@@ -35,8 +37,9 @@ struct LineChart {
             "<span style=\"left:\(Markup.percent(tick.at / end.x))\">\(Markup.escaped(tick.text))</span>"
         }
         let parts = [drawing] + horizontalRules.map(horizontal) + vertical(rules)
-        return "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
-            + Markup.element("div", class: "axis", labels)
+        let plot = "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
+        return Markup.element(
+            "div", class: hasLabelsOutside ? "lines inset" : "lines", [plot, Markup.element("div", class: "axis", labels)])
     }
 
     private var drawing: String {

@@ -21,7 +21,10 @@ struct PlanCalendar {
     /// `June 2027`, or `14 January 2027` within two months; nil without a first day.
     func date(_ months: Double, isShort: Bool = false) -> String? {
         guard let start, (0...Self.maxMonths).contains(months) else { return nil }
-        return Self.text(start.adding(months: months), withDay: months < 2, isShort: isShort)
+        // Whole months count by the calendar, even from a day that some months don't have.
+        let isWhole: Bool = months >= 2 && months == months.rounded()
+        let from: CivilDate = isWhole ? Self.firstOfMonth(start) : start
+        return Self.text(from.adding(months: months), withDay: months < 2, isShort: isShort)
     }
 
     /// `now`, `in June 2027`, `on 14 January 2027` or `in 5.5 months`.
@@ -41,19 +44,21 @@ struct PlanCalendar {
     /// At most five ticks of a time axis, each on the first day of a month.
     func ticks(upTo span: Double) -> [Chart.Tick] {
         let step: Int = [1, 2, 3, 6, 12, 24, 60, 120].first { span / Double($0) <= 4.7 } ?? 240
-        guard let start, let first = CivilDate("\(start.description.dropLast(2))01") else {
+        guard let start else {
             return stride(from: 0, to: min(span, Self.maxMonths), by: Double(step)).map {
                 Chart.Tick($0, $0 == 0 ? "today" : Phrase.months($0))
             }
         }
         return (0...Int(min(span, Self.maxMonths)) + 1).compactMap { offset in
-            let date: CivilDate = first.adding(months: Double(offset))
+            let date: CivilDate = Self.firstOfMonth(start).adding(months: Double(offset))
             let (year, month, _) = Self.parts(of: date)
             guard date >= start, (12 * year + month - 1) % step == 0 else { return nil }
             let months = Double(date.days - start.days) / Self.daysPerMonth
             return Chart.Tick(months, Self.text(date, withDay: false, isShort: true))
         }
     }
+
+    private static func firstOfMonth(_ date: CivilDate) -> CivilDate { CivilDate(days: date.days - parts(of: date).day + 1) }
 
     private static func parts(of date: CivilDate) -> (year: Int, month: Int, day: Int) {
         let numbers: [Int] = date.description.split(separator: "-").map { Int($0) ?? 1 }

@@ -24,19 +24,24 @@ struct CapacityCards {
         if let smaller = order.smaller { named.append(("Would be enough", smaller)) }
         guard !named.isEmpty else { return Card("The basis of this answer", order.details.map(Markup.note)) }
         let items = named.map { label, option in
+            // The order's details say whether the first option holds with a zone lost, and on which condition.
+            var option: CapacityCure = option
+            if option.order == named[0].option.order { option.holdsWithoutZone = nil }
             let facts = OptionText(option: option, result: result).facts.map { name, value in
                 Markup.element("div", [Markup.text("dt", name), Markup.text("dd", value)])
             }
             let title = [Markup.text("small", label), Markup.text("b", option.order.capitalizedFirst)]
             return Markup.element("li", title + [Markup.element("dl", facts)])
         }
+        let title: String = order.outcome == .needed ? "The order" : "Options for later"
         return Card(
-            order.smaller == nil ? "The order" : "A smaller cluster",
+            order.smaller == nil ? title : "A smaller cluster",
             [Markup.element("ul", class: "options", items), Markup.note(order.details.joined(separator: " "))])
     }
 
-    /// The sizes that are too small.
+    /// The sizes that are too small, for a result without an order.
     var sizes: Card {
+        guard result.order == nil else { return Card("", []) }
         let rows = SizeSections(result: result).sizes.filter(\.isShort).map { size in
             [size.name, Self.text(size.today ?? 0, size.unit), Self.text(size.needed, size.unit), size.reason]
         }

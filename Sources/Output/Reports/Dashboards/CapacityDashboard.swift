@@ -48,9 +48,8 @@ struct CapacityDashboard {
             return "\(subject) runs out of capacity \(calendar.when(monthsLeft))"
         case .atRisk: return "\(subject) is at risk\(monthsLeft.isFinite ? " \(calendar.when(monthsLeft))" : "")"
         case .fits:
-            if result.order?.smaller != nil { return "\(subject) is larger than it needs to be" }
-            guard plannedMonths > 0 else { return "\(subject) is large enough for \(load)" }
-            return "\(subject) is large enough \(calendar.until(plannedMonths))"
+            let period: String = plannedMonths > 0 ? "the next \(Phrase.months(plannedMonths))" : load
+            return "\(subject) is large enough for \(period)"
         }
     }
 
@@ -59,9 +58,12 @@ struct CapacityDashboard {
         guard result.summary != nil, result.outcome != .unknown else { return [result.verdict] }
         guard let limit = firstLimit else { return ["No limit is in sight."] }
         if limit.exceeded {
-            let load: String =
-                result.demand.peak.map { "At the peak of \(Phrase.factor($0)) times the normal load, the" } ?? "The"
-            return ["\(load) \(limit.subject) is exceeded: \(limit.consequence)."]
+            let cause: String =
+                limit.name == LatencyChart.limitName
+                ? "replies take longer than the goal of \(CapacityPage.amount(limit.capacity?.value, limit.unit))"
+                : "the \(limit.subject) is exceeded: \(limit.consequence)"
+            guard let peak = result.demand.peak else { return ["\(cause.capitalizedFirst)."] }
+            return ["At the peak of \(Phrase.factor(peak)) times the normal load, \(cause)."]
         }
         let when: String =
             limit.months.map(calendar.when) ?? "at \(Phrase.factor(limit.factor ?? .infinity)) times this workload"
@@ -73,13 +75,13 @@ struct CapacityDashboard {
         var tiles: [Tile] = []
         let option: CapacityCure? = result.order == nil ? nil : result.cures?.first
         if let months = result.order?.months, option != nil {
-            let meaning: String = months > 0 ? "is the latest date to order" : "is the time to order"
+            let meaning: String = months > 0 ? "is the latest date to act" : "is the time to act"
             tiles.append(Tile(calendar.label(months), meaning, Tone(result.outcome)))
         } else if let limit = firstLimit, let factor = limit.factor, !limit.exceeded {
             let meaning: String = "today's workload reaches the first known limit"
             tiles.append(Tile("\(Phrase.factor(factor))x", meaning, Tone(result.outcome)))
         }
-        if let months = option?.months { tiles.append(Tile(calendar.label(months), "is how long the order lasts")) }
+        if let months = option?.months { tiles.append(Tile(calendar.label(months), "is when the changed cluster is full")) }
         let demand = result.demand
         let requests: Double = (demand.readsPerSecond + demand.writesPerSecond) * (demand.peak ?? 1)
         let meaning: String = "requests a second \(demand.peak == nil ? "today" : "at today's peak")"
@@ -91,7 +93,7 @@ struct CapacityDashboard {
     /// Nil without prices.
     private func costTile(of option: CapacityCure?) -> Tile? {
         guard let today = result.order?.monthlyCostToday.map({ OptionText.money($0, of: result) }) else { return nil }
-        guard let added = option?.addedMonthlyCost else { return Tile(today, "a month is today's cost") }
+        guard let added = option?.addedMonthlyCost, added != 0 else { return Tile(today, "a month is today's cost") }
         let amount: String = OptionText.money(added.magnitude, of: result)
         return added < 0
             ? Tile(amount, "a month can be saved, of today's \(today)")

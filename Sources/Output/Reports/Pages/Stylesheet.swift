@@ -166,6 +166,9 @@ enum Stylesheet {
         .bars b{text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums}
         @container (max-width:36rem){.bars.long{grid-template-columns:1fr}.long .axis{grid-column:1/3}\
         .bars.long li{grid-template-columns:1fr auto;column-gap:.8rem}.bars.long .track{grid-area:2/1/3/3}}
+        .lines{padding-top:.4rem}.inset{padding-left:3.4rem}
+        .inset .plot i{position:absolute;right:100%;width:3.4rem;transform:translateY(-50%);text-align:right;\
+        line-height:1.15;background:none}
         .plot{position:relative;height:13rem;font-size:.8rem}
         .plot>*{position:absolute}.plot svg{width:100%;height:100%}
         .plot b{bottom:0;padding:0 .4rem;color:var(--tone);font-weight:600;white-space:nowrap}

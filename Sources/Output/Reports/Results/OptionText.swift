@@ -9,7 +9,7 @@ struct OptionText {
     /// An amount of money, with the currency if the prices name one.
     static func money(_ amount: Double, of result: CapacityResult) -> String {
         let digits: String = amount.magnitude >= 100 ? Phrase.amount(amount) : Digits.fixed(amount, 2)
-        return digits + (result.order?.currency.map { " \($0)" } ?? "")
+        return digits + (result.order?.currency.map { "\u{A0}\($0)" } ?? "")
     }
 
     /// Nil without prices.
