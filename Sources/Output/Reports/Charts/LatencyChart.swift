@@ -32,7 +32,8 @@ struct LatencyChart {
         chart.hasLabelsOutside = true
         chart.exceededFrom = highestLoad
         chart.horizontalRules = [
-            LineChart.Mark(at: goal, text: "goal \(Phrase.duration(goal * 1e9).replacing(" ", with: "\u{A0}"))", tone: .down),
+            LineChart.Mark(
+                at: goal, text: "goal \(Phrase.duration(goal * 1e9).replacing(" ", with: "\u{A0}"))", tone: .down),
             LineChart.Mark(at: goal / 2, text: Phrase.duration(goal / 2 * 1e9)),
         ]
         chart.verticalRules = loadMarks

@@ -37,9 +37,11 @@ struct LineChart {
             "<span style=\"left:\(Markup.percent(tick.at / end.x))\">\(Markup.escaped(tick.text))</span>"
         }
         let parts = [drawing] + horizontalRules.map(horizontal) + vertical(rules)
-        let plot = "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
+        let plot =
+            "<div class=\"plot\" style=\"margin-top:\(Self.height(ofRows: rules.count))\">\(parts.joined())</div>"
         return Markup.element(
-            "div", class: hasLabelsOutside ? "lines inset" : "lines", [plot, Markup.element("div", class: "axis", labels)])
+            "div", class: hasLabelsOutside ? "lines inset" : "lines",
+            [plot, Markup.element("div", class: "axis", labels)])
     }
 
     private var drawing: String {

@@ -58,7 +58,9 @@ struct PlanCalendar {
         }
     }
 
-    private static func firstOfMonth(_ date: CivilDate) -> CivilDate { CivilDate(days: date.days - parts(of: date).day + 1) }
+    private static func firstOfMonth(_ date: CivilDate) -> CivilDate {
+        CivilDate(days: date.days - parts(of: date).day + 1)
+    }
 
     private static func parts(of date: CivilDate) -> (year: Int, month: Int, day: Int) {
         let numbers: [Int] = date.description.split(separator: "-").map { Int($0) ?? 1 }

@@ -81,7 +81,9 @@ struct CapacityDashboard {
             let meaning: String = "today's workload reaches the first known limit"
             tiles.append(Tile("\(Phrase.factor(factor))x", meaning, Tone(result.outcome)))
         }
-        if let months = option?.months { tiles.append(Tile(calendar.label(months), "is when the changed cluster is full")) }
+        if let months = option?.months {
+            tiles.append(Tile(calendar.label(months), "is when the changed cluster is full"))
+        }
         let demand = result.demand
         let requests: Double = (demand.readsPerSecond + demand.writesPerSecond) * (demand.peak ?? 1)
         let meaning: String = "requests a second \(demand.peak == nil ? "today" : "at today's peak")"
