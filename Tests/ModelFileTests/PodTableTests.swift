@@ -75,6 +75,19 @@ struct PodTableTests {
         #expect(loaded.warnings.contains { $0.why.contains("the worker of 10.42.4.9:6379") })
     }
 
+    @Test func placesThePodsOfAStatefulSet() throws {
+        let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]", nodes: [])
+        let table = Self.rows().replacing("kv-", with: "redis-")
+        try model.write(table, to: "pods.txt")
+        try model.write(Self.nodes(), to: "nodes.txt")
+        let loaded = try model.read()
+        #expect(loaded.model.kubernetes?.placement == Self.workers.map(Optional.some))
+        #expect(!loaded.warnings.contains { $0.what.contains("CLUSTER NODES") })
+        try model.write(table.split(separator: "\n").dropLast().joined(separator: "\n"), to: "pods.txt")
+        #expect(try model.read().model.kubernetes?.placement == nil)
+        #expect(try model.read().warnings.contains { $0.what == "the table of pods is not used" })
+    }
+
     @Test func needsClusterNodes() throws {
         let error = #expect(throws: ModelError.self) { try read(Self.header + Self.rows()) }
         #expect(error?.diagnostics.first?.what == "a table of pods without CLUSTER NODES")

@@ -40,6 +40,7 @@ struct ChosenFiles {
         resolveListing(log)
         found.usePodTable(for: &listing, &notes, log)
         manifests = found.manifests.inKustomizedNamespaces(log)
+        manifests += found.podsOfTable(among: manifests, &notes)
     }
 
     /// Uses the services of a compose file if nothing else describes the servers.

@@ -10,13 +10,13 @@ package struct PodTable {
     package struct Row: Equatable {
         package let name: String
         /// In canonical form; nil if the pod has none.
-        let address: String?
-        let worker: String?
+        package let address: String?
+        package let worker: String?
         /// For example `CrashLoopBackOff`; nil if the pod is running and ready.
         package let trouble: String?
 
         /// The name without its last part, which the pods of one StatefulSet or Deployment share.
-        var owner: Substring { name[..<(name.lastIndex(of: "-") ?? name.endIndex)] }
+        package var owner: Substring { name[..<(name.lastIndex(of: "-") ?? name.endIndex)] }
         /// A pod that has ended keeps its address in the table, although another pod may have it by now.
         var hasEnded: Bool { ["Completed", "Succeeded", "Failed", "Evicted"].contains(trouble) }
     }

@@ -134,7 +134,7 @@ struct CapacityCards {
         guard let cache = result.cache else { return Card("", []) }
         let rows = (cache.hitRate?.sizes ?? []).map { size in
             let name: String =
-                [0.5: "Half the memory", 1: "Today", 2: "Twice the memory"][size.factor]
+                [0.5: "With half the memory", 1: "Today", 2: "With twice the memory"][size.factor]
                 ?? "\(Phrase.factor(size.factor))x"
             let misses: String = size.missesPerSecond.map { ", \(Phrase.amount($0.rounded())) misses a second" } ?? ""
             let bounds: String = "\(Digits.fixed(size.low * 100, 0)) to \(Phrase.use(size.high))"

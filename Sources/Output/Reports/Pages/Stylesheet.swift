@@ -64,7 +64,7 @@ enum Stylesheet {
         @media (max-width:40rem){.masthead b+span{order:1;width:100%}}
         .verdict{background:var(--tone);color:var(--background);border-radius:14px;padding:1.1rem 1.4rem}
         .verdict h1{margin:.2rem 0 .4rem;font-size:clamp(1.3rem,1rem + 1.2vw,1.8rem)}
-        .verdict p.lead{font-size:clamp(1.05rem,.9rem + .6vw,1.3rem);font-weight:600;line-height:1.35}
+        .verdict p.lead{font-size:clamp(1.05rem,.9rem + .6vw,1.3rem);line-height:1.35}
         .options{list-style:none;margin:0 0 .6rem;padding:0;display:grid;gap:.75rem;\
         grid-template-columns:repeat(auto-fit,minmax(min(100%,17rem),1fr))}
         .options li{background:var(--background);border:1px solid var(--grid);border-radius:10px;padding:.6rem .9rem}
