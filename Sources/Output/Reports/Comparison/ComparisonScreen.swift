@@ -38,7 +38,7 @@ package struct ComparisonScreen {
             if row.isWorse || (kind == .event && isNarrowed) { return .regression }
             switch kind {
             case .event: return .harmlessEvent
-            case .resource: return .extra
+            case .resource: return row.first.id == DiffResult.Figure.monthlyCostID ? .firstOfKind : .extra
             case .year where earlierRows > 0, .limit where earlierRows > 1: return .extra
             case .year, .limit, .load, .tradeOff:
                 guard row.differs else { return .unchanged }
