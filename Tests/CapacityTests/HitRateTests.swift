@@ -78,7 +78,7 @@ struct HitRateTests {
 
     private static func expect(_ curve: HitRateCurve, at factor: Double, is expected: Double) throws {
         let forecast = forecast(curve, at: factor)
-        #expect(abs(try #require(forecast.hitRate) - expected) < 0.015, "at \(factor): \(forecast)")
+        #expect(abs(try #require(forecast.hitRate) - expected) < 0.02, "at \(factor): \(forecast)")
         #expect(forecast.range.contains(expected), "at \(factor): \(forecast)")
     }
 

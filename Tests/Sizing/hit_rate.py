@@ -2,7 +2,7 @@
 """Compares the forecast hit rate with real caches of half and twice the memory. See "Hit rate" in docs/accuracy.md.
 
 Each workload sends the same requests to three clusters, and Rehearse measures the one in the middle. The trial needs
-neither root nor an idle host. Exits with 1 if a real hit rate is more than 3 points outside the forecast range.
+no root. Exits with 1 if a real hit rate is more than 3 points outside the forecast range.
 """
 import argparse
 import binascii
@@ -13,13 +13,14 @@ import json
 import math
 import random
 import signal
+import statistics
 import subprocess
 import sys
 import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent import futures
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -30,9 +31,12 @@ from servers import Connection, Failure, server_name
 MAXMEMORY = 8 << 20
 FACTORS = (0.5, 1, 2)
 WARM_UP_SECONDS, WATCH_SECONDS, TRUTH_SECONDS = 150, 20, 60
+LONGEST_PAUSE_SECONDS = 3
 SLOT_COUNT = 16384
 FIRST_PORT = 23000
 TOLERANCE = 0.03
+# The sizes of the values, in standard deviations from the median.
+DEVIATIONS = statistics.NormalDist().samples(997, seed=1)
 
 # Returns the number of the key for the request with this index.
 Keys = Callable[[random.Random, int], int]
@@ -69,10 +73,10 @@ class Workload:
     policy: str = "allkeys-lru"
     shards: int = 1
 
-    def write(self, number: int) -> tuple[object, ...]:
-        size = min(12_000, random.Random(number).lognormvariate(math.log(self.median_bytes), self.sigma))
-        expiry = ("PX", round(self.ttl_seconds * random.uniform(800, 1200))) if self.ttl_seconds else ()
-        return ("SET", f"item:{number}", bytes(int(size)), *expiry)
+    def write(self, number: int) -> bytes:
+        size = min(12_000, self.median_bytes * math.exp(self.sigma * DEVIATIONS[number % len(DEVIATIONS)]))
+        expiry = b" PX %d" % (self.ttl_seconds * random.uniform(800, 1200)) if self.ttl_seconds else b""
+        return b"SET item:%d %b%b\r\n" % (number, b"x" * int(size), expiry)
 
 
 WORKLOADS = {
@@ -123,40 +127,50 @@ class Cache:
     def is_ready(self) -> bool:
         return all("cluster_state:ok" in client.call("CLUSTER", "INFO") for client in self.clients)
 
-    def send(self, requests: list[tuple[int, bool]]) -> None:
-        """Each request is the number of a key, and whether it is an update."""
-        for shard, client in enumerate(self.clients):
-            own = [request for request in requests if self.shard(request[0]) == shard]
-            reads = [number for number, is_update in own if not is_update]
-            values = client.pipeline([("GET", f"item:{number}") for number in reads])
-            missed = [number for number, value in zip(reads, values, strict=True) if value is None]
-            self.hits += len(reads) - len(missed)
-            self.lookups += len(reads)
-            updated = [number for number, is_update in own if is_update]
-            client.pipeline([self.workload.write(number) for number in missed + updated])
+    def exchange(self, shard: int, requests: list[tuple[int, bool]]) -> Iterator[None]:
+        """Yields whenever it waits for the server. A request is the number of a key, and whether it is an update."""
+        client = self.clients[shard]
+        own = [request for request in requests if len(self.ports) == 1 or self.shard(request[0]) == shard]
+        reads = [number for number, is_update in own if not is_update]
+        # STRLEN looks a key up as GET does, and its reply takes less time to parse.
+        client.socket.sendall(b"".join(b"STRLEN item:%d\r\n" % number for number in reads))
+        yield
+        missed = [number for number in reads if client.replies.readline() == b":0\r\n"]
+        self.hits += len(reads) - len(missed)
+        self.lookups += len(reads)
+        written = missed + [number for number, is_update in own if is_update]
+        client.socket.sendall(b"".join(map(self.workload.write, written)))
+        yield
+        if client.replies.read(5 * len(written)) != b"+OK\r\n" * len(written):
+            raise Failure(f"the server on port {self.ports[shard]} refused a write")
 
     def shard(self, number: int) -> int:
         return binascii.crc_hqx(b"item:%d" % number, 0) % SLOT_COUNT * len(self.ports) // SLOT_COUNT
 
 
-def send_steadily(workload: Workload, caches: list[Cache], ended: threading.Event) -> None:
-    chance, start, sent = random.Random(1), time.monotonic(), 0
-    while not ended.wait(0.1):
-        due = int((time.monotonic() - start) * workload.per_second)
-        # Small batches keep the clients' buffers from evicting keys.
-        for first in range(sent, due, 50):
-            indices = range(first, min(due, first + 50))
+def send_steadily(groups: list[list[Cache]], ended: threading.Event) -> None:
+    """The caches of a group get the same requests."""
+    chance, start, sent = random.Random(1), time.monotonic(), 0.0
+    while not ended.wait(0.2):
+        now = time.monotonic() - start
+        if now - sent > LONGEST_PAUSE_SECONDS:
+            raise Failure(f"the host is too busy for steady traffic: requests were {now - sent:.0f} s late")
+        exchanges = []
+        for group in groups:
+            workload = group[0].workload
+            indices = range(int(sent * workload.per_second), int(now * workload.per_second))
             requests = [(workload.keys(chance, index), chance.random() < workload.updates) for index in indices]
-            for cache in caches:
-                cache.send(requests)
-        sent = due
+            exchanges += [cache.exchange(shard, requests) for cache in group for shard in range(workload.shards)]
+        # The exchanges take turns, so that all servers work at the same time.
+        list(itertools.zip_longest(*exchanges))
+        sent = now
 
 
 @contextlib.contextmanager
 def running(program: str, workloads: dict[str, Workload], first_port: int) -> Iterator[dict[str, list[Cache]]]:
     """Yields the warm caches of each workload, in the order of FACTORS."""
     ports, ended = itertools.count(first_port), threading.Event()
-    with contextlib.ExitStack() as cleanup, ThreadPoolExecutor(len(workloads)) as pool:
+    with contextlib.ExitStack() as cleanup, futures.ThreadPoolExecutor() as pool:
         caches = {
             name: [Cache(cleanup, program, ports, workload, int(MAXMEMORY * factor)) for factor in FACTORS]
             for name, workload in workloads.items()}
@@ -165,14 +179,14 @@ def running(program: str, workloads: dict[str, Workload], first_port: int) -> It
             if time.monotonic() > deadline:
                 raise Failure("the clusters did not form")
             time.sleep(0.5)
-        clients = [pool.submit(send_steadily, workloads[name], group, ended) for name, group in caches.items()]
+        client = pool.submit(send_steadily, list(caches.values()), ended)
         try:
-            time.sleep(WARM_UP_SECONDS)
+            with contextlib.suppress(futures.TimeoutError):
+                client.result(WARM_UP_SECONDS)
             yield caches
         finally:
             ended.set()
-            for client in clients:
-                client.result()
+            client.result()
 
 
 def real_hit_rates(caches: dict[str, list[Cache]]) -> dict[str, list[float]]:
@@ -210,7 +224,7 @@ def run(rehearse: str, program: str, first_port: int = FIRST_PORT) -> bool:
     rows, passed = [], True
     with tempfile.TemporaryDirectory() as folder:
         models = {name: Path(folder, f"cache-{index}") for index, name in enumerate(WORKLOADS)}
-        with running(program, WORKLOADS, first_port) as caches, ThreadPoolExecutor(len(caches)) as pool:
+        with running(program, WORKLOADS, first_port) as caches, futures.ThreadPoolExecutor(len(caches)) as pool:
             real = real_hit_rates(caches)
             list(pool.map(lambda name: measure(rehearse, caches[name][1], models[name]), caches))
         for name, model in models.items():
