@@ -33,7 +33,8 @@ FACTORS = (0.5, 1, 2)
 WARM_UP_SECONDS, WATCH_SECONDS, TRUTH_SECONDS = 150, 20, 60
 LONGEST_PAUSE_SECONDS = 3
 SLOT_COUNT = 16384
-FIRST_PORT = 23000
+# The default offset of the bus would lead into the ports of outgoing connections.
+FIRST_PORT, BUS_OFFSET = 23000, 50
 TOLERANCE = 0.03
 # The sizes of the values, in standard deviations from the median.
 DEVIATIONS = statistics.NormalDist().samples(997, seed=1)
@@ -107,13 +108,14 @@ class Cache:
         for shard, client in enumerate(self.clients):
             first, end = (-(-SLOT_COUNT * index // len(ports)) for index in (shard, shard + 1))
             client.call("CLUSTER", "ADDSLOTSRANGE", first, end - 1)
-            client.call("CLUSTER", "MEET", "127.0.0.1", ports[0])
+            client.call("CLUSTER", "MEET", "127.0.0.1", ports[0], ports[0] + BUS_OFFSET)
 
     def start(self, cleanup: contextlib.ExitStack, program: str, port: int, maxmemory: int) -> Connection:
         folder = cleanup.enter_context(tempfile.TemporaryDirectory())
         server = cleanup.enter_context(subprocess.Popen(
             [program, "--bind", "127.0.0.1", "--port", str(port), "--cluster-enabled", "yes", "--save", "",
-             "--maxmemory", str(maxmemory), "--maxmemory-policy", self.workload.policy, "--logfile", "log"],
+             "--maxmemory", str(maxmemory), "--maxmemory-policy", self.workload.policy, "--logfile", "log",
+             "--cluster-port", str(port + BUS_OFFSET)],
             cwd=folder))
         cleanup.callback(server.kill)
         # The log is read first, so that the trial never writes to another server on this port.
@@ -246,7 +248,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rehearse", help="the program to ask")
     parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
-    parser.add_argument("--first-port", type=int, default=FIRST_PORT, help="the servers use 50 ports from this one")
+    parser.add_argument("--first-port", type=int, default=FIRST_PORT, help="the servers use 100 ports from this one")
     options = parser.parse_args()
     # Exiting this way stops the servers.
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
