@@ -13,7 +13,7 @@ struct SettingListTests {
     /// Lists and mappings, which only a file can hold, and sections whose keys have shorter names.
     private static let onlyInFiles: Set = [
         "demand.values", "demand.shards", "demand.slowCommands", "environment.hosts", "environment.redisConf",
-        "environment.engine",
+        "demand.hitRate", "environment.engine",
         "environment.kubernetes", "environment.cluster",
     ]
 
