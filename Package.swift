@@ -237,7 +237,8 @@ let package = Package(
         optimised(
             "Capacity",
             [
-                "ClusterModel", "DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel",
+                "ClusterModel", "DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics",
+                "SystemModel",
             ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         module(

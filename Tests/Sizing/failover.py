@@ -63,8 +63,8 @@ def forecast(rehearse: str, folder: Path) -> Any:
         f"cpu={CORES}", f"peak={PEAK}x", f"cluster-node-timeout={NODE_TIMEOUT_MS}", "repl-diskless-sync-delay=0",
         "client-output-buffer-limit=replica 256mb 0 0"]
     command = [
-        rehearse, "run", "cluster.yaml", "--demand", "imported/demand.yaml", "--scenario", "frozen.yaml", "--runs", "50",
-        "-o", "json", *(f"--set={setting}" for setting in settings)]
+        rehearse, "run", "cluster.yaml", "--demand", "imported/demand.yaml", "frozen.yaml", "--scenario", "frozen",
+        "--runs", "50", "-o", "json", *(f"--set={setting}" for setting in settings)]
     answer = subprocess.run(command, cwd=folder, capture_output=True, text=True)
     if answer.returncode != 0:
         sys.exit(f"rehearse run exited with {answer.returncode}: {answer.stderr}")

@@ -11,6 +11,8 @@ extension ClusterSimulation {
     /// The sizes of the shard that a process belongs to.
     func load(of p: Int) -> ShardLoad { shardLoads[Int(links[p].shard)] }
 
+    func areInOneShard(_ p: Int, _ q: Int) -> Bool { links[p].shard == links[q].shard }
+
     /// The bytes per ns by which clients extend the stream of that shard.
     func streamRate(of p: Int) -> Double { streamRates[Int(links[p].shard)] }
 

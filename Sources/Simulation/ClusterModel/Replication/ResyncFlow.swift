@@ -147,6 +147,16 @@ extension ClusterSimulation {
         return failures.contains(.masterMemory) ? .masterMemory : failures.first
     }
 
+    /// Whether some replica waits for the data of `q`, and whether a child of `q` is producing them.
+    func fullResyncs(from q: Int) -> (isAwaited: Bool, hasChild: Bool) {
+        var resyncs = (isAwaited: false, hasChild: false)
+        for r in 0..<count where q >= 0 && Int(links[r].source) == q && links[r].state.awaitsDataset {
+            resyncs.isAwaited = true
+            if links[r].state == .saving || links[r].state == .transfer { resyncs.hasChild = true }
+        }
+        return resyncs
+    }
+
     /// Some server will never get back in sync.
     package var isInResyncLoop: Bool { (0..<count).contains { links[$0].flow.failures >= Self.failuresInLoop } }
 

@@ -33,16 +33,11 @@ extension ClusterSimulation {
     package func service(ofPiece piece: Int, at time: Int64) -> SlotService {
         let instant = faultTime + time
         let master = availability.holders[piece]
-        var readingReplicas = 0
-        var hasChild = false
-        var isResyncing = false
-        for r in 0..<count where master >= 0 && r != master && links[r].shard == links[master].shard {
-            let isReadable = nodes[r].isReplica && answersReads(r, at: instant) && isWithMajority(r, at: instant)
-            if isReadable { readingReplicas += 1 }
-            guard Int(links[r].source) == master, links[r].state.awaitsDataset else { continue }
-            isResyncing = true
-            hasChild = hasChild || links[r].state == .saving || links[r].state == .transfer
+        let readingReplicas = (0..<count).count { r in
+            master >= 0 && r != master && areInOneShard(r, master) && nodes[r].isReplica && answersReads(r, at: instant)
+                && isWithMajority(r, at: instant)
         }
+        let resyncs = fullResyncs(from: master)
         let isWritable = availability.servers[piece] >= 0
         let isReadable =
             isWritable
@@ -53,7 +48,7 @@ extension ClusterSimulation {
             shard: firstMaster(ofPart: piece), slotCount: bus.slots.layout.parts[piece].count,
             master: master >= 0 ? master : nil, writes: failure, reads: isReadable ? .served : failure,
             downtime: availability.parts[piece].total(at: instant), readingReplicas: readingReplicas,
-            masterHasChild: hasChild, isResyncing: isResyncing)
+            masterHasChild: resyncs.hasChild, isResyncing: resyncs.isAwaited)
     }
 
     /// What a write gets from the last master of slots that accept none.
