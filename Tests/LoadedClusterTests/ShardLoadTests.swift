@@ -39,6 +39,9 @@ struct ShardLoadTests {
         #expect(cluster.model.shardLoads.map(\.resyncFailure) == [.outputBuffer, nil, nil])
         let scenarios = [0, 1].map { cluster.run([(0, .freeze(.process($0), duration: 30_000_000_000))]).outcome }
         #expect(scenarios.map(\.obstacle.resyncFailure) == [.outputBuffer, nil])
+        // The workers w2 and w3 have a replica of the large shard, and none of its servers.
+        let losses = try ["w2", "w3"].map { try cluster.assessment.result(of: .loseWorker($0)) }
+        #expect(losses.map(\.resyncFailure) == [.outputBuffer, nil])
         #expect(cluster.assessment.state.classes(of: .freeze).map(\.members.count) == [1, 2])
     }
 
@@ -64,6 +67,14 @@ struct ShardLoadTests {
         #expect(downtime > 5 && requests.failed == 0 && requests.lastingPerSecond == 0)
         #expect(abs(requests.timedOut / (10_000 * downtime) - 1) < 0.02)
         #expect(requests.periods.last?.phase == .recovered)
+    }
+
+    @Test("A hot key is taken to be in the shard that fails", arguments: 0..<3)
+    func hotShardFails(master: Int) throws {
+        let cluster = try LoadedCluster(
+            Self.traffic + ["demand.hotKey=50%"], directives: "cluster-require-full-coverage no")
+        let (requests, downtime) = try impact(of: .freeze(.process(master), duration: 30_000_000_000), on: cluster)
+        #expect(abs(requests.timedOut / (20_000 * downtime) - 1) < 0.02)
     }
 
     @Test("A pause within the clients' timeout delays requests, and loses none")

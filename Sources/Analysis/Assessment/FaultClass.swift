@@ -158,11 +158,15 @@ extension ClusterState {
         let groups = grouped(runningShards) { shardIndex, shard in
             shard.map(state) + ["\(migrationSources.contains(shardIndex))"]
         }
-        guard groups.count > 1 else {
+        // Shards that differ at all are hit in turn, the one with the most writes first.
+        guard groups.count > 1 || model.shardLoads.contains(where: { $0 != model.shardLoads[0] }) else {
             let anyMaster = Fault.master(masterFault, nil)
             return [FaultClass(members: [anyMaster], simulated: [anyMaster])]
         }
-        let classes = groups.map { group in group.map { _, shard in Fault.master(masterFault, shard[0]) } }
+        func rank(_ shardIndex: Int) -> (Double, Int) { (-model.load(ofShard: shardIndex).relativeWrites, shardIndex) }
+        let classes = groups.map { group in
+            group.sorted { rank($0.offset) < rank($1.offset) }.map { _, shard in Fault.master(masterFault, shard[0]) }
+        }
         return classes.map { FaultClass(members: $0, simulated: $0) }
     }
 }

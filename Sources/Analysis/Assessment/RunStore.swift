@@ -204,7 +204,7 @@ extension SystemModel {
         // A master that has too few replicas refuses writes, so nothing accumulates.
         let takesWrites = conf.minReplicasToWrite < max(1, shape.replicasPerMaster)
         let missesWrites = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites
-        return outcome.obstacle.resyncFailure ?? (missesWrites ? resyncFailure : nil)
+        return outcome.obstacle.resyncFailure ?? (missesWrites && !outcome.awayServersCanResync ? resyncFailure : nil)
     }
 
     /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so

@@ -44,6 +44,7 @@ final class YearSimulation {
     /// Whether the loss of some worker, or of some zone, would be fatal now. It is a cache, and nil after a change.
     private var exposure: (worker: Bool, zone: Bool)?
     private var record = YearRecord()
+    private var longCommandsEnd = 0.0
     /// The year's timeline; nil unless `keepsStory` was set.
     private(set) var story: YearHistory?
 
@@ -87,6 +88,7 @@ final class YearSimulation {
         waitsForNFS = false
         maintenance = MaintenanceQueue()
         record = YearRecord()
+        longCommandsEnd = 0
         layoutChanged(blaming: .lasting(.serverCrash))
     }
 
@@ -198,8 +200,14 @@ final class YearSimulation {
     }
 
     private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
-        let repeats = cause == .brief(.slowCommand) ? topology.callsPerLongCommand : 1
-        record.add(cause, from: start, for: length, repeats: repeats)
+        if cause == .brief(.slowCommand) {
+            // The calls that one stands for take days if they are frequent, and must not overlap the previous ones.
+            let begin = max(start, longCommandsEnd)
+            longCommandsEnd = begin + length * Double(topology.callsPerLongCommand)
+            record.add(cause, from: begin, for: length, repeats: topology.callsPerLongCommand)
+        } else {
+            record.add(cause, from: start, for: length, repeats: 1)
+        }
         if length >= 1 { story?.outages.append(YearHistory.Outage(time: start, length: length, cause: cause)) }
     }
 

@@ -27,14 +27,18 @@ package enum Disturbance: String, Sendable, CaseIterable {
         }
     }
 
-    func length(_ model: SystemModel) -> Distribution {
+    /// The fraction of its occurrences that are shorter than this many ns.
+    fileprivate func fraction(shorterThan length: Double, in model: SystemModel) -> Double {
         let lengths = model.environment.disturbances
-        return switch self {
-        case .fork: lengths.forkPause
-        case .copyOnWrite: lengths.copyOnWritePause
-        case .storage: lengths.storageStall
-        case .network: lengths.networkLoss
-        case .slowCommand: .constant((model.commandsNearNodeTimeout.map(\.seconds).max() ?? 0) * 1e9)
+        switch self {
+        case .fork: return lengths.forkPause.probability(below: length)
+        case .copyOnWrite: return lengths.copyOnWritePause.probability(below: length)
+        case .storage: return lengths.storageStall.probability(below: length)
+        case .network: return lengths.networkLoss.probability(below: length)
+        case .slowCommand:
+            let commands = model.commandsNearNodeTimeout
+            let longer = commands.filter { $0.seconds * 1e9 >= length }.reduce(0) { $0 + $1.perSecond }
+            return longer > 0 ? 1 - longer / commands.reduce(0) { $0 + $1.perSecond } : 1
         }
     }
 
@@ -126,7 +130,7 @@ package struct FalseFailovers: Sendable {
             return Part(
                 disturbance: disturbance, perMonth: disturbance.perMonth(model),
                 probability: weighted(
-                    strata, disturbance.length(model), model.conf.nodeTimeout,
+                    strata, disturbance, model,
                     scale: disturbance == .network ? fractionWithMaster(model) : 1))
         }
         return FalseFailovers(parts: parts)
@@ -169,8 +173,8 @@ package struct FalseFailovers: Sendable {
         // The number of strata, from the shortest, that are reached often enough to be worth simulating.
         let relevantStrata = edges.count { edge in
             let rate = Disturbance.allCases.filter { $0.mechanism == mechanism }.reduce(0.0) { rate, disturbance in
-                let fractionShorter = disturbance.length(model)
-                    .probability(below: edge * Double(model.conf.nodeTimeout) * 1e6)
+                let fractionShorter = disturbance.fraction(
+                    shorterThan: edge * Double(model.conf.nodeTimeout) * 1e6, in: model)
                 return rate + disturbance.perMonth(model) * (1 - fractionShorter)
             }
             return rate > negligibleRate
@@ -227,16 +231,20 @@ package struct FalseFailovers: Sendable {
     }
 
     /// Weights the strata by the disturbance's distribution of lengths. Their intervals combine as independent errors.
-    private static func weighted(_ strata: [Share], _ length: Distribution, _ timeout: Int64, scale: Double) -> Estimate
+    private static func weighted(_ strata: [Share], _ disturbance: Disturbance, _ model: SystemModel, scale: Double)
+        -> Estimate
     {
+        func fraction(below multiple: Double) -> Double {
+            disturbance.fraction(shorterThan: multiple * Double(model.conf.nodeTimeout) * 1e6, in: model)
+        }
         var value = 0.0
         var squaredErrorBelow = 0.0
         var squaredErrorAbove = 0.0
         for (index, share) in strata.enumerated() {
             let (low, high) = bounds(index)
             let isLast = index + 1 == edges.count
-            let upper = isLast ? 1 : length.probability(below: high * Double(timeout) * 1e6)
-            let weight = scale * max(0, upper - length.probability(below: low * Double(timeout) * 1e6))
+            let upper = isLast ? 1 : fraction(below: high)
+            let weight = scale * max(0, upper - fraction(below: low))
             value += weight * share.value
             squaredErrorBelow +=
                 weight * weight * (share.value - share.interval.low) * (share.value - share.interval.low)

@@ -71,12 +71,13 @@ package struct LoadHistory: Sendable, Equatable {
     /// The URL without its secrets, or the file's name, as it appears in output.
     package var source: String
     /// The whole cluster, ascending, with each date at most once. A metric that no day has here is computed from
-    /// `shards`, for the days on which all of them have it. So a reader must fill it if the number of shards has changed.
+    /// `shards`, for the days on which all of them have it. So a reader must fill it if the number of shards has
+    /// changed.
     package var total: [Day]
     /// The shards of the last day, in any order; empty if the source has only totals.
     package var shards: [Shard]
-    /// The cluster's mean requests (or another measure of its traffic) in each hour of the day, from 00:00 on. It has 24
-    /// values in any one unit, or none if the hours are unknown.
+    /// The cluster's mean requests (or another measure of its traffic) in each hour of the day, from 00:00 on. It has
+    /// 24 values in any one unit, or none if the hours are unknown.
     package var hours: [Double] = []
     /// False if `hours` and the dates are in the unknown time zone of an exported file.
     package var isUTC: Bool = true

@@ -128,6 +128,8 @@ extension SystemModel {
 }
 
 extension KubernetesDeployment {
-    /// The smallest CPU limit of the servers' containers; nil if none has one.
-    package var coreLimit: Double? { containers.compactMap(\.limits.cpuMilli).min().map { Double($0) / 1000 } }
+    /// The smallest CPU limit of the servers' containers; nil if none has one. A limit of 0 means none.
+    package var coreLimit: Double? {
+        containers.compactMap(\.limits.cpuMilli).filter { $0 > 0 }.min().map { Double($0) / 1000 }
+    }
 }

@@ -38,8 +38,8 @@ package enum ResyncFailure: String, Sendable, BitwiseCopyable {
     case replicaMemory
 }
 
-/// The sizes that decide how one shard replicates. Units are bytes and seconds. The defaults are those of an empty shard
-/// with the average write rate.
+/// The sizes that decide how one shard replicates. Units are bytes and seconds. The defaults are those of an empty
+/// shard with the average write rate.
 package struct ShardLoad: Sendable, Equatable {
     /// The amounts of the replication stream, since the fork, beyond which a full resync fails. A negative amount
     /// means that it fails even without writes.

@@ -14,6 +14,8 @@ package struct Outcome: Sendable, Equatable {
     package var recovered = false
     /// Some slot still has no master that accepts writes at the horizon, or resyncs keep getting a master OOM-killed.
     package var unservedAtHorizon = false
+    /// The placement is known, and the servers that are away at the end all belong to shards whose resyncs finish.
+    package var awayServersCanResync: Bool = false
     /// The total time in which at least one slot had no master that accepts writes, in ns.
     package var anySlotUnserved: Int64 = 0
     /// The total downtime of the slot range that was down longest, in ns.

@@ -70,8 +70,23 @@ package struct RequestImpact: Sendable {
             demand.source(of: "reads") != nil || demand.source(of: "writes") != nil,
             let capacity = CapacityModel(simulation.model)
         else { return nil }
-        var observer = RequestObserver(capacity, horizon: simulation.scenario?.horizon ?? 0, seed: simulation.seed)
-        _ = simulation.replicate(run, observedBy: &observer, from: RequestObserver.start)
+        func observed(with shards: [LoadProfile.Shard]) -> RequestObserver {
+            var observer = RequestObserver(
+                capacity, shards: shards, horizon: simulation.scenario?.horizon ?? 0, seed: simulation.seed)
+            _ = simulation.replicate(run, observedBy: &observer, from: RequestObserver.start)
+            return observer
+        }
+        var shards = capacity.profile.shards
+        var observer = observed(with: shards)
+        // If the input does not show which shard is the busiest, it is taken to be the one that is hit hardest.
+        let requests = shards.map { $0.reads(of: demand) + $0.writes(of: demand) }
+        if Set(capacity.profile.shardsAtWorst).count == 1, let hit = observer.hardestHitShard,
+            let busiest = requests.indices.max(by: { requests[$0] < requests[$1] }),
+            requests[busiest] > 1.01 * requests[hit]
+        {
+            shards.swapAt(hit, busiest)
+            observer = observed(with: shards)
+        }
         guard !simulation.isAbandoned, !observer.periods.isEmpty else { return nil }
         periods = observer.periods
         lastingPerSecond = observer.lostPerSecond

@@ -16,8 +16,9 @@ struct RequestObserver: WorldObserver {
     private static let maxSamples: Int64 = 4000
 
     private let demand: Demand
+    /// By shard: its load, and its fraction of the slots.
     private let shards: [LoadProfile.Shard]
-    private let shardsAtWorst: [LoadProfile.Shard]
+    private let slots: [Double]
     private let horizon: Int64
     private var survivorLoad: SurvivorLoad
 
@@ -30,14 +31,18 @@ struct RequestObserver: WorldObserver {
     /// The masters that have fewer replicas than before the fault.
     private var mastersLackingReplicas: Set<Int> = []
     private var replicasBefore: [Int] = []
+    /// By server: the last load of its thread.
+    private var loads: [Int: Double] = [:]
+    /// The shards that have lacked a replica.
+    private var degradedShards: Set<Int> = []
     private(set) var periods: [RequestImpact.Period] = []
     /// The requests per second that failed or timed out in the last interval.
     private(set) var lostPerSecond: Double = 0
 
-    init(_ capacity: CapacityModel, horizon: Int64, seed: UInt64) {
+    init(_ capacity: CapacityModel, shards: [LoadProfile.Shard], horizon: Int64, seed: UInt64) {
         demand = capacity.demand
-        shards = capacity.profile.shards
-        shardsAtWorst = capacity.profile.shardsAtWorst
+        self.shards = shards
+        slots = capacity.profile.shards.map(\.slots)
         self.horizon = horizon
         survivorLoad = SurvivorLoad(capacity, seed: seed)
     }
@@ -50,7 +55,7 @@ struct RequestObserver: WorldObserver {
         queues += services.dropFirst(queues.count).map { _ in 0 }
         if previous.isEmpty { replicasBefore = services.map(\.readingReplicas) }
         findMasters()
-        let loads = threadLoads(in: world)
+        loads = threadLoads(in: world)
         var period = Period(
             start: Double(max(0, lastTime)) / 1e9, end: Double(max(0, time)) / 1e9, phase: phase(at: time, world),
             survivors: survivors(among: masters, loads), failed: 0, timedOut: 0)
@@ -71,6 +76,14 @@ struct RequestObserver: WorldObserver {
         return min(horizon, max(0, time) + max(Self.shortestInterval, horizon / Self.maxSamples))
     }
 
+    /// The shard that the event has hit hardest: by its downtime, and then by whether it has lacked a replica.
+    var hardestHitShard: Int? {
+        func rank(_ service: SlotService) -> (Int64, Int) {
+            (service.downtime, degradedShards.contains(service.shard) ? 1 : 0)
+        }
+        return services.max { rank($0) < rank($1) }?.shard
+    }
+
     private func phase(at time: Int64, _ world: ClusterSimulation) -> RequestImpact.Phase {
         if time < 0 { return .before }
         if services.contains(where: { $0.writes != .served }) { return .downtime }
@@ -82,7 +95,7 @@ struct RequestObserver: WorldObserver {
 
     /// A piece's part of its shard.
     private func fraction(of service: SlotService) -> Double {
-        Double(service.slotCount) / max(1, shards[service.shard].slots * Double(SlotLayout.slotCount))
+        Double(service.slotCount) / max(1, slots[service.shard] * Double(SlotLayout.slotCount))
     }
 
     private mutating func findMasters() {
@@ -90,7 +103,7 @@ struct RequestObserver: WorldObserver {
         mastersLackingReplicas = []
         for (piece, service) in services.enumerated() {
             guard let server = service.master, service.reads == .served else { continue }
-            let shard = shardsAtWorst[service.shard]
+            let shard = shards[service.shard]
             var master =
                 masters[server]
                 ?? Master(shard: shard, readingReplicas: service.readingReplicas, hasChild: service.masterHasChild)
@@ -99,6 +112,7 @@ struct RequestObserver: WorldObserver {
             masters[server] = master
             if piece < replicasBefore.count, service.readingReplicas < replicasBefore[piece] {
                 mastersLackingReplicas.insert(server)
+                degradedShards.insert(service.shard)
             }
         }
     }
@@ -142,7 +156,8 @@ struct RequestObserver: WorldObserver {
         guard !mastersLackingReplicas.isEmpty else { return nil }
         var resyncing = masters
         for server in mastersLackingReplicas { resyncing[server]?.hasChild = true }
-        var worst = survivors(among: resyncing, resyncing.mapValues { survivorLoad.load(of: $0).load })
+        let ownLoads = resyncing.mapValues { survivorLoad.load(of: $0).load }
+        var worst = survivors(among: resyncing, ownLoads.merging(loads, uniquingKeysWith: max))
         let timeout = demand.expectations.timeout
         worst.latency = worst.threadLoad < 1 ? min(worst.latency, timeout) : timeout
         return worst

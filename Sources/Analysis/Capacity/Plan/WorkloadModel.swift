@@ -62,7 +62,8 @@ package struct WorkloadModel: Sendable {
             model.environment.disturbances.forkPause = .constant(min(busiest.forkPause * 1e9, DatasetTimes.longest))
         }
         if derived.contains(.forkPausesPerMonth) {
-            model.environment.disturbances.forkPausesPerMonth = (busiest.forksPerSecond * 30 * 86_400).rounded()
+            let usual = amounts.peak.factor > 1 ? capacity.busiestMaster(amounts.atNormalLoad) : busiest
+            model.environment.disturbances.forkPausesPerMonth = usual.forksPerSecond * 30 * 86_400
         }
 
         func load(of shard: LoadProfile.Shard) -> ShardLoad {

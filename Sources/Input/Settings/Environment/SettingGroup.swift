@@ -95,7 +95,7 @@ package struct SettingGroup: Sendable {
                 "serverCrash": "Crashes of each server.",
                 "nfsFailure": "Failures of a single NFS server. Unless it is set, it follows `workerFailure`.",
                 "slowCommand":
-                    "Calls of the commands that outlast the node timeout. It follows `demand.slowCommands` by default.",
+                    "Calls of the `demand.slowCommands` that outlast the node timeout. Without one, it has no effect.",
                 "spotInterruption":
                     "Interruptions of each spot worker, or of every worker if none is labelled as spot.",
             ]),

@@ -24,8 +24,15 @@ struct RunVerdict {
         let hangs = report.forecast.undrained.count > 0 || (report.maintenanceDuration?.length.unended ?? 0) > 0
         let worstRun = details.harm
         let simulatedHarm = worstRun?.harm ?? (hangs ? .hangs : nil)
-        let verdict = assessment.verdict(
-            of: [assessment.state.fault(of: report.scenario)], simulatedHarm.map(SimulatedResult.failed) ?? .passed)
+        let fault = assessment.state.fault(of: report.scenario)
+        var verdict = assessment.verdict(of: [fault], simulatedHarm.map(SimulatedResult.failed) ?? .passed)
+        // The forecast's runs have no data if its size is unknown. A few more show whether the size matters.
+        if verdict.isSurvival, model.fullest != nil,
+            let result = try? Assessment(assessment.state, effort.adaptive(upTo: SampleSize(model).pilotRuns))
+                .result(of: fault), result.failureIfFull != nil
+        {
+            verdict = result.verdict
+        }
         value = VerdictValue(verdict)
         guard let found = verdict.harm ?? simulatedHarm else {
             status = verdict.isSurvival ? .ok : .unknown

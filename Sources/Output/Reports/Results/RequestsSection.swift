@@ -82,7 +82,8 @@ struct RequestsSection {
         let marks: [Chart.Mark] = [
             .line(load, .first, dashed: true, name: "load of the busiest thread"),
             .line(
-                steps(from: 0) { percent($0.timedOut, in: $0) }, .fourth, dashed: false, name: "requests that time out"),
+                steps(from: 0) { percent($0.timedOut, in: $0) }, .fourth, dashed: false,
+                name: "requests that time out"),
             .line(steps(from: 0) { percent($0.failed, in: $0) }, .alert, dashed: false, name: "requests that fail"),
         ]
         return Report.Picture(

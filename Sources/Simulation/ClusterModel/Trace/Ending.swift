@@ -49,7 +49,15 @@ extension ClusterSimulation {
     }
 
     /// The number of servers that ran at first and now neither serve nor replicate.
-    var serversAway: Int { (0..<count).count { !processes[$0].isNonMember && !role(of: $0).isInService } }
+    var serversAway: Int { (0..<count).count(where: isAway) }
+
+    private func isAway(_ p: Int) -> Bool { !processes[p].isNonMember && !role(of: p).isInService }
+
+    /// A placement that is drawn says nothing about the shards that the real one would lose.
+    var awayServersCanResync: Bool {
+        let isDrawn = model.kubernetes.map { $0.placement == nil } ?? false
+        return !isDrawn && (0..<count).allSatisfy { load(of: $0).resyncFailure == nil || !isAway($0) }
+    }
 
     /// Workers whose loss alone would now make slots permanently unavailable, because they hold the only copies or so
     /// many masters that no replica could be promoted.

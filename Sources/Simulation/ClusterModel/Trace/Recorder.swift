@@ -242,6 +242,7 @@ extension ClusterSimulation {
         outcome[.shardsEmptied] = Double(emptiedShardCount)
         if emptiedShardCount > 0 { outcome.missing.insert(.keys) }
         outcome[.serversAway] = Double(serversAway)
+        outcome.awayServersCanResync = awayServersCanResync
         outcome[.fatalMachines] = Double(fatalWorkers.count)
         // A master that every resync kills may be up just now, but its downtime never ends.
         if resyncFailure(repeated: 2) == .masterMemory { outcome.unservedAtHorizon = true }
